@@ -20,6 +20,18 @@
       <groupId>io.sunder</groupId>
       <artifactId>sunder-workloads</artifactId>
     </dependency>
+    <!-- Only the generated classes of the metadata records are used. They need nothing but kafka-clients. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-metadata</artifactId>
+      <version>${kafka.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

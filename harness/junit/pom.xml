@@ -151,6 +151,15 @@
               </relocations>
               <filters>
                 <filter>
+                  <artifact>org.apache.kafka:kafka-metadata</artifact>
+                  <includes>
+                    <include>org/apache/kafka/common/metadata/**</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/*JsonConverter*</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>org/apache/kafka/common/replica/**</exclude>

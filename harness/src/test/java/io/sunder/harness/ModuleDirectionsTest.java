@@ -40,6 +40,8 @@ class ModuleDirectionsTest {
                 .definedBy("io.sunder.harness.link")
                 .layer("yaml")
                 .definedBy("io.sunder.harness.yaml")
+                .layer("metadata")
+                .definedBy("io.sunder.harness.metadata")
                 .layer("target")
                 .definedBy("io.sunder.harness.target")
                 .layer("cluster")
@@ -80,8 +82,10 @@ class ModuleDirectionsTest {
                 .mayOnlyAccessLayers("toxiproxy")
                 .whereLayer("yaml")
                 .mayNotAccessAnyLayer()
+                .whereLayer("metadata")
+                .mayNotAccessAnyLayer()
                 .whereLayer("target")
-                .mayOnlyAccessLayers("yaml")
+                .mayOnlyAccessLayers("yaml", "metadata")
                 .whereLayer("cluster")
                 .mayOnlyAccessLayers("link", "target")
                 .whereLayer("docker")
@@ -100,6 +104,7 @@ class ModuleDirectionsTest {
                 .mayOnlyAccessLayers(
                         "toxiproxy",
                         "link",
+                        "metadata",
                         "target",
                         "cluster",
                         "docker",

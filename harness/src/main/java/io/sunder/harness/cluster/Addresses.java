@@ -60,14 +60,17 @@ public abstract class Addresses {
 
     protected abstract int portInSlot(Node node, int slot);
 
-    /** Returns the broker's observer listener inside its network, or its client listener if it has none. */
-    public final InetSocketAddress observerAddress(Node broker) {
+    /**
+     * Returns the listener that the observer uses, inside the node's network: a broker's direct listener, or its client
+     * listener if it has none, or a controller's only listener.
+     */
+    public final InetSocketAddress observerAddress(Node node) {
+        Purpose shared = node.role() == Node.Role.CONTROLLER ? Purpose.CONTROLLER : Purpose.CLIENT;
         return new InetSocketAddress(
-                bindAddress(broker),
-                port(broker, topology.listens(broker, Purpose.DIRECT) ? Purpose.DIRECT : Purpose.CLIENT));
+                bindAddress(node), port(node, topology.listens(node, Purpose.DIRECT) ? Purpose.DIRECT : shared));
     }
 
-    /** Returns the address at which the harness reaches a broker's client link, or its observer listener. */
+    /** Returns the address at which the harness reaches a broker's client link, or a node's observer listener. */
     public abstract InetSocketAddress addressFromHarness(Node broker, Purpose purpose);
 
     public final List<Node> nodes() {
@@ -76,6 +79,10 @@ public abstract class Addresses {
 
     public final List<Node> brokers() {
         return nodes.stream().filter(Node::isBroker).toList();
+    }
+
+    public final List<Node> controllers() {
+        return nodes.stream().filter(node -> node.role() == Node.Role.CONTROLLER).toList();
     }
 
     /** Returns every directed link: those between nodes in id order, then those from clients to brokers. */
@@ -114,8 +121,7 @@ public abstract class Addresses {
 
     /** Returns the addresses and paths needed to configure a node. */
     public final NodeLayout layout(Node node, String data) {
-        List<ControllerAddress> controllers = nodes.stream()
-                .filter(each -> each.role() == Node.Role.CONTROLLER)
+        List<ControllerAddress> controllers = controllers().stream()
                 .map(each -> new ControllerAddress(each, port(each, Purpose.CONTROLLER)))
                 .toList();
         return new NodeLayout(

@@ -176,6 +176,13 @@ public abstract class BrokerCluster implements AutoCloseable {
                 new Node(brokerId, broker(brokerId).node().role()), Purpose.DIRECT);
     }
 
+    /** Returns the address of each controller's listener, by node id. These addresses bypass the mesh. */
+    public Map<Integer, InetSocketAddress> controllerAddresses() {
+        Map<Integer, InetSocketAddress> listeners = new LinkedHashMap<>();
+        addresses.controllers().forEach(node -> listeners.put(node.id(), addresses.addressFromHarness(node, Purpose.DIRECT)));
+        return listeners;
+    }
+
     /**
      * Verifies that all established connections of the nodes go through the mesh.
      *

@@ -119,20 +119,20 @@ public final class DockerCluster extends BrokerCluster {
             }
         }
         List<Integer> published = new ArrayList<>();
-        for (Node broker : addresses.brokers()) {
-            published.add(addresses.port(broker, Purpose.CLIENT));
-            published.add(addresses.port(broker, Purpose.DIRECT));
-        }
+        List<Node> observed = new ArrayList<>(addresses.brokers());
+        observed.addAll(addresses.controllers());
+        addresses.brokers().forEach(broker -> published.add(addresses.port(broker, Purpose.CLIENT)));
+        observed.forEach(node -> published.add(addresses.port(node, Purpose.DIRECT)));
         EngineContainer clients =
                 EngineContainer.start(network, images, Addresses.CLIENT, addresses.clientEngine(), published, seed);
         engines.put(Addresses.CLIENT, clients);
         engines.values().forEach(EngineContainer::awaitReady);
-        for (Node broker : addresses.brokers()) {
-            int port = addresses.port(broker, Purpose.DIRECT);
+        for (Node node : observed) {
+            int port = addresses.port(node, Purpose.DIRECT);
             clients.passThrough(
-                    "direct-to-" + broker.id(),
+                    "direct-to-" + node.id(),
                     new InetSocketAddress(addresses.clientEngine(), port),
-                    addresses.observerAddress(broker));
+                    addresses.observerAddress(node));
         }
     }
 

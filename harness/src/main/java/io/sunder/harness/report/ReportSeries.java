@@ -150,6 +150,9 @@ final class ReportSeries implements HistoryVisitor {
 
     @Override
     public void observed(Event event) {
+        if (event.isFromController()) {
+            return; // the brokers' metadata lags behind, so a mix of both sources would flap
+        }
         partitions.forEach((name, partition) -> {
             JsonNode observed = event.partitions().path(name);
             if (observed.has("leader")) {

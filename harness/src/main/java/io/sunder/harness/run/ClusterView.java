@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntToLongFunction;
 
 /** The state of each partition, merged from the metadata responses of several brokers. */
 public record ClusterView(SortedMap<String, ReportedState> partitions) {
@@ -107,9 +108,11 @@ public record ClusterView(SortedMap<String, ReportedState> partitions) {
 
     /**
      * Returns the value of an observer event, in which a missing leader is -1:
-     * {@code {"orders-0":{"leader":2,"epoch":5,"isr":[2,3],"reported-by":[2,3]},..}}.
+     * {@code {"orders-0":{"leader":2,"epoch":5,"isr":[2,3],"reported-by":[2,3],"as-of":17},..}}.
+     *
+     * @param requestEvents returns for a broker the next unused event index when its request was sent
      */
-    Map<String, Object> toEvent() {
+    Map<String, Object> toEvent(IntToLongFunction requestEvents) {
         Map<String, Object> event = new LinkedHashMap<>();
         partitions.forEach((name, reported) -> {
             PartitionView view = reported.state();
@@ -118,6 +121,10 @@ public record ClusterView(SortedMap<String, ReportedState> partitions) {
             fields.put("epoch", view.epoch());
             fields.put("isr", view.isr());
             fields.put("reported-by", reported.reporters());
+            reported.reporters().stream()
+                    .mapToLong(requestEvents::applyAsLong)
+                    .min()
+                    .ifPresent(oldest -> fields.put("as-of", oldest));
             event.put(name, fields);
         });
         return event;

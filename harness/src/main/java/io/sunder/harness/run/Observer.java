@@ -5,18 +5,15 @@ import io.sunder.harness.target.Target;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +33,8 @@ public final class Observer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
 
-    private record Response(long nanos, Map<String, PartitionView> states, Map<String, Long> served) {}
+    /** {@code asOfEvent} is the next unused event index when the request was sent. */
+    private record Response(long nanos, long asOfEvent, Map<String, PartitionView> states, Map<String, Long> served) {}
 
     private final List<ObserverConnection> connections = new ArrayList<>();
     private final Map<Integer, Response> responses = new ConcurrentHashMap<>();
@@ -45,6 +43,8 @@ public final class Observer implements AutoCloseable {
     private final LongSupplier nanoTime;
     private final Brokers brokers;
     private final Target.RecoveryCriterion recoveryCriterion;
+    /** Polling starts before the history is opened. */
+    private volatile LongSupplier nextIndex = () -> 0;
 
     /** Starts polling the brokers for the metadata of {@code topics}. {@code nanoTime} is a monotonic clock. */
     Observer(Brokers brokers, Target.RecoveryCriterion recoveryCriterion, List<String> topics, LongSupplier nanoTime) {
@@ -52,7 +52,7 @@ public final class Observer implements AutoCloseable {
         this.brokers = brokers;
         this.recoveryCriterion = recoveryCriterion;
         watched.addAll(topics);
-        this.threads = Executors.newScheduledThreadPool(2 * brokers.numbers().size() + 2, task -> {
+        this.threads = Executors.newScheduledThreadPool(2 * brokers.numbers().size() + 4, task -> {
             Thread thread = new Thread(task, "observer");
             thread.setDaemon(true);
             return thread;
@@ -70,45 +70,35 @@ public final class Observer implements AutoCloseable {
     }
 
     private void pollMetadata(int broker, ObserverConnection connection) {
+        long asOfEvent = nextIndex.getAsLong();
         connection.describe(List.copyOf(watched)).ifPresent(states -> {
             long received = nanoTime.getAsLong();
             boolean needsOffsets = recoveryCriterion == Target.RecoveryCriterion.SERVES;
             Map<String, Long> served = needsOffsets ? connection.served(states.keySet()) : Map.of();
-            responses.put(broker, new Response(received, states, served));
+            responses.put(broker, new Response(received, asOfEvent, states, served));
         });
     }
 
-    /** Starts passing the current view to {@code recorder} every {@link #INTERVAL}, even if it is empty. */
-    public void start(Consumer<ClusterView> recorder) {
-        repeat(INTERVAL, () -> recorder.accept(view()));
+    /** Starts recording the merged view every {@link #INTERVAL}, even if it is empty. */
+    void recordMetadata(RunJournal journal) {
+        nextIndex = journal::nextIndex;
+        repeat(INTERVAL, () -> {
+            Map<Integer, Response> fresh = fresh();
+            journal.observed(ClusterView.merge(states(fresh)).toEvent(broker -> fresh.get(broker).asOfEvent));
+        });
     }
 
-    /** Starts polling each broker for the log end offsets and high watermarks of its replicas, and reports changes. */
-    void watchOffsets(List<String> partitions, Consumer<Map<String, ?>> recorder) {
-        brokers.numbers().forEach(id -> {
-            ObserverConnection connection = connect(id);
-            Map<String, Map<String, Number>> last = new HashMap<>();
+    /** Starts recording the leader epoch, log end offset and high watermark of each replica. */
+    void recordReplicas(List<String> partitions, RunJournal journal) {
+        for (int broker : brokers.numbers()) {
+            ReplicaPoller poller = new ReplicaPoller(broker, connect(broker), partitions);
             repeat(OFFSETS_INTERVAL, () -> {
-                Map<String, Long> ends = connection.endOffsets(partitions);
-                Map<String, Long> highWatermarks = ends.isEmpty() ? Map.of() : connection.highWatermarks(ends);
-                Map<String, Map<String, Number>> changed = new TreeMap<>();
-                for (String partition : partitions) {
-                    Map<String, Number> fields = new LinkedHashMap<>(Map.of("replica", id));
-                    Optional.ofNullable(ends.get(partition))
-                            .ifPresent(end ->
-                                    fields.put("leo", Math.max(end, highWatermarks.getOrDefault(partition, end))));
-                    Optional.ofNullable(highWatermarks.get(partition))
-                            .ifPresent(highWatermark -> fields.put("hw", highWatermark));
-                    if ((ends.containsKey(partition) || last.containsKey(partition))
-                            && !fields.equals(last.put(partition, fields))) {
-                        changed.put(partition, fields);
-                    }
-                }
-                if (!changed.isEmpty()) {
-                    recorder.accept(changed);
+                Map<String, ?> states = poller.poll(journal.nextIndex());
+                if (!states.isEmpty()) {
+                    journal.replicas(states);
                 }
             });
-        });
+        }
     }
 
     /** Adds a topic to watch. The topic need not exist yet. */
@@ -116,14 +106,18 @@ public final class Observer implements AutoCloseable {
         watched.add(topic);
     }
 
+    boolean watches(String topic) {
+        return watched.contains(topic);
+    }
+
     /** Returns the latest view. */
     public ClusterView view() {
-        return ClusterView.merge(fresh());
+        return ClusterView.merge(states(fresh()));
     }
 
     /** Returns the latest state of a partition, or empty if no broker described it recently. */
     public Optional<PartitionView> partition(String partition) {
-        return ClusterView.merge(fresh(), partition);
+        return ClusterView.merge(states(fresh()), partition);
     }
 
     /** Returns whether a partition is known to meet the target's recovery criterion. */
@@ -164,14 +158,16 @@ public final class Observer implements AutoCloseable {
                 .max();
     }
 
-    private Map<Integer, Map<String, PartitionView>> fresh() {
-        Map<Integer, Map<String, PartitionView>> fresh = new HashMap<>();
-        responses.forEach((id, response) -> {
-            if (isFresh(response)) {
-                fresh.put(id, response.states());
-            }
-        });
+    private Map<Integer, Response> fresh() {
+        Map<Integer, Response> fresh = new HashMap<>(responses);
+        fresh.values().removeIf(response -> !isFresh(response));
         return fresh;
+    }
+
+    private static Map<Integer, Map<String, PartitionView>> states(Map<Integer, Response> responses) {
+        Map<Integer, Map<String, PartitionView>> states = new HashMap<>();
+        responses.forEach((broker, response) -> states.put(broker, response.states()));
+        return states;
     }
 
     private boolean isFresh(Response response) {

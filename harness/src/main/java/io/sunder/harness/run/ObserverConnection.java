@@ -20,6 +20,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchRequest;
@@ -38,6 +39,9 @@ import org.apache.kafka.common.requests.MetadataResponse;
 final class ObserverConnection implements Closeable {
     private static final short LIST_OFFSETS_VERSION = 5;
     private static final short FETCH_VERSION = 11;
+
+    /** A replica's end offset, and the leader epoch that the replica is in, if it reports one. */
+    record LogEnd(long offset, OptionalInt epoch) {}
 
     private final Brokers brokers;
     private final BrokerConnection connection;
@@ -101,22 +105,35 @@ final class ObserverConnection implements Closeable {
      * The request uses the debugging replica id, so followers respond too.
      */
     OptionalLong endOffset(String name) {
-        return endOffsets(List.of(name)).values().stream()
-                .mapToLong(Long::longValue)
+        return logEnds(List.of(name)).values().stream()
+                .mapToLong(LogEnd::offset)
                 .findFirst();
     }
 
     /** Returns the log end offsets of several local replicas, omitting those that are unavailable. */
-    Map<String, Long> endOffsets(Collection<String> partitions) {
+    Map<String, LogEnd> logEnds(Collection<String> partitions) {
         return endOffsets(partitions, ListOffsetsRequest.DEBUGGING_REPLICA_ID);
+    }
+
+    /** Returns the offsets of {@link #logEnds}. */
+    Map<String, Long> endOffsets(Collection<String> partitions) {
+        return offsets(logEnds(partitions));
     }
 
     /** Returns the end offsets that the broker reports to a consumer. */
     Map<String, Long> served(Collection<String> partitions) {
-        return partitions.isEmpty() ? Map.of() : endOffsets(partitions, ListOffsetsRequest.CONSUMER_REPLICA_ID);
+        return partitions.isEmpty()
+                ? Map.of()
+                : offsets(endOffsets(partitions, ListOffsetsRequest.CONSUMER_REPLICA_ID));
     }
 
-    private Map<String, Long> endOffsets(Collection<String> partitions, int replicaId) {
+    private static Map<String, Long> offsets(Map<String, LogEnd> ends) {
+        Map<String, Long> offsets = new HashMap<>();
+        ends.forEach((partition, end) -> offsets.put(partition, end.offset()));
+        return offsets;
+    }
+
+    private Map<String, LogEnd> endOffsets(Collection<String> partitions, int replicaId) {
         Map<TopicPartition, ListOffsetsPartition> requested = new HashMap<>();
         partitions.stream()
                 .map(PartitionNames::parse)
@@ -127,23 +144,35 @@ final class ObserverConnection implements Closeable {
                                 .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP)));
         var request = ListOffsetsRequest.Builder.forReplica(LIST_OFFSETS_VERSION, replicaId)
                 .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(requested));
-        Map<String, Long> ends = new HashMap<>();
+        Map<String, LogEnd> ends = new HashMap<>();
         send(request, ListOffsetsResponse.class).stream()
                 .flatMap(response -> response.topics().stream())
                 .forEach(topic -> topic.partitions().stream()
                         .filter(partition -> partition.errorCode() == 0)
                         .forEach(partition ->
-                                ends.put(topic.name() + "-" + partition.partitionIndex(), partition.offset())));
+                                ends.put(topic.name() + "-" + partition.partitionIndex(), logEnd(partition))));
         return ends;
     }
 
-    /** Returns the high watermarks of the broker's local replicas, from a fetch at the given end offsets (KIP-392). */
-    Map<String, Long> highWatermarks(Map<String, Long> ends) {
+    private static LogEnd logEnd(ListOffsetsPartitionResponse response) {
+        int epoch = response.leaderEpoch();
+        return new LogEnd(response.offset(), epoch < 0 ? OptionalInt.empty() : OptionalInt.of(epoch));
+    }
+
+    /**
+     * Returns the high watermarks of the broker's local replicas, from a fetch at the given end offsets (KIP-392).
+     * Omits replicas that are no longer in the given epoch.
+     */
+    Map<String, Long> highWatermarks(Map<String, LogEnd> ends) {
+        if (ends.isEmpty()) {
+            return Map.of();
+        }
         Map<TopicPartition, FetchRequest.PartitionData> requested =
                 new TreeMap<>(Comparator.comparing(TopicPartition::toString));
         ends.forEach((name, end) -> requested.put(
                 PartitionNames.parse(name),
-                new FetchRequest.PartitionData(Uuid.ZERO_UUID, end, -1, 1, Optional.empty())));
+                new FetchRequest.PartitionData(
+                        Uuid.ZERO_UUID, end.offset(), -1, 1, end.epoch().stream().boxed().findFirst())));
         Map<String, Long> highWatermarks = new HashMap<>();
         send(FetchRequest.Builder.forConsumer(FETCH_VERSION, 0, 0, requested).setMaxBytes(1), FetchResponse.class)
                 .stream()

@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.nemesis.FaultScheduler;
 import io.sunder.harness.report.Console;
 import io.sunder.histories.history.ExitCause;
 import io.sunder.histories.history.HistoryHeader;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
@@ -54,10 +56,22 @@ final class RunJournal implements AutoCloseable {
         return Duration.ofNanos(nanos());
     }
 
-    /** Records the observer's view. Called several times a second. */
-    synchronized void observed(ClusterView view) {
+    /** Returns the index that the next event will get. */
+    long nextIndex() {
+        return recorder.nextIndex();
+    }
+
+    /** Records the partition states in the brokers' metadata. Called several times a second. */
+    synchronized void observed(Map<String, ?> states) {
         if (!closed) {
-            recorder.observe(view.toEvent());
+            recorder.observe(states);
+        }
+    }
+
+    /** Records partition states that the controller has committed. */
+    synchronized void controller(Map<String, ?> states) {
+        if (!closed) {
+            recorder.observeController(states);
         }
     }
 
@@ -84,6 +98,21 @@ final class RunJournal implements AutoCloseable {
     void gone(String partition) {
         console.note(partition + " is gone: the cluster reports that it does not exist");
         recorder.observe(Map.of(partition, Map.of("exists", false)));
+    }
+
+    /** Returns the log for faults whose events are recorded as they happen. */
+    FaultScheduler.EventLog faultLog() {
+        return new FaultScheduler.EventLog() {
+            @Override
+            public void record(String kind, Map<String, Object> value) {
+                fault(kind, value);
+            }
+
+            @Override
+            public OptionalLong nextIndex() {
+                return OptionalLong.of(recorder.nextIndex());
+            }
+        };
     }
 
     /** Records that a fault was injected, took effect or was healed. */

@@ -134,8 +134,10 @@ public final class ScenarioRun {
         stop.setCleanupRequired(target.existingCluster().isPresent()
                 || scenario.faults().stream().anyMatch(spec -> spec.fault() instanceof CommandFault));
         try (ClusterAdmin admin = new ClusterAdmin(bed.brokers());
+                ControllerObserver controller = new ControllerObserver(bed.cluster());
                 Observer observer = new Observer(bed.brokers(), target.recoveryCriterion(), watched, clock::nanoTime)) {
             HistoryHeader header = prepare(bed, admin, topics, observer, directory, listener);
+            controller.skipToEnd();
             try (RunClients clients = new RunClients(context(directory));
                     RunJournal journal = new RunJournal(directory.history(), header, console, clock);
                     NodeJournal nodes = new NodeJournal(
@@ -145,8 +147,9 @@ public final class ScenarioRun {
                             clock::nanoTime,
                             journal::node)) {
                 observer.repeat(NodeJournal.POLL_INTERVAL, nodes::poll);
-                ServerLogs logs = recordClusterState(bed, observer, journal, directory);
+                ServerLogs logs = recordClusterState(bed, observer, controller, journal, directory);
                 new WorkloadPhase(context(directory), bed, admin, observer, journal, listener).execute(clients, nodes);
+                controller.poll(journal, observer::watches);
                 saveEvidence("the nodes' last log lines", () -> logs.poll(journal.elapsed()));
             }
         } finally {
@@ -191,9 +194,12 @@ public final class ScenarioRun {
     }
 
     /** Starts recording leaders, ISRs, replica offsets and server logs in the background. */
-    private ServerLogs recordClusterState(TestBed bed, Observer observer, RunJournal journal, RunDirectory directory) {
-        observer.start(journal::observed);
-        observer.watchOffsets(scenario.partitions(), journal::replicas);
+    private ServerLogs recordClusterState(
+            TestBed bed, Observer observer, ControllerObserver controller, RunJournal journal, RunDirectory directory) {
+        controller.poll(journal, observer::watches); // the initial states precede all operations
+        observer.repeat(ControllerObserver.INTERVAL, () -> controller.poll(journal, observer::watches));
+        observer.recordMetadata(journal);
+        observer.recordReplicas(scenario.partitions(), journal);
         ServerLogs logs = new ServerLogs(
                 directory.path(),
                 bed.logs(),
@@ -224,7 +230,7 @@ public final class ScenarioRun {
                 throw new RunException("the topics were created, but after " + TOPIC_READY_TIMEOUT.toSeconds()
                         + " s not every partition is ready ("
                         + YamlValue.keyword(settings.cluster().target().recoveryCriterion()) + "): "
-                        + observer.view().toEvent() + "; see " + directory.nodes());
+                        + observer.view() + "; see " + directory.nodes());
             }
             clock.sleep(TOPIC_POLL_INTERVAL.toNanos());
         }

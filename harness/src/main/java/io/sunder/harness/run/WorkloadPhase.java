@@ -112,7 +112,7 @@ final class WorkloadPhase {
                 faults::prepare,
                 roles,
                 signals,
-                journal::fault,
+                journal.faultLog(),
                 journal::elapsed,
                 fault -> run.clock().random(scenario.seed(), fault.hashCode()));
     }

@@ -1,5 +1,7 @@
 package io.sunder.harness.target;
 
+import io.sunder.harness.metadata.KafkaMetadataFormat;
+import io.sunder.harness.metadata.MetadataFormat;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -50,6 +52,11 @@ public sealed interface ApacheKafka extends JvmTarget {
     @Override
     default String family() {
         return "kafka";
+    }
+
+    @Override
+    default MetadataFormat metadataFormat() {
+        return new KafkaMetadataFormat();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.sunder.harness.target;
 
+import io.sunder.harness.metadata.BuiltInMetadataFormat;
+import io.sunder.harness.metadata.MetadataFormat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,6 +61,11 @@ public record BuiltInBroker() implements JvmTarget {
     public Server server() {
         return new Server(
                 "io.sunder.broker.TargetBroker", List.of("-Dorg.slf4j.simpleLogger.logFile=System.out"), 96, 96);
+    }
+
+    @Override
+    public MetadataFormat metadataFormat() {
+        return new BuiltInMetadataFormat();
     }
 
     @Override

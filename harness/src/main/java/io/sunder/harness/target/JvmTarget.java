@@ -1,5 +1,6 @@
 package io.sunder.harness.target;
 
+import io.sunder.harness.metadata.MetadataFormat;
 import io.sunder.harness.target.Target.NotReady;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -68,6 +69,9 @@ public interface JvmTarget extends Target {
     Server server();
 
     Image image();
+
+    /** Returns the encoding of the records in the controllers' metadata log. */
+    MetadataFormat metadataFormat();
 
     /**
      * Returns name patterns, with {@code *} as wildcard, of the replication and coordinator classes. A hunt measures

@@ -61,14 +61,14 @@ class ClusterViewTest {
     }
 
     @Test
-    void anObserverEventHasLeaderEpochIsrAndReporters() {
+    void anObserverEventHasLeaderEpochIsrReportersAndTheOldestRequest() {
         ClusterView view = ClusterView.merge(Map.of(
                 2, Map.of("a-0", new PartitionView(OptionalInt.of(2), 5, List.of(3, 2), List.of(1, 2, 3))),
                 3, Map.of("a-0", new PartitionView(OptionalInt.of(2), 5, List.of(2, 3), List.of(1, 2, 3)))));
 
         assertEquals(
-                "{a-0={leader=2, epoch=5, isr=[2, 3], reported-by=[2, 3]}}",
-                view.toEvent().toString());
+                "{a-0={leader=2, epoch=5, isr=[2, 3], reported-by=[2, 3], as-of=17}}",
+                view.toEvent(broker -> broker == 3 ? 17 : 40).toString());
     }
 
     @Test
@@ -76,6 +76,6 @@ class ClusterViewTest {
         ClusterView view = ClusterView.merge(
                 Map.of(1, Map.of("a-0", new PartitionView(OptionalInt.empty(), 6, List.of(1), List.of(1)))));
 
-        assertTrue(view.toEvent().toString().contains("leader=-1"));
+        assertTrue(view.toEvent(broker -> 0).toString().contains("leader=-1"));
     }
 }

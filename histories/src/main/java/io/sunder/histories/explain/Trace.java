@@ -155,7 +155,7 @@ final class Trace implements HistoryVisitor {
     public void observed(Event event) {
         lastTime = event.time();
         JsonNode entry = event.partitions().path(subject.partitionName());
-        if (entry.has("leader")) {
+        if (entry.has("leader") && !event.isFromController()) {
             String state = describeState(entry);
             if (!state.equals(lastState) && stateChanges.size() < MAX_STATE_CHANGES) {
                 stateChanges.add(new TimelineEntry(event.index(), event.time(), Kind.CLUSTER, "cluster: " + state));

@@ -201,6 +201,11 @@ public final class Event {
         return value;
     }
 
+    /** For an observer event, returns whether its states come from the controller and not from brokers' metadata. */
+    public boolean isFromController() {
+        return f.equals("controller");
+    }
+
     /** For an observer event, returns an object with one field per observed partition, or a missing node. */
     public JsonNode partitions() {
         JsonNode seen = value.filter(JsonNode::isObject).orElse(MissingNode.getInstance());

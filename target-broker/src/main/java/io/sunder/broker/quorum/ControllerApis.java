@@ -93,7 +93,7 @@ public final class ControllerApis {
         }
     }
 
-    /** Serves the metadata log to brokers, with long polling. */
+    /** Serves the metadata log to brokers and observers, with long polling. */
     private record MetadataFetchHandler(ControllerThread controller) implements RequestHandler {
         private static final short MIN_VERSION_WITH_TOPIC_IDS = 13;
 
@@ -118,10 +118,14 @@ public final class ControllerApis {
                     .thenApply(read -> Optional.of(response(requested, read)));
         }
 
-        private static AbstractResponse response(FetchRequestData.FetchPartition requested, KafkaBatches read) {
+        private AbstractResponse response(FetchRequestData.FetchPartition requested, KafkaBatches read) {
             FetchResponseData.PartitionData partition = new FetchResponseData.PartitionData()
                     .setPartitionIndex(requested.partition())
                     .setLogStartOffset(0)
+                    .setHighWatermark(controller.committedOffset())
+                    .setCurrentLeader(new FetchResponseData.LeaderIdAndEpoch()
+                            .setLeaderId(controller.nodeId())
+                            .setLeaderEpoch(controller.epoch()))
                     .setRecords(read.records());
             return FetchResponse.of(new FetchResponseData()
                     .setResponses(List.of(new FetchResponseData.FetchableTopicResponse()

@@ -86,6 +86,11 @@ public final class ControllerThread implements AutoCloseable {
         return log.epoch();
     }
 
+    /** Returns the offset after the last durable record, which is the high watermark of a single controller. */
+    public long committedOffset() {
+        return log.endOffset();
+    }
+
     /** Returns the controller's node id. */
     public int nodeId() {
         return log.meta().nodeId();

@@ -25,6 +25,8 @@ import org.apache.kafka.common.utils.Utils;
  * The binary format of metadata records: a format version, a record type, then the fields in declaration order as
  * written by {@link DataOutputStream}. Lists and maps are prefixed with their size. Version 1, which is read but not
  * written, lacks the original replicas of a reassignment.
+ *
+ * <p>The harness reads partition records too, in {@code BuiltInMetadataFormat}.
  */
 public final class MetadataFormat {
     private static final int VERSION = 2;

@@ -58,7 +58,11 @@ record OffsetQueries(BrokerCore core) {
         }
         if (request.replicaId() == ListOffsetsRequest.DEBUGGING_REPLICA_ID
                 && requested.timestamp() == ListOffsetsRequest.LATEST_TIMESTAMP) {
-            return response.setOffset(partition.get().log().endOffset());
+            return response.setOffset(partition.get().log().endOffset())
+                    .setLeaderEpoch(
+                            version < MIN_VERSION_WITH_LEADER_EPOCH
+                                    ? ListOffsetsResponse.UNKNOWN_EPOCH
+                                    : partition.get().state().leaderEpoch());
         }
         Partition.ListedOffset latest = partition.get().latestOffset(requested.currentLeaderEpoch());
         boolean earliest = List.of(ListOffsetsRequest.EARLIEST_TIMESTAMP, ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP)

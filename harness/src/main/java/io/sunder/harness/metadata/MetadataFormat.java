@@ -1,0 +1,13 @@
+package io.sunder.harness.metadata;
+
+import java.nio.ByteBuffer;
+
+/** The encoding of the records in a target's metadata log. */
+public sealed interface MetadataFormat permits KafkaMetadataFormat, BuiltInMetadataFormat {
+    /**
+     * Applies the value of one record to an image. Records that do not concern partitions are ignored.
+     *
+     * @throws RuntimeException if the record is malformed, has an unsupported version, or contradicts the image
+     */
+    void apply(ByteBuffer value, PartitionImage image);
+}

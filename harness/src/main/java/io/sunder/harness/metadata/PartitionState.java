@@ -1,0 +1,18 @@
+package io.sunder.harness.metadata;
+
+import java.util.List;
+
+/**
+ * The state of a partition in the controller's metadata log.
+ *
+ * @param leader the leader's node id, or -1 if there is none
+ * @param epoch the leader epoch
+ * @param isr the in-sync replicas, sorted
+ * @param elr the eligible leader replicas (KIP-966), sorted
+ */
+public record PartitionState(int leader, int epoch, List<Integer> isr, List<Integer> elr) {
+    public PartitionState {
+        isr = isr.stream().sorted().toList();
+        elr = elr.stream().sorted().toList();
+    }
+}

@@ -1,0 +1,89 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.cluster.BrokerCluster;
+import io.sunder.harness.metadata.MetadataLogFollower;
+import io.sunder.harness.metadata.MetadataLogFollower.Update;
+import io.sunder.harness.metadata.PartitionImage.Change;
+import io.sunder.harness.metadata.PartitionState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
+
+/** Records the partition states that the controller has committed. Does nothing if Sunder cannot read its log. */
+final class ControllerObserver implements AutoCloseable {
+    /** The interval between polls. No change is missed, but the history shows it up to this much later. */
+    static final Duration INTERVAL = Duration.ofMillis(150);
+
+    private final Optional<MetadataLogFollower> follower;
+
+    ControllerObserver(BrokerCluster cluster) {
+        this.follower = cluster.target()
+                .jvm()
+                .map(target -> MetadataLogFollower.of(cluster.controllerAddresses(), target.metadataFormat()));
+    }
+
+    /** Reads the log up to now without recording it. Changes from before the run do not belong in its history. */
+    synchronized void skipToEnd() {
+        follower.ifPresent(MetadataLogFollower::poll);
+    }
+
+    /** Records the changes since the last poll, and confirms the unchanged states of the watched topics. */
+    synchronized void poll(RunJournal journal, Predicate<String> watchedTopics) {
+        long asOfEvent = journal.nextIndex();
+        follower.flatMap(MetadataLogFollower::poll)
+                .ifPresent(update -> events(update, asOfEvent, watchedTopics).forEach(journal::controller));
+    }
+
+    /**
+     * Returns the values of the observer events for an update. A state that is new in this update has no {@code as-of},
+     * because it may have been committed after the poll started.
+     */
+    static List<Map<String, Map<String, Object>>> events(
+            Update update, long asOfEvent, Predicate<String> watchedTopics) {
+        List<Map<String, Map<String, Object>>> events = new ArrayList<>();
+        Set<TopicPartition> changed = new HashSet<>();
+        for (Change change : update.changes()) {
+            if (watchedTopics.test(change.partition().topic())) {
+                add(events, change.partition(), change.state());
+                changed.add(change.partition());
+            }
+        }
+        update.states().forEach((partition, state) -> {
+            if (watchedTopics.test(partition.topic()) && !changed.contains(partition)) {
+                if (update.afterGap()) {
+                    add(events, partition, state).put("gap", true);
+                } else if (update.upToDate()) {
+                    add(events, partition, state).put("as-of", asOfEvent);
+                }
+            }
+        });
+        return events;
+    }
+
+    /** Adds a state to the last event, or to a new one if that already has the partition. Returns its fields. */
+    private static Map<String, Object> add(
+            List<Map<String, Map<String, Object>>> events, TopicPartition partition, PartitionState state) {
+        if (events.isEmpty() || events.get(events.size() - 1).containsKey(partition.toString())) {
+            events.add(new LinkedHashMap<>());
+        }
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("leader", state.leader());
+        fields.put("epoch", state.epoch());
+        fields.put("isr", state.isr());
+        fields.put("elr", state.elr());
+        events.get(events.size() - 1).put(partition.toString(), fields);
+        return fields;
+    }
+
+    @Override
+    public void close() {
+        follower.ifPresent(MetadataLogFollower::close);
+    }
+}
