@@ -6,13 +6,11 @@ import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.OperationKind;
-import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import tools.jackson.databind.JsonNode;
 
 /**
  * A pass that collects the contents of a slice: the selected operations with their readers' assignments, all nemesis
@@ -28,7 +26,7 @@ final class Collector implements HistoryVisitor {
     private final List<SliceOperation> operations = new ArrayList<>();
     private final LongArrayList contextEvents = new LongArrayList();
     private final Long2ObjectOpenHashMap<SliceOperation> assignments = new Long2ObjectOpenHashMap<>();
-    private final Int2ObjectOpenHashMap<JsonNode> states = new Int2ObjectOpenHashMap<>();
+    private final ObserverRows observerRows = new ObserverRows();
 
     Collector(Predicate<SliceOperation> filter, Proof proof, HistoryIndex historyIndex) {
         this.filter = filter;
@@ -47,7 +45,9 @@ final class Collector implements HistoryVisitor {
 
     /** Returns the indexes of the selected nemesis, observer and rebalance events. */
     LongArrayList contextEvents() {
-        return contextEvents;
+        LongArrayList events = observerRows.events();
+        events.addAll(contextEvents);
+        return events;
     }
 
     @Override
@@ -99,25 +99,12 @@ final class Collector implements HistoryVisitor {
 
     @Override
     public void observed(Event event) {
-        boolean changed = false;
-        for (int partition : proof.partitions()) {
-            JsonNode state =
-                    event.partitions().get(historyIndex.partition(partition).name());
-            if (state != null && (state.has("replica") ? state.has("at") : changed(partition, state))) {
-                changed = true;
-            }
-        }
-        if (changed) {
+        if (event.f().equals("node")) {
             contextEvents.add(event.index());
+            return;
         }
-    }
-
-    private boolean changed(int partition, JsonNode state) {
-        JsonNode before = states.put(partition, state);
-        return before == null
-                || !before.path("leader").equals(state.path("leader"))
-                || !before.path("epoch").equals(state.path("epoch"))
-                || !before.path("isr").equals(state.path("isr"))
-                || !before.path("elr").equals(state.path("elr"));
+        for (int partition : proof.partitions()) {
+            observerRows.add(event, historyIndex.partition(partition).name());
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.sunder.histories.check.HistoryIndex;
 import io.sunder.histories.history.HistoryLines;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ final class SliceWriter implements HistoryLines.Visitor {
     private final Selection selection;
     private final HistoryIndex historyIndex;
     private final ObjectNode origin;
+    private final PolledEpochs epochs = new PolledEpochs();
     private long leftOut;
     private boolean originWritten;
 
@@ -59,10 +61,17 @@ final class SliceWriter implements HistoryLines.Visitor {
     @Override
     public void event(long index, byte[] bytes, int length) throws IOException {
         if (!selection.keepsEvent(index)) {
+            if (new String(bytes, 0, length, StandardCharsets.ISO_8859_1).contains(PolledEpochs.FIELD)) {
+                epochs.follow(MAPPER.readTree(bytes, 0, length), (partition, value) -> false);
+            }
             return;
         }
         ObjectNode event = (ObjectNode) MAPPER.readTree(bytes, 0, length);
-        boolean changed = carriesRecords(event) && removeUnselected(event);
+        boolean changed = false;
+        if (carriesRecords(event)) {
+            boolean restated = restateEpochs(event);
+            changed = removeUnselected(event) || restated;
+        }
         if (!originWritten) {
             originWritten = true;
             line(event.set("slice", origin));
@@ -72,6 +81,15 @@ final class SliceWriter implements HistoryLines.Visitor {
             out.write(bytes, 0, length);
             out.write('\n');
         }
+    }
+
+    /** Replaces the event's leader epochs with those of the selected records, and returns whether they differ. */
+    private boolean restateEpochs(ObjectNode event) {
+        ObjectNode restated = epochs.follow(event, this::keeps);
+        if (restated.isEmpty()) {
+            return event.remove(PolledEpochs.FIELD) != null;
+        }
+        return !restated.equals(event.replace(PolledEpochs.FIELD, restated));
     }
 
     private static boolean carriesRecords(ObjectNode event) {
