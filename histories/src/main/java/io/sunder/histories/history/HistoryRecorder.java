@@ -263,7 +263,21 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     public long okEndOffsets(int process, Map<String, Long> offsets) {
-        return append(offsets(startEvent(process, EventType.OK, OperationKind.END_OFFSETS), offsets));
+        return okEndOffsets(process, offsets, Map.of());
+    }
+
+    /** Records end offsets, with the epoch of the responding leader for those partitions where it is known. */
+    public long okEndOffsets(int process, Map<String, Long> offsets, Map<String, Integer> leaderEpochs) {
+        LineBuffer tail = offsets(startEvent(process, EventType.OK, OperationKind.END_OFFSETS), offsets);
+        if (!leaderEpochs.isEmpty()) {
+            tail.put(',').putString("leader-epochs").put(':').put('{');
+            leaderEpochs.forEach((partition, epoch) -> tail.next()
+                    .put(encoded(partition))
+                    .put(':')
+                    .put(JSON.writeValueAsBytes(List.of(List.of(epoch, offsets.get(partition))))));
+            tail.put('}');
+        }
+        return append(tail);
     }
 
     public long completeEndOffsets(EventType failOrInfo, int process, List<String> partitions, @Nullable String error) {

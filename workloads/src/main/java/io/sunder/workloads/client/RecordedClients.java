@@ -7,11 +7,13 @@ import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -129,6 +131,15 @@ public final class RecordedClients {
                 ClientDefaults.member(bootstrapServers, id("transactor"), consumerProperties));
         return new TransactionSession(
                 pair.producer(), new RecordedConsumer(pair.consumer(), recording, consumed), mistake, recording);
+    }
+
+    /** Returns the isolation level of the consumers. */
+    public IsolationLevel isolation() {
+        Object level = ClientDefaults.consumer(bootstrapServers, "", consumerProperties, Optional.empty())
+                .get(ConsumerConfig.ISOLATION_LEVEL_CONFIG);
+        return String.valueOf(level).trim().equalsIgnoreCase("read_committed")
+                ? IsolationLevel.READ_COMMITTED
+                : IsolationLevel.READ_UNCOMMITTED;
     }
 
     /** Opens the consumer for the final read. */

@@ -5,6 +5,7 @@ import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.ClientErrors;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.GroupDeliveries;
+import io.sunder.workloads.client.LeaderEndOffsets;
 import io.sunder.workloads.client.RecordedClients;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
 import io.sunder.workloads.client.Recording;
@@ -53,6 +54,7 @@ public final class RunningWorkload implements AutoCloseable {
     private final List<ReplicaReader> replicaReaders = new ArrayList<>();
     private final List<Thread> sending = new CopyOnWriteArrayList<>();
     private final List<Thread> reading = new CopyOnWriteArrayList<>();
+    private final LeaderEndOffsets leaderEndOffsets;
     private final boolean transactional;
     private volatile Optional<FinalReader> finalReader = Optional.empty();
     private volatile boolean closing;
@@ -118,6 +120,8 @@ public final class RunningWorkload implements AutoCloseable {
                 settings.get(Workload.PRODUCER),
                 settings.get(Workload.CONSUMER),
                 recording);
+        this.leaderEndOffsets = new LeaderEndOffsets(
+                cluster.brokers().stream().map(BrokerAddress::address).toList(), clients.isolation());
         Workload workload = settings.kind();
         Workload.Context run = new Workload.Context(
                 settings,
@@ -252,6 +256,9 @@ public final class RunningWorkload implements AutoCloseable {
                 clock,
                 () -> closing);
         finalReader = Optional.of(reader);
+        if (!closing) {
+            leaderEndOffsets.request(recording, recording.records().without(deleted));
+        }
         FinalReader.Extent read = reader.read(timeout);
         if (!closing) {
             replicaReaders.forEach(ReplicaReader::readFully);
