@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -82,12 +83,23 @@ class FaultSchedulerTest {
     }
 
     @Test
+    void theEndEventHasTheIndexFromBeforeTheHeal() {
+        hooks.put("heal", () -> events.add("an event during the heal"));
+        hasEffect = true;
+        start(at("f1", 0, 250));
+        clock.runUntilMs(5000);
+
+        assertEquals("an event during the heal", events.get(2));
+        assertEquals(2L, value("f1 end").get("heal-invoked"));
+    }
+
+    @Test
     void aFaultWithoutEffectHasNoWitness() {
         start(at("f1", 0, 250));
         clock.runUntilMs(5000);
 
         assertEquals(List.of("0 f1 begin", "250 f1 end"), events);
-        assertEquals(Map.of("id", "f1", "targets", List.of("broker-1"), "phase", "end"), value("f1 end"));
+        assertEquals(Map.of("id", "f1", "targets", List.of("broker-1"), "phase", "end", "heal-invoked", 1L), value("f1 end"));
     }
 
     @Test
@@ -446,7 +458,17 @@ class FaultSchedulerTest {
                     hook("acknowledged");
                     return acknowledged;
                 },
-                (kind, value) -> write(value),
+                new FaultScheduler.EventLog() {
+                    @Override
+                    public void record(String kind, Map<String, Object> value) {
+                        write(value);
+                    }
+
+                    @Override
+                    public OptionalLong nextIndex() {
+                        return OptionalLong.of(events.size());
+                    }
+                },
                 id -> new SplittableRandom(1));
     }
 

@@ -1,0 +1,45 @@
+package io.sunder.harness.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.metadata.MetadataLogFollower.Update;
+import io.sunder.harness.metadata.PartitionImage.Change;
+import io.sunder.harness.metadata.PartitionState;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+
+class ControllerObserverTest {
+    private static final TopicPartition WATCHED = new TopicPartition("a", 0);
+    private static final PartitionState OLD = new PartitionState(1, 4, List.of(1), List.of(2));
+    private static final PartitionState NEW = new PartitionState(2, 5, List.of(2), List.of());
+    private static final Map<TopicPartition, PartitionState> STATES =
+            Map.of(WATCHED, NEW, new TopicPartition("unwatched", 0), OLD);
+
+    @Test
+    void eachChangeIsAnEventWithoutAsOf() {
+        assertEquals(
+                "[{a-0={leader=1, epoch=4, isr=[1], elr=[2]}}, {a-0={leader=2, epoch=5, isr=[2], elr=[]}}]",
+                events(new Update(List.of(new Change(WATCHED, OLD), new Change(WATCHED, NEW)), STATES, false, true)));
+    }
+
+    @Test
+    void anUnchangedStateIsRepeatedOnlyIfItIsProvenToBeTheLatest() {
+        assertEquals(
+                "[{a-0={leader=2, epoch=5, isr=[2], elr=[], as-of=17}}]",
+                events(new Update(List.of(), STATES, false, true)));
+        assertEquals("[]", events(new Update(List.of(), STATES, false, false)));
+    }
+
+    @Test
+    void aStateAfterAGapIsMarked() {
+        assertEquals(
+                "[{a-0={leader=2, epoch=5, isr=[2], elr=[], gap=true}}]",
+                events(new Update(List.of(), STATES, true, true)));
+    }
+
+    private static String events(Update update) {
+        return ControllerObserver.events(update, 17, "a"::equals).toString();
+    }
+}
