@@ -44,7 +44,7 @@ public final class MetadataLogFollower implements AutoCloseable {
     private record Leader(ControllerConnection connection, Reply reply, boolean confirmed) {}
 
     private final List<ControllerConnection> controllers;
-    private final MetadataFormat format;
+    private final MetadataDecoder decoder;
     /** The order in which to query the controllers: the last leader first, and unresponsive ones last. */
     private final List<ControllerConnection> order;
 
@@ -53,19 +53,19 @@ public final class MetadataLogFollower implements AutoCloseable {
     private boolean loading = true;
     private boolean failed;
 
-    MetadataLogFollower(List<? extends ControllerConnection> controllers, MetadataFormat format) {
+    MetadataLogFollower(List<? extends ControllerConnection> controllers, MetadataDecoder decoder) {
         this.controllers = List.copyOf(controllers);
         this.order = new ArrayList<>(controllers);
-        this.format = format;
+        this.decoder = decoder;
     }
 
     /** Creates a follower that connects lazily. {@code voters} has the address of every controller, by node id. */
-    public static MetadataLogFollower of(Map<Integer, InetSocketAddress> voters, MetadataFormat format) {
+    public static MetadataLogFollower of(Map<Integer, InetSocketAddress> voters, MetadataDecoder decoder) {
         return new MetadataLogFollower(
                 voters.entrySet().stream()
                         .map(voter -> new ControllerConnection(voter.getKey(), voter.getValue()))
                         .toList(),
-                format);
+                decoder);
     }
 
     /**
@@ -176,7 +176,7 @@ public final class MetadataLogFollower implements AutoCloseable {
     private void apply(RecordBatch batch) {
         batch.ensureValid();
         if (!batch.isControlBatch()) {
-            batch.forEach(entry -> format.apply(entry.value(), image));
+            batch.forEach(entry -> decoder.apply(entry.value(), image));
         }
     }
 

@@ -26,7 +26,7 @@ final class ControllerObserver implements AutoCloseable {
     ControllerObserver(BrokerCluster cluster) {
         this.follower = cluster.target()
                 .jvm()
-                .map(target -> MetadataLogFollower.of(cluster.controllerAddresses(), target.metadataFormat()));
+                .map(target -> MetadataLogFollower.of(cluster.controllerAddresses(), target.metadataDecoder()));
     }
 
     /** Reads the log up to now without recording it. Changes from before the run do not belong in its history. */

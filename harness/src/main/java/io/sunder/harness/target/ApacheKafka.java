@@ -1,7 +1,7 @@
 package io.sunder.harness.target;
 
-import io.sunder.harness.metadata.KafkaMetadataFormat;
-import io.sunder.harness.metadata.MetadataFormat;
+import io.sunder.harness.metadata.KafkaMetadataDecoder;
+import io.sunder.harness.metadata.MetadataDecoder;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -55,8 +55,8 @@ public sealed interface ApacheKafka extends JvmTarget {
     }
 
     @Override
-    default MetadataFormat metadataFormat() {
-        return new KafkaMetadataFormat();
+    default MetadataDecoder metadataDecoder() {
+        return new KafkaMetadataDecoder();
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.sunder.harness.target;
 
-import io.sunder.harness.metadata.BuiltInMetadataFormat;
-import io.sunder.harness.metadata.MetadataFormat;
+import io.sunder.harness.metadata.BuiltInMetadataDecoder;
+import io.sunder.harness.metadata.MetadataDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,8 +64,8 @@ public record BuiltInBroker() implements JvmTarget {
     }
 
     @Override
-    public MetadataFormat metadataFormat() {
-        return new BuiltInMetadataFormat();
+    public MetadataDecoder metadataDecoder() {
+        return new BuiltInMetadataDecoder();
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.sunder.harness.target;
 
-import io.sunder.harness.metadata.MetadataFormat;
+import io.sunder.harness.metadata.MetadataDecoder;
 import io.sunder.harness.target.Target.NotReady;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -70,8 +70,8 @@ public interface JvmTarget extends Target {
 
     Image image();
 
-    /** Returns the encoding of the records in the controllers' metadata log. */
-    MetadataFormat metadataFormat();
+    /** Returns the decoder for the records in the controllers' metadata log. */
+    MetadataDecoder metadataDecoder();
 
     /**
      * Returns name patterns, with {@code *} as wildcard, of the replication and coordinator classes. A hunt measures

@@ -25,7 +25,7 @@ class MetadataLogFollowerTest {
     private final FakeController second = new FakeController(102);
     private final FakeController third = new FakeController(103);
     private final MetadataLogFollower follower =
-            new MetadataLogFollower(List.of(first, second, third), new KafkaMetadataFormat());
+            new MetadataLogFollower(List.of(first, second, third), new KafkaMetadataDecoder());
 
     @BeforeEach
     void createTopic() {

@@ -26,7 +26,7 @@ import org.apache.kafka.common.utils.Utils;
  * written by {@link DataOutputStream}. Lists and maps are prefixed with their size. Version 1, which is read but not
  * written, lacks the original replicas of a reassignment.
  *
- * <p>The harness reads partition records too, in {@code BuiltInMetadataFormat}.
+ * <p>The harness reads partition records too, in {@code BuiltInMetadataDecoder}.
  */
 public final class MetadataFormat {
     private static final int VERSION = 2;

@@ -2,8 +2,8 @@ package io.sunder.harness.metadata;
 
 import java.nio.ByteBuffer;
 
-/** The encoding of the records in a target's metadata log. */
-public sealed interface MetadataFormat permits KafkaMetadataFormat, BuiltInMetadataFormat {
+/** Decodes the records in a target's metadata log. */
+public sealed interface MetadataDecoder permits KafkaMetadataDecoder, BuiltInMetadataDecoder {
     /**
      * Applies the value of one record to an image. Records that do not concern partitions are ignored.
      *

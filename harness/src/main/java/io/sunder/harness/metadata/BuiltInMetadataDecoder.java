@@ -15,7 +15,7 @@ import org.apache.kafka.common.utils.Utils;
  * The metadata records of the built-in broker, as {@code io.sunder.broker.quorum.MetadataFormat} writes them. The
  * harness does not have the broker's classes, so it reads the leading fields of two record types itself.
  */
-public final class BuiltInMetadataFormat implements MetadataFormat {
+public final class BuiltInMetadataDecoder implements MetadataDecoder {
     private static final int VERSION = 2;
     private static final int TOPIC_REMOVED = 3;
     private static final int PARTITION = 4;

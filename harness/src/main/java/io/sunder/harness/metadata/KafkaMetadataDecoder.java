@@ -19,7 +19,7 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
  * The metadata records of Apache Kafka (KIP-631): a frame version, a record type and a record version, followed by the
  * message. Only the types that concern partitions are parsed, so a newer Kafka may add other types.
  */
-public final class KafkaMetadataFormat implements MetadataFormat {
+public final class KafkaMetadataDecoder implements MetadataDecoder {
     private static final int FRAME_VERSION = 1;
 
     /** The leader in a {@link PartitionChangeRecord} that does not start a new leader epoch. */
