@@ -72,7 +72,7 @@ class ArchitectureTest {
     void onlyDirectBrokerConnectionsUseTheWireProtocol() {
         noClasses()
                 .that()
-                .haveNameNotMatching(".*(Replica|Broker)Connection")
+                .haveNameNotMatching(".*(ReplicaConnection|BrokerConnection|LeaderEndOffsets)")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
                         "org.apache.kafka.common.protocol..",
