@@ -105,7 +105,12 @@ final class RunEnd {
         bed.mesh().resetAll();
         BrokerCluster cluster = bed.cluster();
         for (Node node : cluster.nodes()) {
-            restore(node, cluster.state(node.id())).ifPresent(problems::add);
+            NodeState state = cluster.state(node.id());
+            if (state == NodeState.CRASHED) {
+                problems.add(node.name() + " exited unexpectedly; its log: "
+                        + cluster.node(node.id()).files().log());
+            }
+            restore(node, state).ifPresent(problems::add);
         }
         nemesis.close();
         console.progress("healed; waiting for the cluster to recover");
