@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "  sunder export latest --format csv -o records.csv",
             "  sunder export history.jsonl --format edn | less",
             "",
-            "jsonl and edn keep every field. docs/reference/import-export.md lists the columns of csv."
+            "Every format can be imported again. docs/reference/import-export.md lists the columns of csv."
         })
 final class ExportCommand implements Runnable {
     @Parameters(paramLabel = "HISTORY", description = "A history file, or a run such as latest; - is standard input.")

@@ -44,8 +44,14 @@ final class ImportCommand implements Runnable {
     @Option(
             names = "--read-back",
             paramLabel = "FILE",
-            description = "A file of values that were read back, one per line; may be repeated.")
+            description = "A file of all values in the topic, one per line; an acknowledged value that is missing is lost. May be repeated.")
     private List<Path> readBack = new ArrayList<>();
+
+    @Option(
+            names = "--partial-read-back",
+            paramLabel = "FILE",
+            description = "Like --read-back, for a read that may have stopped early; a missing value gives unknown.")
+    private List<Path> partialReadBack = new ArrayList<>();
 
     @Option(
             names = {"-o", "--output"},
@@ -75,7 +81,7 @@ final class ImportCommand implements Runnable {
     @Override
     public void run() {
         List<Path> all =
-                Stream.of(files, acknowledged, readBack).flatMap(List::stream).toList();
+                Stream.of(files, acknowledged, readBack, partialReadBack).flatMap(List::stream).toList();
         if (all.isEmpty()) {
             throw new UsageException("nothing to import; give a FILE, or --acknowledged and --read-back");
         }
@@ -83,7 +89,7 @@ final class ImportCommand implements Runnable {
             throw new UsageException("standard input can be read only once");
         }
         HistoryImport.Sources sources =
-                new HistoryImport.Sources(sources(files), sources(acknowledged), sources(readBack));
+                new HistoryImport.Sources(sources(files), sources(acknowledged), sources(readBack), sources(partialReadBack));
         ObjectNode contractFields = UsageException.wrapInvalid(() -> ContractJson.parseFields(NameValue.map(contract)));
         OutputFile.write(output, out -> {
             HistoryImport.Result result = HistoryImport.run(sources, contractFields, out);

@@ -153,7 +153,7 @@ class HistoryCommandsTest {
         assertEquals(ExitCode.VALID, checked.exitCode);
         assertTrue(checked.out.contains("\"acks\":\"1\",\"idempotence\":false"), checked.out);
         Ended csv = sunder("export", back, "--format", "csv");
-        assertTrue(csv.out.endsWith("read,a,0,1,ok,2,poll,2,3,0,0\n"), csv.out);
+        assertTrue(csv.out.endsWith("read,a,0,1,ok,2,poll,2,3,0,0,\n"), csv.out);
     }
 
     @Test

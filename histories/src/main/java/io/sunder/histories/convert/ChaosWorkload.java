@@ -33,6 +33,11 @@ final class ChaosWorkload extends ClientLog {
     }
 
     @Override
+    boolean logsPayloads() {
+        return false;
+    }
+
+    @Override
     Reader reader(List<String> start) {
         return new Workload();
     }
@@ -103,7 +108,7 @@ final class ChaosWorkload extends ClientLog {
                 case "log" -> log(arguments);
                 case "event" -> sink -> sink.fault(String.join(" ", arguments), "");
                 case "violation" ->
-                    sink -> sink.note("the workload itself found a violation: " + String.join(" ", arguments));
+                    sink -> sink.alarm("violation " + String.join(" ", arguments));
                 default ->
                     throw new MalformedEventException("has the unknown action '" + action + "': only logs of the"
                             + " workloads reads_writes, rw_subscribe and tx_subscribe can be imported");

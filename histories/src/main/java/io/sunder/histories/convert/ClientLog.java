@@ -15,6 +15,11 @@ abstract non-sealed class ClientLog extends ImportFormat {
     /** Creates a reader for one file. The file's first lines may determine how the others are parsed. */
     abstract Reader reader(List<String> firstLines);
 
+    /** Returns whether the values in the log are the payloads of the records, and not other identifiers. */
+    boolean logsPayloads() {
+        return true;
+    }
+
     /** Reads one file from its first line to its last. */
     interface Reader {
         /**
@@ -77,10 +82,21 @@ abstract non-sealed class ClientLog extends ImportFormat {
             records = 0;
         }
 
+        /** Reports a record of which only the value is known. */
+        void listed(ImportListener listener, String value) {
+            if (records++ == MAX_POLL_RECORDS) {
+                listener.polled(consumer);
+                records = 1;
+            }
+            listener.listedAsRead(consumer, value);
+        }
+
         void read(ImportListener listener, String partition, long offset, String value) {
             Long before = last.put(partition, offset);
             boolean rewound = before != null && offset != ImportListener.NO_OFFSET && offset <= before;
-            if (records == MAX_POLL_RECORDS || rewound) {
+            // A skip between two polls may be due to a rebalance, so an assumed boundary must not hide one.
+            boolean skips = before != null && offset > before + 1;
+            if (records >= (skips ? 2 : 1) * MAX_POLL_RECORDS || rewound) {
                 listener.polled(consumer);
                 records = 0;
             }

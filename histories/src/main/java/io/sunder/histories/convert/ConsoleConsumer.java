@@ -2,7 +2,9 @@ package io.sunder.histories.convert;
 
 import io.sunder.histories.convert.ClientLog.PollGrouper;
 import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.ValueIds;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,9 +20,6 @@ final class ConsoleConsumer extends ClientLog {
     private static final Pattern FIRST = Pattern.compile(FIELD + "(.+?)" + FIELD + ".*");
 
     private static final Pattern BEGINNING = Pattern.compile(FIELD + "(?:\\D.*)?");
-    /** Matches log messages of the tool and its clients, if they were written to the same file. */
-    private static final Pattern LOGGING =
-            Pattern.compile("\\[\\d{4}-\\d\\d-\\d\\d .*|Processed a total of \\d+ messages");
 
     ConsoleConsumer() {
         super(
@@ -32,11 +31,11 @@ final class ConsoleConsumer extends ClientLog {
 
     @Override
     public boolean matches(List<String> firstLines) {
-        return firstLines.stream()
-                .filter(line -> !LOGGING.matcher(line).matches())
-                .findFirst()
-                .filter(line -> BEGINNING.matcher(line).matches())
-                .isPresent();
+        return firstLines.stream().anyMatch(ConsoleConsumer::isRecord);
+    }
+
+    private static boolean isRecord(String line) {
+        return BEGINNING.matcher(line.stripLeading()).matches();
     }
 
     @Override
@@ -48,10 +47,12 @@ final class ConsoleConsumer extends ClientLog {
         private final PollGrouper polls = new PollGrouper("consumer");
         private final Pattern line;
         private final boolean hasRecordKeys;
+        private boolean started;
 
         Records(List<String> firstLines) {
             List<String> recordLines = firstLines.stream()
-                    .filter(text -> !LOGGING.matcher(text).matches())
+                    .filter(ConsoleConsumer::isRecord)
+                    .map(String::stripLeading)
                     .toList();
             Matcher first = FIRST.matcher(recordLines.get(0));
             String separator = Pattern.quote(first.matches() ? first.group(1) : "\t");
@@ -71,10 +72,13 @@ final class ConsoleConsumer extends ClientLog {
         }
 
         @Override
-        public Optional<Entry> read(String text) {
-            if (LOGGING.matcher(text).matches()) {
+        public Optional<Entry> read(String printed) {
+            // After the first record, unknown text may be a part of a value.
+            if (!isRecord(printed) && (!started || ToolNotices.matches(printed))) {
                 return Optional.empty();
             }
+            started = true;
+            String text = printed.stripLeading();
             Matcher found = line.matcher(text);
             if (!BEGINNING.matcher(text).matches() || !found.matches()) {
                 throw new MalformedEventException("is not a kafka-console-consumer record: expected fields such as"
@@ -82,20 +86,24 @@ final class ConsoleConsumer extends ClientLog {
             }
             boolean hasPosition = found.group("partition") != null && found.group("offset") != null;
             long offset = hasPosition ? Long.parseLong(found.group("offset")) : ImportListener.NO_OFFSET;
-            String topicPartition = ImportListener.UNNAMED_TOPIC + "-" + (hasPosition ? found.group("partition") : "0");
+            String topicPartition = ImportListener.UNNAMED_TOPIC + "-" + found.group("partition");
             boolean noKey = !hasRecordKeys && found.group("key") != null; // the value contains the separator
             String valueText = noKey ? text.substring(found.start("key")) : found.group("value");
-            String value = valueText.equals("null") && hasPosition ? JsonLine.tombstone(offset) : valueText;
+            String value = valueText.equals("null") && hasPosition ? ValueIds.tombstone(offset) : valueText;
+            String recordKey = hasRecordKeys ? Objects.requireNonNullElse(found.group("key"), "null") : "null";
             long millis = found.group("time") == null ? -1 : Long.parseLong(found.group("time"));
             long nanos = millis < 0 ? Entry.UNTIMED : millis * Entry.NANOS_PER_MS;
             String assignment = found.group("delivery") == null ? "subscribe" : "share";
             return Entry.read(nanos, "consumer", sink -> {
-                if (!hasPosition) {
-                    sink.note("record(s) have no partition and offset, so their order is not checked");
-                }
                 sink.contractField("assignment", assignment);
                 sink.contractField("isolation", "read_uncommitted"); // the tool's default
-                polls.read(sink, topicPartition, offset, value);
+                if (hasPosition) {
+                    sink.recordKey(topicPartition, offset, recordKey.equals("null") ? "" : recordKey);
+                    polls.read(sink, topicPartition, offset, value);
+                } else {
+                    sink.note("record(s) have no partition and offset, so their order is not checked");
+                    polls.listed(sink, value);
+                }
             });
         }
     }

@@ -1,33 +1,41 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.convert.ImportListener.ReplicaDump;
-import io.sunder.histories.convert.ImportListener.ReplicaDump.Epoch;
-import io.sunder.histories.convert.ImportedEvents.Polled;
+import io.sunder.histories.convert.DumpedReplica.Content;
+import io.sunder.histories.convert.DumpedReplica.DumpedRecord;
+import io.sunder.histories.convert.DumpedReplica.Epoch;
 import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.TransactionEntry;
+import io.sunder.histories.history.ValueIds;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Imports the output of {@code kafka-dump-log}: one line per batch and, with {@code --print-data-log}, one per record.
- * Each file belongs to one node, and the segments of a partition in it form one log. Without record data, the batch
- * checksum substitutes for the value, because replicas copy batches unchanged.
+ * Without record data, the batch checksum substitutes for the value, because replicas copy batches unchanged.
  */
 final class DumpedLog extends ClientLog {
     private static final String DUMPING = "Dumping ";
     private static final Pattern SEGMENT =
-            Pattern.compile("Dumping (?:.*[/\\\\])?(.+-\\d+)(?:\\.[^/\\\\]*)?[/\\\\]\\d+\\.log");
+            Pattern.compile("Dumping (.*[/\\\\])?(.+-\\d+)(?:\\.[^/\\\\]*)?[/\\\\]\\d+\\.log");
+    private static final Pattern OTHER_FILE = Pattern.compile("Dumping .*(?:\\d{20}\\.(?!log$)\\w+|checkpoint|metadata)");
     private static final Pattern START = Pattern.compile("(?:Log s|S)tarting offset: (\\d+)");
-    private static final Pattern BATCH = Pattern.compile("baseOffset: (\\d+) lastOffset: (\\d+) count: (\\d+) .*?"
-            + "partitionLeaderEpoch: (-?\\d+) .*?isControl: (true|false) .*?crc: (\\d+) isvalid: (true|false).*");
+    private static final Pattern BATCH = Pattern.compile("baseOffset: (?<first>\\d+) lastOffset: (?<last>\\d+)"
+            + " count: (?<count>\\d+) .*?producerId: (?<producer>-?\\d+) .*?partitionLeaderEpoch: (?<epoch>-?\\d+)"
+            + " .*?isTransactional: (?<transactional>true|false) .*?isControl: (?<control>true|false)"
+            + " .*?crc: (?<crc>\\d+) isvalid: (?<valid>true|false).*");
     private static final Pattern RECORD = Pattern.compile(
-            "\\| offset: (\\d+) .*?value[sS]ize: (-?\\d+) .*?headerKeys: \\[[^]]*](?:.*? payload: (.*)|.*)");
-    private static final Pattern REMARK = Pattern.compile(
-            "Non-consecutive offsets in .*| +\\d+ is followed by \\d+|Found \\d+ invalid bytes .*|SLF4J.*");
+            "\\| offset: (?<offset>\\d+) .*?value[sS]ize: (?<size>-?\\d+) .*?headerKeys: \\[.*?]"
+                    + "(?: endTxnMarker: (?<marker>COMMIT|ABORT).*"
+                    + "|(?: key: (?<key>.*?))?(?: payload: ?(?<payload>.*))?| .*)",
+            Pattern.DOTALL);
+    private static final Pattern REMARK = Pattern.compile("Non-consecutive offsets in .*|\\d+ is followed by \\d+"
+            + "|Found \\d+ invalid bytes .*|Ignoring unknown file .*");
+    private static final char UNDECODABLE = '\uFFFD';
     private static final int MAX_RECORDS = 5_000_000;
 
     DumpedLog() {
@@ -38,143 +46,201 @@ final class DumpedLog extends ClientLog {
     }
 
     @Override
-    public boolean matches(List<String> start) {
-        return start.stream().anyMatch(line -> line.startsWith(DUMPING))
-                && start.stream().anyMatch(line -> START.matcher(line).matches());
+    public boolean matches(List<String> firstLines) {
+        List<String> lines = firstLines.stream().map(String::strip).toList();
+        return lines.stream().anyMatch(line -> line.startsWith(DUMPING))
+                && lines.stream()
+                        .anyMatch(line -> START.matcher(line).matches()
+                                || OTHER_FILE.matcher(line).matches());
     }
 
     @Override
-    Reader reader(List<String> start) {
+    Reader reader(List<String> firstLines) {
         return new Dump();
     }
 
-    /** A log that is assembled from its segments. */
-    private static final class Log {
-        private final long start;
-        private final List<Polled> records = new ArrayList<>();
-        private final List<Epoch> epochs = new ArrayList<>();
-        private long end;
-        private long corruptBatches;
-
-        Log(long start) {
-            this.start = start;
-            this.end = start;
-        }
-    }
-
+    /** Splits a dump into the sections of its files. Text before the first, and other files, are skipped. */
     private static final class Dump implements Reader {
-        private final Map<String, Log> logs = new LinkedHashMap<>();
-        private String partition = "";
-        private Optional<Log> log = Optional.empty();
-        private Optional<Matcher> batch = Optional.empty();
-        /** Whether the records of the current batch were printed individually. */
-        private boolean recordsPrinted;
+        private final List<Segment> segments = new ArrayList<>();
+        private Optional<Segment> segment = Optional.empty();
 
         @Override
-        public Optional<Entry> read(String text) {
-            Matcher segment = SEGMENT.matcher(text);
-            Matcher start = START.matcher(text);
-            Matcher next = BATCH.matcher(text);
-            if (segment.matches()) {
-                endBatch();
-                partition = segment.group(1);
-            } else if (text.startsWith(DUMPING)) {
+        public Optional<Entry> read(String line) {
+            String text = line.stripLeading();
+            if (text.startsWith(DUMPING)) {
+                segment = startSection(text.strip());
+                segment.ifPresent(segments::add);
+            } else if (segment.isEmpty() || !segment.get().read(text)) {
+                if (segment.isPresent() && !REMARK.matcher(text).matches() && !ToolNotices.matches(line)) {
+                    throw new MalformedEventException("is not a kafka-dump-log line: expected a batch with baseOffset,"
+                            + " or a record, after a line '" + DUMPING + "...'; found '" + ImportFormats.excerpt(text)
+                            + "'");
+                }
+                return Optional.empty();
+            }
+            return Entry.of(Entry.UNTIMED, sink -> {}); // the segments are reported at the end of the file
+        }
+
+        private static Optional<Segment> startSection(String text) {
+            Matcher path = SEGMENT.matcher(text);
+            if (path.matches()) {
+                return Optional.of(new Segment(Objects.requireNonNullElse(path.group(1), ""), path.group(2)));
+            }
+            if (!OTHER_FILE.matcher(text).matches()) {
                 throw new MalformedEventException("names no partition: dump the file by a path that has the partition's"
                         + " directory, such as /data/orders-0/00000000000000000000.log");
-            } else if (start.matches() && !partition.isEmpty()) {
-                log = Optional.of(logs.computeIfAbsent(partition, k -> new Log(Long.parseLong(start.group(1)))));
-            } else if (next.matches()) {
-                endBatch();
-                batch(next);
-            } else if (text.startsWith("|") && batch.isPresent()) {
-                record(text, batch.get());
-            } else if (!REMARK.matcher(text).matches()) {
-                throw new MalformedEventException("is not a kafka-dump-log line: expected a batch with baseOffset, or a"
-                        + " record, after a line '" + DUMPING + "...'; found '"
-                        + ImportFormats.excerpt(text) + "'");
             }
-            return Entry.of(Entry.UNTIMED, sink -> {}); // the logs are reported at the end of the file
-        }
-
-        private void batch(Matcher next) {
-            Log current = log.orElseThrow(
-                    () -> new MalformedEventException("comes before a line 'Log starting offset: ...'"));
-            long first = Long.parseLong(next.group(1));
-            if (first < current.end) {
-                throw new MalformedEventException("offset " + first + " follows offset " + (current.end - 1)
-                        + " of the same log; dump its segments in order");
-            }
-            long epoch = Long.parseLong(next.group(4));
-            if (epoch >= 0
-                    && (current.epochs.isEmpty()
-                            || current.epochs.get(current.epochs.size() - 1).epoch() != epoch)) {
-                current.epochs.add(new Epoch(epoch, first));
-            }
-            current.end = Long.parseLong(next.group(2)) + 1;
-            current.corruptBatches += next.group(7).equals("true") ? 0 : 1;
-            batch = Optional.of(next);
-            recordsPrinted = false;
-        }
-
-        private void record(String text, Matcher batchLine) {
-            Matcher found = RECORD.matcher(text);
-            if (!found.matches()) {
-                throw new MalformedEventException("is not a kafka-dump-log record: expected its offset, valueSize and"
-                        + " headerKeys; dump it without --skip-record-metadata");
-            }
-            long offset = Long.parseLong(found.group(1));
-            recordsPrinted = true;
-            if (!isMarker(batchLine)) {
-                String placeholder =
-                        found.group(2).equals("-1") ? JsonLine.tombstone(offset) : checksumValue(batchLine, offset);
-                add(offset, found.group(3) == null ? placeholder : found.group(3));
-            }
-        }
-
-        private static boolean isMarker(Matcher batchLine) {
-            return batchLine.group(5).equals("true");
-        }
-
-        private static String checksumValue(Matcher batchLine, long offset) {
-            return ReplicaDump.CHECKSUM + batchLine.group(6) + "/" + (offset - Long.parseLong(batchLine.group(1)));
-        }
-
-        /** The dump does not show which records of a compacted batch remain, so only its last offset is used. */
-        private void endBatch() {
-            if (batch.isPresent() && !recordsPrinted && !isMarker(batch.get())) {
-                Matcher batchLine = batch.get();
-                long last = Long.parseLong(batchLine.group(2));
-                boolean all = last - Long.parseLong(batchLine.group(1)) + 1 == Long.parseLong(batchLine.group(3));
-                for (long offset = all ? Long.parseLong(batchLine.group(1)) : last; offset <= last; offset++) {
-                    add(offset, checksumValue(batchLine, offset));
-                }
-            }
-            batch = Optional.empty();
-        }
-
-        private void add(long offset, String value) {
-            Log current = log.orElseThrow();
-            if (current.records.size() == MAX_RECORDS) {
-                throw new MalformedEventException("the log has more than " + MAX_RECORDS + " records");
-            }
-            current.records.add(new Polled(offset, value));
+            return Optional.empty();
         }
 
         @Override
         public Optional<Entry> end() {
+            return Entry.of(Entry.LAST, sink -> segments.forEach(dumped -> dumped.report(sink)));
+        }
+    }
+
+    /** The line of a batch. */
+    private record Batch(
+            long firstOffset,
+            long lastOffset,
+            long count,
+            long producerId,
+            boolean transactional,
+            boolean control,
+            String crc) {
+        String checksum(long offset) {
+            return "crc " + crc + "/" + (offset - firstOffset);
+        }
+    }
+
+    /** Parses the section of one segment file. */
+    private static final class Segment {
+        private final String logDirectory;
+        private final String partition;
+        private final List<DumpedRecord> records = new ArrayList<>();
+        private final List<Epoch> epochs = new ArrayList<>();
+        private final List<TransactionEntry> transactions = new ArrayList<>();
+        private final List<String> corruptBatches = new ArrayList<>();
+        private OptionalLong startOffset = OptionalLong.empty();
+        private long endOffset;
+        private Optional<Batch> batch = Optional.empty();
+        private long printedInBatch;
+        /** The offset after the last record that has a line of its own, or 0 if there is none. */
+        private long printedEndOffset;
+
+        Segment(String logDirectory, String partition) {
+            this.logDirectory = logDirectory;
+            this.partition = partition;
+        }
+
+        /** Returns whether the line describes the segment. */
+        boolean read(String text) {
+            Matcher start = START.matcher(text.stripTrailing());
+            Matcher next = BATCH.matcher(text);
+            if (start.matches() && startOffset.isEmpty()) {
+                endOffset = Long.parseLong(start.group(1));
+                startOffset = OptionalLong.of(endOffset);
+            } else if (next.matches()) {
+                batch(next);
+            } else if (text.startsWith("|") && batch.isPresent()) {
+                record(text, batch.get());
+            } else {
+                return false;
+            }
+            return true;
+        }
+
+        private void batch(Matcher line) {
+            if (startOffset.isEmpty()) {
+                throw new MalformedEventException("comes before a line 'Log starting offset: ...'");
+            }
+            Batch next = new Batch(
+                    Long.parseLong(line.group("first")),
+                    Long.parseLong(line.group("last")),
+                    Long.parseLong(line.group("count")),
+                    Long.parseLong(line.group("producer")),
+                    line.group("transactional").equals("true"),
+                    line.group("control").equals("true"),
+                    line.group("crc"));
+            if (next.firstOffset < endOffset) {
+                throw new MalformedEventException(
+                        "offset " + next.firstOffset + " follows offset " + (endOffset - 1) + " of the same segment");
+            }
             endBatch();
-            return Entry.of(Entry.LAST, sink -> {
-                logs.forEach((name, dumped) -> {
-                    sink.replica(new ReplicaDump(name, dumped.start, dumped.end, dumped.records, dumped.epochs));
-                    if (dumped.corruptBatches > 0) {
-                        sink.note(name + ": " + dumped.corruptBatches
-                                + " batch(es) are corrupt: their checksums are wrong");
-                    }
-                });
-                sink.note(
-                        "a dump does not contain the high watermark: each log is assumed to be committed to its end, so dump replicas"
-                                + " after the cluster has settled");
+            long epoch = Long.parseLong(line.group("epoch"));
+            if (epoch >= 0) {
+                DumpedReplica.addIfNew(epochs, new Epoch(epoch, next.firstOffset));
+            }
+            if (line.group("valid").equals("false")) {
+                corruptBatches.add("the batch at offset " + next.firstOffset + " of " + partition + " has 'crc: "
+                        + next.crc + " isvalid: false'");
+            }
+            endOffset = next.lastOffset + 1;
+            batch = Optional.of(next);
+            printedInBatch = 0;
+        }
+
+        private void record(String text, Batch in) {
+            Matcher line = RECORD.matcher(text);
+            if (!line.matches()) {
+                throw new MalformedEventException("is not a kafka-dump-log record: expected its offset, valueSize and"
+                        + " headerKeys; dump it without --skip-record-metadata");
+            }
+            long offset = Long.parseLong(line.group("offset"));
+            if (offset < Math.max(in.firstOffset, printedEndOffset) || offset > in.lastOffset) {
+                throw new MalformedEventException("offset " + offset + " is out of order in the batch from offset "
+                        + in.firstOffset + " to " + in.lastOffset);
+            }
+            printedInBatch++;
+            printedEndOffset = offset + 1;
+            String payload = line.group("payload");
+            String recordKey = Objects.requireNonNullElse(line.group("key"), "");
+            if (in.control) {
+                Optional.ofNullable(line.group("marker"))
+                        .map(TransactionEntry.Type::valueOf)
+                        .ifPresent(type -> transactions.add(new TransactionEntry(offset, in.producerId, type)));
+            } else if (line.group("size").equals("-1")) {
+                add(new DumpedRecord(offset, ValueIds.tombstone(offset), Content.PAYLOAD, recordKey), in);
+            } else if (payload == null) {
+                add(new DumpedRecord(offset, in.checksum(offset), Content.CHECKSUM, recordKey), in);
+            } else {
+                Content content = payload.indexOf(UNDECODABLE) < 0 ? Content.PAYLOAD : Content.BINARY;
+                add(new DumpedRecord(offset, payload, content, recordKey), in);
+            }
+        }
+
+        /** The dump does not show which records of a compacted batch remain, so only its last offset is used. */
+        private void endBatch() {
+            batch.filter(last -> printedInBatch == 0 && last.count > 0).ifPresent(last -> {
+                boolean all = last.lastOffset - last.firstOffset + 1 == last.count;
+                Content content = last.control ? Content.MARKER_CHECKSUM : Content.CHECKSUM;
+                for (long offset = all ? last.firstOffset : last.lastOffset; offset <= last.lastOffset; offset++) {
+                    add(new DumpedRecord(offset, last.checksum(offset), content, ""), last);
+                }
             });
+            batch = Optional.empty();
+        }
+
+        private void add(DumpedRecord record, Batch in) {
+            if (records.size() == MAX_RECORDS) {
+                throw new MalformedEventException("the segment has more than " + MAX_RECORDS + " records");
+            }
+            records.add(record);
+            if (in.transactional) {
+                transactions.add(new TransactionEntry(record.offset(), in.producerId, TransactionEntry.Type.RECORD));
+            }
+        }
+
+        void report(ImportListener sink) {
+            if (printedEndOffset > 0 && batch.isPresent() && printedInBatch < batch.get().count) {
+                endOffset = Math.max(printedEndOffset, batch.get().firstOffset);
+                batch = Optional.empty();
+                sink.note(partition + ": a dump ends within a batch, at offset " + endOffset);
+            }
+            endBatch();
+            corruptBatches.forEach(sink::alarm);
+            startOffset.ifPresent(start -> sink.segment(
+                    new DumpedReplica(logDirectory, partition, start, endOffset, records, epochs, transactions)));
         }
     }
 }

@@ -2,7 +2,6 @@ package io.sunder.histories.convert;
 
 import static io.sunder.histories.convert.ImportedEvents.NODES;
 
-import io.sunder.histories.convert.ImportListener.ReplicaDump;
 import io.sunder.histories.convert.ImportedEvents.Polled;
 import io.sunder.histories.history.EventType;
 import java.util.ArrayDeque;
@@ -22,10 +21,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Writes the entries of one log as events of the history. */
 final class EventWriter implements ImportListener {
+    /** The error of a send that is known to be aborted from another source than its producer. */
+    static final String ABORTED = "the record belongs to an aborted transaction";
+
     private final ImportIndex index;
     private final ImportedEvents out;
     private final String group;
-    private final int replica;
+    private final ValueCounts listed;
+    private final ListedReads listedReads;
     private final Map<String, ConsumerEvents> readers = new TreeMap<>();
     private final Map<String, Open> open = new HashMap<>();
     private final Deque<Long> idle = new ArrayDeque<>();
@@ -39,20 +42,35 @@ final class EventWriter implements ImportListener {
      * Creates the writer for one log.
      *
      * @param group the consumer group of the log's consumers
-     * @param replica the node id, if the log is a dump of a replica
+     * @param listed counts the acknowledged values of all plain lists
      * @param firstSend the process of the log's first send whose start is not logged
      */
-    EventWriter(ImportIndex index, ImportedEvents out, String group, int replica, long firstSend) {
+    EventWriter(ImportIndex index, ImportedEvents out, String group, ValueCounts listed, long firstSend) {
         this.index = index;
         this.out = out;
         this.group = group;
-        this.replica = replica;
+        this.listed = listed;
+        this.listedReads = new ListedReads(index);
         this.nextSend = firstSend;
     }
 
     @Override
     public void acknowledged(String partition, long offset, String value, String recordKey) {
         out.event(nextSend++, EventType.OK, "send", ImportedEvents.sent(index.resolveTopic(partition), offset, value));
+    }
+
+    @Override
+    public void listedAsAcknowledged(String value) {
+        if (index.partitionsOfSends(value).isEmpty()) {
+            acknowledged(index.partitionOf(value), NO_OFFSET, ValueCounts.name(value, listed.add(value)), "");
+        }
+    }
+
+    @Override
+    public void listedAsRead(String consumer, String value) {
+        listedReads
+                .next(value)
+                .ifPresent(match -> reader(consumer).read(match.partition(), new Polled(NO_OFFSET, match.value())));
     }
 
     @Override
@@ -79,6 +97,10 @@ final class EventWriter implements ImportListener {
     public void sent(String send, EventType outcome, long offset, String error) {
         Open ended = open.remove(send);
         if (ended == null) {
+            return;
+        }
+        if (outcome != EventType.FAIL && index.isAborted(ended.partition, ended.value)) {
+            out.event(ended.process, EventType.FAIL, "send", ImportedEvents.send(ended.partition, ended.value), error(ABORTED));
             return;
         }
         ArrayNode operations = outcome == EventType.OK
@@ -128,18 +150,21 @@ final class EventWriter implements ImportListener {
 
     @Override
     public void read(String consumer, String partition, long offset, String value) {
-        reader(consumer).read(index.resolveTopic(partition), new Polled(offset, value));
+        String resolved = index.resolveTopic(partition);
+        reader(consumer).read(resolved, new Polled(offset, index.uniqueValue(resolved, offset, value)));
     }
 
     @Override
     public void read(String consumer, String partition, long first, long last, long count) {
-        if (index.isShort(partition, first, last, count)) {
+        String resolved = index.resolveTopic(partition);
+        if (index.byOffset().isShort(resolved, first, last, count)) {
             index.note(
                     "poll(s) returned fewer records than exist between their first and last offset; the log does not show which are"
                             + " missing, so the last ones are assumed");
         }
-        index.received(partition, first, last, count)
-                .forEach(record -> reader(consumer).read(index.resolveTopic(partition), record));
+        index.byOffset()
+                .received(resolved, first, last, count)
+                .forEach(record -> read(consumer, resolved, record.offset(), record.value()));
     }
 
     @Override
@@ -165,22 +190,8 @@ final class EventWriter implements ImportListener {
 
     @Override
     public void processed(String consumer, String partition, long offset, String value, EventType outcome) {
-        reader(consumer).processed(index.resolveTopic(partition), new Polled(offset, value), outcome);
-    }
-
-    @Override
-    public void replica(ReplicaDump log) {
-        ObjectNode request = NODES.objectNode().put("replica", replica);
-        request.putArray("keys").add(index.resolveTopic(log.partition()));
-        ObjectNode read = NODES.objectNode().put("replica", replica);
-        ObjectNode found = read.putObject(index.resolveTopic(log.partition()));
-        found.put("start", log.start()).put("hw", log.end()).put("end", log.end());
-        found.set("records", ImportedEvents.records(log.records()));
-        ArrayNode epochs = found.putArray("epochs");
-        log.epochs().forEach(epoch -> epochs.addArray().add(epoch.epoch()).add(epoch.start()));
-        long process = out.newProcess();
-        out.event(process, EventType.INVOKE, "replica-read", request);
-        out.event(process, EventType.OK, "replica-read", read);
+        String resolved = index.resolveTopic(partition);
+        reader(consumer).processed(resolved, new Polled(offset, index.uniqueValue(resolved, offset, value)), outcome);
     }
 
     @Override

@@ -43,25 +43,27 @@ public final class HistoryImport {
      *
      * @param files one history, or logs in any of the {@link ImportFormats}
      * @param acknowledged lists of acknowledged values, one per line
-     * @param readBack lists of values that were read, one per line
+     * @param readBack lists of values that were read, one per line; together they are a complete read
+     * @param partialReadBack lists of values that were read, which may lack values that exist
      */
-    public record Sources(List<HistorySource> files, List<HistorySource> acknowledged, List<HistorySource> readBack) {
+    public record Sources(List<HistorySource> files, List<HistorySource> acknowledged, List<HistorySource> readBack, List<HistorySource> partialReadBack) {
         public Sources {
             files = List.copyOf(files);
             acknowledged = List.copyOf(acknowledged);
             readBack = List.copyOf(readBack);
-            if (files.isEmpty() && acknowledged.isEmpty() && readBack.isEmpty()) {
+            partialReadBack = List.copyOf(partialReadBack);
+            if (files.isEmpty() && acknowledged.isEmpty() && readBack.isEmpty() && partialReadBack.isEmpty()) {
                 throw new IllegalArgumentException("there is nothing to import");
             }
         }
 
         int count() {
-            return files.size() + acknowledged.size() + readBack.size();
+            return files.size() + acknowledged.size() + readBack.size() + partialReadBack.size();
         }
 
         /** Creates the inputs from files whose formats are detected from their content. */
         public Sources(List<HistorySource> files) {
-            this(files, List.of(), List.of());
+            this(files, List.of(), List.of(), List.of());
         }
     }
 
@@ -92,10 +94,13 @@ public final class HistoryImport {
         for (HistorySource file : sources.files()) {
             HistorySource source = inFile(file);
             List<String> firstLines = ImportFormats.firstLines(source);
-            if (ImportFormats.of(source, firstLines) instanceof ClientLog format) {
+            ImportFormat detected = ImportFormats.of(source, firstLines);
+            if (detected instanceof ClientLog format) {
                 logs.add(new Log(source, format, firstLines));
             } else if (sources.count() == 1) {
-                return SavedHistory.copy(source, contractOverrides, out);
+                return detected instanceof CsvImport
+                        ? CsvImport.convert(source, contractOverrides, out)
+                        : SavedHistory.copy(source, contractOverrides, out);
             } else {
                 throw source.error(0, "is a complete history and cannot be merged with other files");
             }
@@ -105,6 +110,9 @@ public final class HistoryImport {
         }
         for (HistorySource list : sources.readBack()) {
             logs.add(list(inFile(list), ValueList.READ));
+        }
+        for (HistorySource list : sources.partialReadBack()) {
+            logs.add(list(inFile(list), ValueList.PARTIAL_READ));
         }
         return MergedLogs.run(logs, contractOverrides, out);
     }
@@ -124,6 +132,9 @@ public final class HistoryImport {
         ImportFormats.detect(firstLines).ifPresent(known -> {
             throw source.error(1, "is not a plain list, but " + known.description());
         });
+        if (format == ValueList.ACKNOWLEDGED && firstLines.stream().allMatch(ToolNotices::matches)) {
+            throw source.error(0, "contains no acknowledged value, so there is nothing to check; expected one value per line");
+        }
         return new Log(source, format, firstLines);
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
  * A file format that {@code sunder import} reads. Each format has one class, listed in {@link ImportFormats}. The
  * format is detected from a file's first lines, never from its name.
  */
-public abstract sealed class ImportFormat permits SavedHistory, ClientLog {
+public abstract sealed class ImportFormat permits SavedHistory, CsvImport, ClientLog {
     private final String name;
     private final String description;
     private final String source;

@@ -14,6 +14,7 @@ public final class ImportFormats {
     /** All formats. No file matches two of them. Plain lists are never detected, because any text could be one. */
     public static final List<ImportFormat> ALL = List.of(
             new SavedHistory(),
+            new CsvImport(),
             new VerifiableClient(),
             new ConsoleConsumer(),
             new KcatJson(),
@@ -22,7 +23,8 @@ public final class ImportFormats {
             new ChaosWorkload(),
             new OpenChaos(),
             ValueList.ACKNOWLEDGED,
-            ValueList.READ);
+            ValueList.READ,
+            ValueList.PARTIAL_READ);
 
     private static final int DETECTION_LINES = 200;
     private static final int MAX_EXCERPT_LENGTH = 80;

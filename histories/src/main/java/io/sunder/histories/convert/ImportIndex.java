@@ -1,83 +1,171 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.convert.ImportListener.ReplicaDump;
-import io.sunder.histories.convert.ImportedEvents.Polled;
+import io.sunder.histories.convert.DumpedReplica.Content;
+import io.sunder.histories.convert.DumpedReplica.DumpedRecord;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.MalformedEventException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An index of all logs of an import, built in a first pass. It is needed because logs mostly record completions, while
- * a history must contain the invocations first.
+ * a history must contain the invocations first, and because one log supplies the partitions and values that another
+ * omits.
  */
 final class ImportIndex implements ImportListener {
-    /** The prefix of the placeholder value of a record for which only the offset is known. */
-    static final String PLACEHOLDER = "offset ";
-
     private static final long MAX_POLL_RECORDS = 1_000_000;
 
+    private final boolean compacted;
     private final String topic;
     private final boolean keepsOffsets;
-    private final ValueSets sent = new ValueSets();
-    private final ValueSets started = new ValueSets();
+    private final LoggedSends sends = new LoggedSends();
     private final ValueSets foreign = new ValueSets();
-    private final ValueSets read = new ValueSets();
-    private final ValueSets failed = new ValueSets();
-    private final Map<String, NavigableMap<Long, String>> valuesByOffset = new HashMap<>();
+    private final ValueSets aborted = new ValueSets();
+    private final ObservedRecords observed = new ObservedRecords();
+    private final RecordsByOffset byOffset = new RecordsByOffset();
+    private final Map<String, ListedReads.Match> sendsInFlight = new HashMap<>();
+    private final DumpedReplicas segments = new DumpedReplicas();
+    private final Map<String, DumpedPartition> dumps = new TreeMap<>();
     private final List<Reads> logs = new ArrayList<>();
-    private final Map<String, Boolean> dumpsHaveValues = new HashMap<>();
     private final Set<String> partitions = new TreeSet<>();
     private final Set<String> topics = new TreeSet<>();
     private final ObjectNode contractFields = JsonNodeFactory.instance.objectNode();
-    private final Map<String, Long> notes = new TreeMap<>();
+    private final ImportNotes notes = new ImportNotes();
+    private String logName = "";
     /** The number of the log that records the start of sends, or -1 if there is none. */
     private int sender = -1;
 
     private boolean omitsTopic;
     private boolean omitsValues;
+    private boolean hasClientRecords;
+    /** Whether all logs identify records by their payloads, as dumps do. */
+    private boolean logsPayloads = true;
 
-    /** Creates an empty index for the first pass. */
-    ImportIndex() {
-        this("topic", false);
+    private Optional<String> listedTwice = Optional.empty();
+
+    /** Creates an empty index for the first pass. Record keys are kept only if the topic is compacted. */
+    ImportIndex(boolean compacted) {
+        this(compacted, "topic", false);
     }
 
-    private ImportIndex(String topic, boolean keepsOffsets) {
+    private ImportIndex(boolean compacted, String topic, boolean keepsOffsets) {
+        this.compacted = compacted;
         this.topic = topic;
         this.keepsOffsets = keepsOffsets;
     }
 
+    /** Starts the next log. */
+    void startLog(String name, ClientLog format) {
+        logs.add(new Reads());
+        logName = name;
+        logsPayloads &= format.logsPayloads();
+        if (format instanceof DumpedLog) {
+            segments.startFile();
+        }
+    }
+
     /**
-     * Returns an empty index for another pass, if one is needed: when a log omits the topic that other logs name, or
-     * has only offsets whose values other logs know.
+     * Ends the pass. Returns an empty index for another one, if that is needed: when a log omits the topic that other
+     * logs name, or has only offsets whose values other logs know.
      *
-     * @throws MalformedEventException if the topic is ambiguous
+     * @throws MalformedEventException if the topic or a listed value is ambiguous
      */
-    Optional<ImportIndex> next() {
-        boolean otherName = omitsTopic && !topics.isEmpty() && !topics.contains(topic);
+    Optional<ImportIndex> endPass() {
         if (omitsTopic && topics.size() > 1) {
             throw new MalformedEventException(
                     "a log does not name its topic, and the other logs name several: " + String.join(", ", topics));
         }
+        segments.assemble(compacted).forEach(this::addDumps);
+        if (listedTwice.isPresent() && !observed.isEmpty()) {
+            throw new MalformedEventException("value " + listedTwice.get() + " is listed as acknowledged twice; values"
+                    + " must be unique to be matched with records that have offsets");
+        }
+        boolean otherName = omitsTopic && !topics.isEmpty() && !topics.contains(topic);
         return otherName || (omitsValues && !keepsOffsets)
-                ? Optional.of(new ImportIndex(otherName ? topics.iterator().next() : topic, omitsValues))
+                ? Optional.of(new ImportIndex(compacted, otherName ? topics.iterator().next() : topic, omitsValues))
                 : Optional.empty();
     }
 
-    /** Starts the next log. */
-    void startLog() {
-        logs.add(new Reads());
+    private void addDumps(DumpedPartition dumped) {
+        String partition = dumped.name();
+        dumps.put(partition, dumped);
+        dumped.records().forEach(record -> {
+            recordKey(partition, record.offset(), record.recordKey());
+            if (!isComparable(record)) {
+                omitsValues = true;
+                notes.warn(
+                        ImportNotes.Warning.DUMPED_VALUES_NOT_COMPARED,
+                        "the dump of " + partition + " does not show values as the clients log them, so only its offsets"
+                                + " are compared with theirs");
+                return;
+            }
+            observed.add(partition, record.offset(), record.value());
+            if (keepsOffsets && dumped.isAborted(record)) {
+                byOffset.addAborted(partition, record.offset(), record.value());
+            } else {
+                rememberOffset(partition, record.offset(), record.value());
+            }
+        });
+    }
+
+    private boolean isComparable(DumpedRecord record) {
+        return !hasClientRecords || (logsPayloads && record.content() == Content.PAYLOAD);
+    }
+
+    /**
+     * Returns the history's value for a dumped record. If the dump and the clients show values differently, the record
+     * of the most recent log is assumed to be the one that the clients logged at its offset.
+     */
+    String valueOf(DumpedPartition dumped, DumpedRecord record) {
+        boolean assumed = !isComparable(record)
+                && dumped.recordAt(record.offset())
+                        .map(reference -> reference.value().equals(record.value()))
+                        .orElse(true);
+        String value = assumed ? byOffset.valueAt(dumped.name(), record.offset()) : record.value();
+        return uniqueValue(dumped.name(), record.offset(), value);
+    }
+
+    /**
+     * Returns the history's value for a record that was observed. Equal payloads are a duplicate only if a log shows
+     * that they were sent once; otherwise the offset is appended. It is also appended to an aborted attempt of a value
+     * that is listed as acknowledged.
+     */
+    String uniqueValue(String partition, long offset, String value) {
+        boolean listed = sends.timesListed(value) > 0;
+        if (listed && isAbortedInDump(partition, offset, value)) {
+            return value + "@" + offset;
+        }
+        if (offset == NO_OFFSET
+                || !observed.isRepeated(partition, value)
+                || listed
+                || isForeign(partition, value)
+                || hasLoggedSend(partition, value)) {
+            return value;
+        }
+        warnNotUnique(value);
+        return value + "@" + offset;
+    }
+
+    private boolean isAbortedInDump(String partition, long offset, String value) {
+        DumpedPartition dumped = dumps.get(partition);
+        return dumped != null && dumped.isAborted(new DumpedRecord(offset, value, Content.PAYLOAD, ""));
+    }
+
+    void warnNotUnique(String value) {
+        notes.warn(
+                ImportNotes.Warning.VALUES_NOT_UNIQUE,
+                "values are not unique, for example '" + ImportFormats.excerpt(value) + "'; equal values are treated as"
+                        + " different records, because no log shows that they were sent only once");
     }
 
     /**
@@ -89,7 +177,7 @@ final class ImportIndex implements ImportListener {
         return log > 0 && 2 * reads.repeated > reads.all;
     }
 
-    /** The number of records that a log's consumers read, and how many of them had been read before. */
+    /** The number of records that a log's consumers read, and how many of them earlier logs had read. */
     private static final class Reads {
         private long all;
         private long repeated;
@@ -100,9 +188,69 @@ final class ImportIndex implements ImportListener {
         return partition.startsWith(UNNAMED_TOPIC) ? topic + partition.substring(UNNAMED_TOPIC.length()) : partition;
     }
 
-    /** Returns whether any log records sends. */
-    boolean hasSends() {
-        return !sent.isEmpty() || !failed.isEmpty() || !started.isEmpty();
+    /** Returns the partitions for which a log names any record, or else the one that is assumed. */
+    List<String> partitions() {
+        return partitions.isEmpty()
+                ? List.of((topics.isEmpty() ? topic : topics.iterator().next()) + "-0")
+                : List.copyOf(partitions);
+    }
+
+    /** Returns the partition for a value of a plain list: the one in which it was observed, or else the first. */
+    String partitionOf(String value) {
+        return observed.partitionsWith(value).findFirst().orElseGet(() -> partitions().get(0));
+    }
+
+    /** Returns the partition of a failed send: the one from which it was read, or else the topic's first partition. */
+    String partitionOfFailed(String inTopic, String value) {
+        return Stream.concat(observed.partitionsWith(value), partitions.stream())
+                .filter(partition -> LoggedSends.topicOf(partition).equals(inTopic))
+                .findFirst()
+                .orElse(inTopic + "-0");
+    }
+
+    /** Returns whether a producer's log, and not only a plain list, has a send of the value to the partition. */
+    boolean hasLoggedSend(String partition, String value) {
+        String inTopic = LoggedSends.topicOf(partition);
+        return sends.contains(partition, value)
+                || (sends.hasFailed(inTopic, value)
+                        && partitionOfFailed(inTopic, value).equals(partition));
+    }
+
+    /** Returns the partitions for which {@link #hasLoggedSend} is true. */
+    List<String> partitionsOfSends(String value) {
+        return partitions().stream()
+                .filter(partition -> hasLoggedSend(partition, value))
+                .toList();
+    }
+
+    boolean isForeign(String partition, String value) {
+        return foreign.contains(partition, value);
+    }
+
+    /** Returns whether a consumer's log shows that the value belongs to an aborted transaction. */
+    boolean isAborted(String partition, String value) {
+        return aborted.contains(partition, value);
+    }
+
+    /** Returns whether any log other than a dump has a record. */
+    boolean hasClientRecords() {
+        return hasClientRecords;
+    }
+
+    LoggedSends sends() {
+        return sends;
+    }
+
+    ObservedRecords observed() {
+        return observed;
+    }
+
+    RecordsByOffset byOffset() {
+        return byOffset;
+    }
+
+    Collection<DumpedPartition> dumps() {
+        return dumps.values();
     }
 
     /** Returns the contract fields that follow from the tools' known behaviour. */
@@ -110,8 +258,7 @@ final class ImportIndex implements ImportListener {
         return contractFields;
     }
 
-    /** Returns the notes for the user, each with its number of occurrences. */
-    Map<String, Long> notes() {
+    ImportNotes notes() {
         return notes;
     }
 
@@ -129,86 +276,31 @@ final class ImportIndex implements ImportListener {
 
     @Override
     public void acknowledged(String partition, long offset, String value, String recordKey) {
-        if (!add(sent, partition, value)) {
-            throw new MalformedEventException("value " + value + " was sent to " + resolveTopic(partition)
-                    + " before, but values must be unique; give each verifiable producer its own --value-prefix");
+        sends.acknowledged(clientPartition(partition), value);
+        rememberOffset(resolveTopic(partition), offset, value);
+    }
+
+    @Override
+    public void listedAsAcknowledged(String value) {
+        hasClientRecords = true;
+        if (sends.listed(value) > 1) {
+            listedTwice = Optional.of(value);
+            notes.warn(
+                    ImportNotes.Warning.VALUES_NOT_UNIQUE,
+                    "values are not unique, for example '" + ImportFormats.excerpt(value)
+                            + "'; only the number of equal values is checked");
         }
-        requireOneSender(topicOf(resolveTopic(partition)), value);
-        rememberOffset(partition, offset, value);
+    }
+
+    @Override
+    public void listedAsRead(String consumer, String value) {
+        hasClientRecords = true;
     }
 
     @Override
     public void failed(String inTopic, String value, String recordKey, String error) {
         topics.add(inTopic);
-        failed.add(inTopic, value);
-        requireOneSender(inTopic, value);
-    }
-
-    /** A value that both failed and was acknowledged comes from two producers, so a read of it is ambiguous. */
-    private void requireOneSender(String inTopic, String value) {
-        if (failed.contains(inTopic, value)
-                && partitionsOf(inTopic).anyMatch(partition -> sent.contains(partition, value))) {
-            throw new MalformedEventException("value " + value + " of topic " + inTopic
-                    + " both failed and was acknowledged; give each verifiable producer its own --value-prefix");
-        }
-    }
-
-    private Stream<String> partitionsOf(String inTopic) {
-        return partitions.stream().filter(partition -> topicOf(partition).equals(inTopic));
-    }
-
-    /** Returns the partition of a failed send: the one from which it was read, or else the topic's first partition. */
-    String partitionOfFailed(String inTopic, String value) {
-        return partitionsOf(inTopic)
-                .filter(partition -> read.contains(partition, value))
-                .findFirst()
-                .or(() -> partitionsOf(inTopic).findFirst())
-                .orElse(inTopic + "-0");
-    }
-
-    /**
-     * Visits the values that were read without a logged send but are not phantoms: another producer sent them, or the
-     * send was in flight at the end of a log that records only completions.
-     */
-    void forEachUnlogged(BiConsumer<String, String> action) {
-        boolean onlyCompletions = !sent.isEmpty() || !failed.isEmpty();
-        read.forEach((partition, value) -> {
-            boolean logged = sent.contains(partition, value)
-                    || started.contains(partition, value)
-                    || (failed.contains(topicOf(partition), value)
-                            && partitionOfFailed(topicOf(partition), value).equals(partition));
-            if (!logged && (onlyCompletions || foreign.contains(partition, value))) {
-                action.accept(partition, value);
-            }
-        });
-    }
-
-    /**
-     * Reconstructs the records of a poll from its offset range and count. The result contains the first and last
-     * offset, then offsets that were acknowledged or read elsewhere, then the lowest remaining offsets, up to
-     * {@code count}.
-     */
-    List<Polled> received(String partition, long first, long last, long count) {
-        NavigableMap<Long, String> known = valuesByOffset.getOrDefault(resolveTopic(partition), new TreeMap<>());
-        NavigableMap<Long, String> between = known.subMap(first, true, last, true);
-        TreeSet<Long> offsets = new TreeSet<>(List.of(first, last));
-        for (long offset : between.keySet()) {
-            if (offsets.size() < count) {
-                offsets.add(offset);
-            }
-        }
-        for (long offset = first; offsets.size() < count; offset++) {
-            offsets.add(offset);
-        }
-        return offsets.stream()
-                .map(offset -> new Polled(offset, known.getOrDefault(offset, PLACEHOLDER + offset)))
-                .toList();
-    }
-
-    /** Returns whether a poll returned fewer records than are known to exist in its offset range. */
-    boolean isShort(String partition, long first, long last, long count) {
-        NavigableMap<Long, String> known = valuesByOffset.getOrDefault(resolveTopic(partition), new TreeMap<>());
-        return known.subMap(first, true, last, true).size() > count;
+        sends.failed(inTopic, value);
     }
 
     @Override
@@ -219,12 +311,26 @@ final class ImportIndex implements ImportListener {
                             + " sends would be unknown: import one at a time");
         }
         sender = logs.size() - 1;
-        add(started, partition, value);
+        sends.started(clientPartition(partition), value);
+        sendsInFlight.put(send, new ListedReads.Match(resolveTopic(partition), value));
+    }
+
+    @Override
+    public void sent(String send, EventType outcome, long offset, String error) {
+        ListedReads.Match record = sendsInFlight.remove(send);
+        if (record != null) {
+            rememberOffset(record.partition(), offset, record.value());
+        }
     }
 
     @Override
     public void foreign(String partition, String value) {
-        add(foreign, partition, value);
+        foreign.add(clientPartition(partition), value);
+    }
+
+    @Override
+    public void aborted(String partition, String value) {
+        aborted.add(clientPartition(partition), value);
     }
 
     @Override
@@ -234,10 +340,12 @@ final class ImportIndex implements ImportListener {
 
     @Override
     public void read(String consumer, String partition, long offset, String value) {
+        String resolved = clientPartition(partition);
+        boolean again = !observed.add(resolved, offset, value) && !observed.isRepeated(resolved, value);
         Reads reads = logs.get(logs.size() - 1);
         reads.all++;
-        reads.repeated += add(read, partition, value) ? 0 : 1;
-        rememberOffset(partition, offset, value);
+        reads.repeated += again ? 1 : 0;
+        rememberOffset(resolved, offset, value);
     }
 
     @Override
@@ -246,52 +354,56 @@ final class ImportIndex implements ImportListener {
             throw new MalformedEventException(
                     "there cannot be " + count + " records from offset " + first + " to " + last);
         }
-        register(partition);
+        clientPartition(partition);
         omitsValues = true;
     }
 
     @Override
-    public void processed(String consumer, String partition, long offset, String value, EventType outcome) {
-        add(read, partition, value);
+    public void recordKey(String partition, long offset, String recordKey) {
+        if (compacted && !recordKey.isEmpty()) {
+            observed.addRecordKey(resolveTopic(partition), offset, recordKey);
+        }
     }
 
     @Override
-    public void replica(ReplicaDump log) {
-        register(log.partition());
-        if (!log.records().isEmpty()
-                && log.hasValues() != dumpsHaveValues.getOrDefault(log.partition(), log.hasValues())) {
-            throw new MalformedEventException(
-                    "one replica of " + log.partition() + " was dumped with --print-data-log and another without it");
-        }
-        dumpsHaveValues.put(log.partition(), log.hasValues());
+    public void processed(String consumer, String partition, long offset, String value, EventType outcome) {
+        observed.add(clientPartition(partition), offset, value);
+    }
+
+    @Override
+    public void segment(DumpedReplica segment) {
+        register(segment.partition());
+        segments.add(segment);
+    }
+
+    @Override
+    public void alarm(String text) {
+        notes.alarm(logName, text);
     }
 
     @Override
     public void note(String note) {
-        notes.merge(note, 1L, Long::sum);
+        notes.note(note);
     }
 
-    private boolean add(ValueSets records, String partition, String value) {
+    /** Registers a partition for which a client logged a record, and returns its resolved name. */
+    private String clientPartition(String partition) {
+        hasClientRecords = true;
         register(partition);
-        return records.add(resolveTopic(partition), value);
+        return resolveTopic(partition);
     }
 
     private void register(String partition) {
         omitsTopic |= partition.startsWith(UNNAMED_TOPIC);
-        if (partitions.add(resolveTopic(partition)) && !partition.startsWith(UNNAMED_TOPIC)) {
-            topics.add(topicOf(partition));
+        partitions.add(resolveTopic(partition));
+        if (!partition.startsWith(UNNAMED_TOPIC)) {
+            topics.add(LoggedSends.topicOf(partition));
         }
-    }
-
-    private static String topicOf(String partition) {
-        return partition.substring(0, Math.max(0, partition.lastIndexOf('-')));
     }
 
     private void rememberOffset(String partition, long offset, String value) {
         if (keepsOffsets && offset != NO_OFFSET) {
-            valuesByOffset
-                    .computeIfAbsent(resolveTopic(partition), k -> new TreeMap<>())
-                    .putIfAbsent(offset, value);
+            byOffset.add(partition, offset, value);
         }
     }
 }

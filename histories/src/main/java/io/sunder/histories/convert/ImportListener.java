@@ -1,6 +1,5 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.convert.ImportedEvents.Polled;
 import io.sunder.histories.history.EventType;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,21 @@ interface ImportListener {
 
     /** Reports an acknowledged send whose start is not logged. */
     default void acknowledged(String partition, long offset, String value, String recordKey) {}
+
+    /** Reports an acknowledged send of which only the value is known. */
+    default void listedAsAcknowledged(String value) {}
+
+    /** Reports a read of which only the value is known. */
+    default void listedAsRead(String consumer, String value) {}
+
+    /** Reports that a consumer's log shows a value to belong to an aborted transaction. */
+    default void aborted(String partition, String value) {}
+
+    /** Reports that a verifier's consumer knows a value to have been acknowledged at an offset. */
+    default void expected(String partition, long offset, String value) {}
+
+    /** Reports the key of a record that was read. It is empty if the record has none. */
+    default void recordKey(String partition, long offset, String recordKey) {}
 
     /** Reports a send with an unknown outcome, whose start and partition are not logged. */
     default void failed(String topic, String value, String recordKey, String error) {}
@@ -61,31 +75,15 @@ interface ImportListener {
     /** Reports that a transaction consumed a record. */
     default void processed(String consumer, String partition, long offset, String value, EventType outcome) {}
 
-    /** Reports the contents of a replica's log. */
-    default void replica(ReplicaDump log) {}
+    /** Reports a segment of a replica's log. */
+    default void segment(DumpedReplica segment) {}
+
+    /** Reports a problem that the tool found itself, in the tool's words. The history can then not be valid. */
+    default void alarm(String text) {}
 
     /** Reports that a fault started or ended, according to the log. */
     default void fault(String name, String detail) {}
 
     /** Adds a note for the user. Repeated notes are printed once, with a count. */
     default void note(String note) {}
-
-    /** One replica's log. {@code end} is exclusive, and {@code records} excludes transaction markers. */
-    record ReplicaDump(String partition, long start, long end, List<Polled> records, List<Epoch> epochs) {
-        /** The prefix of the placeholder value of a record for which only the batch checksum is known. */
-        static final String CHECKSUM = "crc ";
-
-        public ReplicaDump {
-            records = List.copyOf(records);
-            epochs = List.copyOf(epochs);
-        }
-
-        /** Returns whether the record values are known. */
-        boolean hasValues() {
-            return records.stream().noneMatch(record -> record.value().startsWith(CHECKSUM));
-        }
-
-        /** A leader epoch and its start offset. */
-        record Epoch(long epoch, long start) {}
-    }
 }

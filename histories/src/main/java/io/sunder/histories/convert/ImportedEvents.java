@@ -56,6 +56,12 @@ final class ImportedEvents {
         event(NODES.numberNode(process), type, f, value, fields);
     }
 
+    /** Writes an existing event with the next index. */
+    void copy(ObjectNode event) {
+        advanceTo(event.path("time").asLong(0));
+        out.row(event.put("index", index++));
+    }
+
     /** Writes an informational nemesis event, which neither proves that a fault took effect nor excuses an anomaly. */
     void fault(String f, JsonNode value) {
         event(NODES.stringNode("nemesis"), EventType.INFO, f, value, Map.of());

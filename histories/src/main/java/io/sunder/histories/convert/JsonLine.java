@@ -1,6 +1,7 @@
 package io.sunder.histories.convert;
 
 import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.ValueIds;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -80,10 +81,11 @@ record JsonLine(JsonNode node) {
 
     /** Returns a record's value. A tombstone gets a placeholder that includes its offset, to make it unique. */
     String value(String field, long offset) {
-        return node.path(field).isNull() ? tombstone(offset) : text(field);
+        return node.path(field).isNull() ? ValueIds.tombstone(offset) : text(field);
     }
 
-    static String tombstone(long offset) {
-        return "null@" + offset;
+    /** Returns the record's key, or an empty string if it has none. */
+    String recordKey() {
+        return hasText("key") ? text("key") : "";
     }
 }

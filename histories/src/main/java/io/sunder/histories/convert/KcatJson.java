@@ -39,7 +39,10 @@ final class KcatJson extends ClientLog {
             String value = line.value("payload", offset);
             long nanos = line.hasNumber("ts") ? line.number("ts") * Entry.NANOS_PER_MS : Entry.UNTIMED;
             return Entry.read(
-                    Math.max(nanos, Entry.UNTIMED), name(), sink -> polls.read(sink, partition, offset, value));
+                    Math.max(nanos, Entry.UNTIMED), name(), sink -> {
+                        sink.recordKey(partition, offset, line.recordKey());
+                        polls.read(sink, partition, offset, value);
+                    });
         });
     }
 }

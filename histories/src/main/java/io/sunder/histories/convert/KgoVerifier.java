@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * as the value. Records with other names come from other producers. There is one topic, which most lines omit.
  */
 final class KgoVerifier extends ClientLog {
-    private static final Pattern LINE = Pattern.compile("time=\"([^\"]+)\" level=\\w+ msg=(?:\"(.*)\"|(\\S+))(?: .*)?");
+    private static final Pattern LINE = Pattern.compile("time=\"([^\"]+)\" level=(\\w+) msg=(?:\"(.*)\"|(\\S+))(?: .*)?");
     private static final Pattern WRITING = Pattern.compile("Writing partition (\\d+) at (\\d+)");
     private static final Pattern WROTE = Pattern.compile("Wrote partition (\\d+) at (\\d+)");
     private static final Pattern ELSEWHERE =
@@ -28,6 +28,14 @@ final class KgoVerifier extends ClientLog {
     private static final Pattern CONSUMED = Pattern.compile("Consumed (.*) on p=(\\d+) at o=(\\d+)(?: .*)?");
     private static final Pattern READ_OK = Pattern.compile("Read OK \\((.*)\\) on p=(\\d+) at o=(\\d+)");
     private static final Pattern NAME = Pattern.compile("(?:ABORTED MSG: )?\\d{6}\\.(\\d{18})");
+    private static final String ABORTED = "ABORTED MSG: ";
+    private static final Pattern BAD_READ =
+            Pattern.compile("Bad read at offset (\\d+) on partition .*/(\\d+)\\. +Expect '(.*?)', found '(.*)'.*");
+    /** The checks that the tool logs below the level fatal: those of older versions, its counter, and its client's. */
+    private static final Pattern ALARM = Pattern.compile("(?:Bad read|Out of order) .*|.* lost records; .*"
+            + "|Validator status: .*\"invalid_reads\\\\?\":[1-9].*");
+
+    private static final Set<String> FATAL_LEVELS = Set.of("fatal", "panic");
     private static final String CONSUMER = "consumer";
 
     KgoVerifier() {
@@ -43,6 +51,11 @@ final class KgoVerifier extends ClientLog {
     }
 
     @Override
+    boolean logsPayloads() {
+        return false;
+    }
+
+    @Override
     Reader reader(List<String> firstLines) {
         return new Lines();
     }
@@ -54,6 +67,9 @@ final class KgoVerifier extends ClientLog {
 
         private final Set<String> aborting = new HashSet<>();
         private boolean aborts;
+        /** The partition and offset of the last record that was reported. */
+        private String lastRead = "";
+
         /** Whether each record is read by a new client that starts at a random offset. */
         private boolean readsAtRandom;
 
@@ -65,11 +81,36 @@ final class KgoVerifier extends ClientLog {
         public Optional<Entry> read(String text) {
             Matcher line = LINE.matcher(text);
             if (!line.matches()) {
-                return Optional.empty(); // other output, such as a final stack trace
+                // other output, such as a final stack trace
+                return text.startsWith("panic: ") ? Entry.of(nanos, sink -> sink.alarm(text)) : Optional.empty();
             }
             setTime(line.group(1));
-            String message = line.group(2) == null ? line.group(3) : line.group(2);
-            return producer(message).or(() -> consumer(message));
+            String message = line.group(3) == null ? line.group(4) : line.group(3);
+            Optional<Entry> entry = producer(message).or(() -> badRead(message)).or(() -> consumer(message));
+            if (!FATAL_LEVELS.contains(line.group(2)) && !ALARM.matcher(message).matches()) {
+                return entry;
+            }
+            return Entry.of(nanos, sink -> {
+                entry.ifPresent(content -> content.report().accept(sink));
+                sink.alarm(message);
+            });
+        }
+
+        /** The tool reports a bad read only at offsets at which its producer received the expected acknowledgement. */
+        private Optional<Entry> badRead(String message) {
+            Matcher bad = BAD_READ.matcher(message);
+            if (!bad.matches()) {
+                return Optional.empty();
+            }
+            String offset = bad.group(1);
+            String partition = bad.group(2);
+            unnamed.remove(partition + "@" + offset);
+            Optional<Entry> read =
+                    lastRead.equals(partition + "@" + offset) ? Optional.empty() : read(partition, offset, bad.group(4));
+            return Entry.of(nanos, sink -> {
+                read.ifPresent(content -> content.report().accept(sink));
+                sink.expected(topicPartition(partition), Long.parseLong(offset), offset);
+            });
         }
 
         private void setTime(String found) {
@@ -152,12 +193,15 @@ final class KgoVerifier extends ClientLog {
             Matcher named = NAME.matcher(name);
             String value = named.matches() ? Long.toString(Long.parseLong(named.group(1))) : name + "@" + offset;
             boolean newClient = readsAtRandom;
+            lastRead = partition + "@" + offset;
             return Entry.read(nanos, newClient ? "" : CONSUMER, sink -> {
                 if (newClient) {
                     polls.restart(sink);
                 }
                 if (!named.matches()) {
                     sink.foreign(topicPartition(partition), value);
+                } else if (name.startsWith(ABORTED)) {
+                    sink.aborted(topicPartition(partition), value);
                 }
                 polls.read(sink, topicPartition(partition), Long.parseLong(offset), value);
             });

@@ -1,20 +1,17 @@
 package io.sunder.histories.convert;
 
-import static io.sunder.histories.convert.ImportedEvents.NODES;
-
 import io.sunder.histories.convert.ClientLog.Entry;
-import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.history.MalformedEventException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -29,7 +26,7 @@ final class MergedLogs {
     private final List<Log> logs;
     private final RowWriter writer;
     private final ImportedEvents out;
-    private ImportIndex index = new ImportIndex();
+    private ImportIndex index;
     private long firstNanos = Long.MAX_VALUE;
 
     /** A log to merge, with its first non-blank lines. */
@@ -40,6 +37,24 @@ final class MergedLogs {
 
         OpenLog open() throws IOException {
             return new OpenLog(source, format.reader(firstLines));
+        }
+
+        /** Passes all entries to a listener. */
+        void report(ImportListener listener) throws IOException {
+            try (OpenLog open = open()) {
+                while (open.peek().isPresent()) {
+                    open.reportNext(listener);
+                }
+            }
+        }
+
+        boolean isReadBack() {
+            return format == ValueList.READ || format == ValueList.PARTIAL_READ;
+        }
+
+        /** Returns whether the log describes the run as it went on, and not the state after it. */
+        boolean isMerged() {
+            return !isReadBack() && !(format instanceof DumpedLog);
         }
     }
 
@@ -53,7 +68,8 @@ final class MergedLogs {
         }
     }
 
-    private MergedLogs(List<Log> logs, RowWriter writer) {
+    private MergedLogs(List<Log> logs, boolean compacted, RowWriter writer) {
+        this.index = new ImportIndex(compacted);
         this.logs = logs;
         this.writer = writer;
         this.out = new ImportedEvents(writer);
@@ -61,7 +77,8 @@ final class MergedLogs {
 
     /** Writes the history. {@code contractOverrides} takes precedence over contract fields derived from the logs. */
     static HistoryImport.Result run(List<Log> logs, ObjectNode contractOverrides, RowWriter out) throws IOException {
-        return new MergedLogs(logs, out).run(contractOverrides);
+        Contract contract = ContractJson.read(contractOverrides, Contract.strictest());
+        return new MergedLogs(logs, contract.cleanupPolicy() != Contract.CleanupPolicy.DELETE, out).run(contractOverrides);
     }
 
     private HistoryImport.Result run(ObjectNode contractOverrides) throws IOException {
@@ -76,14 +93,19 @@ final class MergedLogs {
         writer.row(header(contractOverrides));
         List<Long> firstSends = invokeUnloggedSends();
         merge(firstSends);
+        index.dumps().forEach(dumps -> DumpEvents.write(dumps, index, out));
+        readBack();
+        if (!index.dumps().isEmpty()) {
+            index.note("a dump does not contain the high watermark: each log is assumed to be committed to its end, so"
+                    + " dump replicas after the cluster has settled");
+        }
+        index.notes().write(out);
         if (out.count() == 0) {
             Log first = logs.get(0);
             String origin = first.format().source();
             throw first.source().error(0, "contains no record that was sent or read; it should come from " + origin);
         }
-        List<String> notes = new ArrayList<>();
-        index.notes().forEach((note, count) -> notes.add(count > 1 ? count + " times: " + note : note));
-        return new HistoryImport.Result(out.count(), notes);
+        return new HistoryImport.Result(out.count(), index.notes().messages());
     }
 
     /** Returns the header: the strictest contract, modified by the tools' known behaviour and the overrides. */
@@ -94,7 +116,7 @@ final class MergedLogs {
         contract.setAll(contractOverrides);
         ObjectNode header =
                 ImportedEvents.header(formats, logs.stream().map(Log::source).toList(), contract);
-        if (!index.hasSends()) {
+        if (index.sends().isEmpty()) {
             header.withObject("expect").put("sends", false);
         }
         return header;
@@ -102,14 +124,14 @@ final class MergedLogs {
 
     private Optional<ImportIndex> nextIndex() {
         try {
-            return index.next();
+            return index.endPass();
         } catch (MalformedEventException e) {
             throw logs.get(0).source().error(0, e.getMessage());
         }
     }
 
     private void scan(Log log) throws IOException {
-        index.startLog();
+        index.startLog(log.source().name(), log.format());
         try (OpenLog open = log.open()) {
             while (open.peek().isPresent()) {
                 if (open.isTimed()) {
@@ -130,19 +152,16 @@ final class MergedLogs {
 
     /** Writes the invocations that the logs lack. Returns the process of each log's first such send. */
     private List<Long> invokeUnloggedSends() throws IOException {
-        UnloggedSends unlogged = new UnloggedSends();
+        UnloggedSends unlogged = new UnloggedSends(index, out);
         List<Long> firstSends = new ArrayList<>();
         for (Log log : logs) {
             firstSends.add(out.count()); // so far, every event has its own process
-            try (OpenLog open = log.open()) {
-                while (open.peek().isPresent()) {
-                    open.reportNext(unlogged);
-                }
+            if (!(log.format() instanceof DumpedLog)) {
+                unlogged.startLog(log.isReadBack());
+                log.report(unlogged);
             }
         }
-        if (index.hasSends()) {
-            unlogged.invokeRemaining();
-        }
+        unlogged.writeRemaining();
         return firstSends;
     }
 
@@ -150,15 +169,18 @@ final class MergedLogs {
         PriorityQueue<Merged> waiting = new PriorityQueue<>(
                 Comparator.<Merged>comparingLong(merged -> merged.log.nanos()).thenComparingInt(Merged::position));
         List<OpenLog> open = new ArrayList<>();
-        int replicas = 0;
+        ValueCounts listed = new ValueCounts();
         try {
             for (int i = 0; i < logs.size(); i++) {
                 Log log = logs.get(i);
-                open.add(log.open());
-                replicas += log.format() instanceof DumpedLog ? 1 : 0;
+                if (!log.isMerged()) {
+                    continue;
+                }
+                OpenLog opened = log.open();
+                open.add(opened);
                 String group = index.hasOwnGroup(i) ? log.source().name() : GROUP;
-                EventWriter events = new EventWriter(index, out, group, replicas, firstSends.get(i));
-                Merged merged = new Merged(i, open.get(i), events);
+                EventWriter events = new EventWriter(index, out, group, listed, firstSends.get(i));
+                Merged merged = new Merged(i, opened, events);
                 if (merged.advance()) {
                     waiting.add(merged);
                 }
@@ -182,47 +204,17 @@ final class MergedLogs {
         }
     }
 
-    /**
-     * Writes the invocations of sends whose start is not logged. They come first in the history, each with its own
-     * process, so that they imply no order. Processes are numbered in order of completion, which is how
-     * {@link EventWriter} finds them.
-     */
-    private final class UnloggedSends implements ImportListener {
-        private final ValueSets placeholders = new ValueSets();
-
-        @Override
-        public void acknowledged(String partition, long offset, String value, String recordKey) {
-            invoke(index.resolveTopic(partition), value, recordKey);
+    /** The lists together are a complete read, unless all of them are declared partial. */
+    private void readBack() throws IOException {
+        List<Log> lists = logs.stream().filter(Log::isReadBack).toList();
+        if (lists.isEmpty()) {
+            return;
         }
-
-        @Override
-        public void failed(String topic, String value, String recordKey, String error) {
-            invoke(index.partitionOfFailed(topic, value), value, recordKey);
+        ReadBackEvents events = new ReadBackEvents(index, out, lists.stream().anyMatch(list -> list.format() == ValueList.READ));
+        for (Log list : lists) {
+            events.startList();
+            list.report(events);
         }
-
-        @Override
-        public void read(String consumer, String partition, long first, long last, long count) {
-            index.received(partition, first, last, count).stream()
-                    .filter(record -> record.value().startsWith(ImportIndex.PLACEHOLDER))
-                    .forEach(record -> placeholders.add(index.resolveTopic(partition), record.value()));
-        }
-
-        /** Writes the invocations of sends that no log mentions. They never complete. */
-        void invokeRemaining() {
-            long before = out.count();
-            index.forEachUnlogged((partition, value) -> invoke(partition, value, ""));
-            placeholders.forEach((partition, value) -> invoke(partition, value, ""));
-            if (out.count() > before) {
-                index.note((out.count() - before)
-                        + " value(s) were read without a logged send: assumed to be sent, outcome unknown");
-            }
-        }
-
-        private void invoke(String partition, String value, String recordKey) {
-            Map<String, JsonNode> fields = recordKey.isEmpty()
-                    ? Map.of()
-                    : Map.of("record-keys", NODES.arrayNode().add(recordKey));
-            out.event(out.newProcess(), EventType.INVOKE, "send", ImportedEvents.send(partition, value), fields);
-        }
+        events.end();
     }
 }

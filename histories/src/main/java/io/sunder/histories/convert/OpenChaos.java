@@ -33,6 +33,11 @@ final class OpenChaos extends ClientLog {
     }
 
     @Override
+    boolean logsPayloads() {
+        return false;
+    }
+
+    @Override
     Reader reader(List<String> firstLines) {
         return text -> {
             String[] columns = text.split("\t", -1);

@@ -27,6 +27,11 @@ final class RowWriter extends FilterWriter {
         super(out);
     }
 
+    /** Returns a tree as ASCII-only JSON. */
+    static String json(JsonNode tree) {
+        return JSON.writeValueAsString(tree);
+    }
+
     /** Writes the row at whose START_OBJECT the parser is positioned. */
     void row(JsonParser row) {
         try (JsonGenerator json = JSON.createGenerator(this)) {

@@ -1,10 +1,10 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.convert.ClientLog.PollGrouper;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Imports a plain list of values, one per line and without offsets, which is enough to detect lost and duplicate
+ * Imports a plain list of values, one per line and without partitions and offsets, which is enough to detect lost and duplicate
  * records. The user specifies whether it lists acknowledged or read values. All reads are assumed to follow all
  * acknowledgements.
  */
@@ -12,8 +12,9 @@ final class ValueList extends ClientLog {
     static final ValueList ACKNOWLEDGED = new ValueList(
             "acknowledged", "a plain list of the values that were acknowledged, one per line", "--acknowledged FILE");
     static final ValueList READ =
-            new ValueList("read-back", "a plain list of the values that were read, one per line", "--read-back FILE");
-    private static final String PARTITION = ImportListener.UNNAMED_TOPIC + "-0";
+            new ValueList("read-back", "a plain list of all values in the topic, one per line", "--read-back FILE");
+    static final ValueList PARTIAL_READ = new ValueList(
+            "partial-read-back", "a plain list of the values of an incomplete read", "--partial-read-back FILE");
 
     private ValueList(String name, String description, String source) {
         super(name, description, source);
@@ -26,16 +27,16 @@ final class ValueList extends ClientLog {
 
     @Override
     Reader reader(List<String> firstLines) {
-        PollGrouper polls = new PollGrouper(name());
         return line -> {
             String value = line.strip();
-            return Entry.of(Entry.UNTIMED, sink -> {
-                if (this == READ) {
-                    polls.read(sink, PARTITION, ImportListener.NO_OFFSET, value);
-                } else {
-                    sink.acknowledged(PARTITION, ImportListener.NO_OFFSET, value, "");
-                }
-            });
+            if (ToolNotices.matches(line)) {
+                return Optional.empty();
+            }
+            return Entry.of(
+                    Entry.UNTIMED,
+                    this == ACKNOWLEDGED
+                            ? sink -> sink.listedAsAcknowledged(value)
+                            : sink -> sink.listedAsRead(name(), value));
         };
     }
 }

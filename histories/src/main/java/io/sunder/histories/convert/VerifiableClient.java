@@ -77,7 +77,7 @@ final class VerifiableClient extends ClientLog {
             String topicPartition = event.topicPartition();
             long offset = event.number("offset");
             String value = event.text("value");
-            String recordKey = event.node().path("key").asString("");
+            String recordKey = event.recordKey();
             return sink -> {
                 withoutRetries(sink);
                 sink.acknowledged(topicPartition, offset < 0 ? ImportListener.NO_OFFSET : offset, value, recordKey);
@@ -87,7 +87,7 @@ final class VerifiableClient extends ClientLog {
         private static Consumer<ImportListener> failed(JsonLine event) {
             String topic = event.text("topic");
             String value = event.text("value");
-            String recordKey = event.node().path("key").asString("");
+            String recordKey = event.recordKey();
             String error = event.node().path("exception").asString("failed") + ": "
                     + event.node().path("message").asString("");
             return sink -> {
@@ -106,7 +106,10 @@ final class VerifiableClient extends ClientLog {
             String topicPartition = event.topicPartition();
             long offset = event.number("offset");
             String value = event.value("value", offset);
-            return sink -> sink.read(CLIENT, topicPartition, offset, value);
+            return sink -> {
+                sink.recordKey(topicPartition, offset, event.recordKey());
+                sink.read(CLIENT, topicPartition, offset, value);
+            };
         }
 
         /** Only {@code --verbose} logs individual records. Without it, only the offsets are known. */

@@ -309,7 +309,7 @@ public final class EventParser {
         }
         switch (event.kind) {
             case SEND, POLL, TXN -> microOps.read(parser, event);
-            case ASSIGN, SUBSCRIBE, END_OFFSETS, COMMIT -> partitions(parser);
+            case ASSIGN, SUBSCRIBE, END_OFFSETS, COMMIT, READ_COMPLETE -> partitions(parser);
             case REBALANCE -> rebalance(parser);
             case ACKNOWLEDGE -> acknowledged(parser);
             case REPLICA_READ -> replicaReads.read(parser, event);

@@ -17,6 +17,8 @@ public enum OperationKind {
     REBALANCE,
     /** A member of a share group acknowledges records. */
     ACKNOWLEDGE,
+    /** Declares that the polls between its invocation and its completion return all records of some partitions. */
+    READ_COMPLETE,
     CRASH,
     /** Any other operation. It is counted but not checked. */
     OTHER;

@@ -51,6 +51,8 @@ public record UnknownReason(Kind kind, String message) {
         HISTORY_TRUNCATED(Category.MISSING_EVIDENCE),
         /** The history has too few sends or polls, and contains operations that the checkers do not support. */
         UNSUPPORTED_OPERATIONS(Category.MISSING_EVIDENCE),
+        /** The tool that wrote an imported log reported a problem itself. */
+        VERIFIER_ALARM(Category.CLUSTER),
         /** Acknowledged records were never consumed, and no consumer read past them. */
         UNREAD_RECORDS(Category.MISSING_EVIDENCE),
         /** The history does not record the heal of a fault. */

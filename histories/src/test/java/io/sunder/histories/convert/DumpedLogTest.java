@@ -35,7 +35,7 @@ class DumpedLogTest {
     }
 
     @Test
-    void importsRecordsEpochsAndTombstonesButNotMarkers() throws IOException {
+    void importsRecordsEpochsAndTombstonesAndMarkers() throws IOException {
         ImportedLogs found = ImportedLogs.of(
                 folder,
                 "dump.txt",
@@ -54,7 +54,8 @@ class DumpedLogTest {
                 List.of(
                         "0 invoke replica-read {\"replica\":1,\"keys\":[\"orders-0\"]}",
                         "0 ok replica-read {\"replica\":1,\"orders-0\":{\"start\":0,\"hw\":8,\"end\":8,\"records\":"
-                                + "[[0,2704],[1,\"27 05\"],[2,\"null@2\"],[7,\"\"]],\"epochs\":[[3,0],[4,2],[5,7]]}}"),
+                                + "[[0,2704],[1,\"27 05\"],[2,\"null@2\"],[7,\"\"]],\"epochs\":[[3,0],[4,2],[5,7]],"
+                                + "\"transactions\":[[3,57,\"abort\"]]}}"),
                 found.events());
     }
 
@@ -91,7 +92,8 @@ class DumpedLogTest {
                 .events()
                 .get(1)
                 .contains("\"start\":0,\"hw\":2,\"end\":2"));
-        HistoryException thrown = assertThrows(HistoryException.class, () -> findings("dump.txt", second + first));
-        assertTrue(thrown.getMessage().contains("line 6: offset 0 follows offset 1"), thrown::getMessage);
+        assertEquals(
+                ImportedLogs.of(folder, "dump.txt", first + second).events(),
+                ImportedLogs.of(folder, "dump.txt", second + first).events());
     }
 }

@@ -60,7 +60,7 @@ class ExportTest {
         }
     }
 
-    private static List<Path> examples() throws IOException {
+    static List<Path> examples() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("examples"))) {
             return files.filter(file -> file.toString().endsWith(".jsonl"))
                     .sorted()
@@ -198,7 +198,11 @@ class ExportTest {
                         "read,a,5,10,ok,4,poll,7,8,7000000,8000000",
                         "read,b,0,20,ok,4,poll,7,8,7000000,8000000",
                         "send,a,,12,info,3,send,4,,4000000,"),
-                export(file, ExportFormat.CSV).lines().toList());
+                export(file, ExportFormat.CSV)
+                        .lines()
+                        .filter(line -> !line.startsWith("event,"))
+                        .map(line -> line.substring(0, line.lastIndexOf(',')))
+                        .toList());
     }
 
     @Test
@@ -207,7 +211,7 @@ class ExportTest {
                 {"index":0,"process":1,"type":"invoke","f":"send","value":[["send","a,b","say \\"hi\\""]]}
                 """);
         assertTrue(
-                export(file, ExportFormat.CSV).endsWith("send,\"a,b\",,\"say \"\"hi\"\"\",info,1,send,0,,0,\n"),
+                export(file, ExportFormat.CSV).endsWith("send,\"a,b\",,\"say \"\"hi\"\"\",info,1,send,0,,0,,\n"),
                 () -> "");
     }
 }

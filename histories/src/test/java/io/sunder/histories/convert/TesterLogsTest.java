@@ -6,9 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.history.HistoryException;
-import io.sunder.histories.history.HistorySource;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -203,45 +201,9 @@ class TesterLogsTest {
         assertEquals("1 fail" + value, ended.get(1));
         assertEquals("1 ok" + value, ended.get(2));
         assertTrue(ended.get(3).contains("{\"target-0\":[[19467,\"w1/1/3308\"]]}"), ended::toString);
-        assertEquals(List.of("the workload itself found a violation: seen twice"), found.notes());
+        assertEquals(List.of("the tool itself reported a problem, so the history cannot be valid: workload.log: violation seen twice"), found.notes());
         HistoryException thrown = assertThrows(
                 HistoryException.class, () -> ImportedLogs.of(folder, "workload.log", log + "3\t1\ttx\t7\n"));
         assertTrue(thrown.getMessage().contains("line 16: belongs to the workload tx_single"), thrown::getMessage);
-    }
-
-    private HistorySource list(String name, String text) throws IOException {
-        return HistorySource.of(Files.writeString(folder.resolve(name), text));
-    }
-
-    @Test
-    void plainListsBecomeSendsAndReads() throws IOException {
-        ImportedLogs found = ImportedLogs.of(new HistoryImport.Sources(
-                List.of(), List.of(list("sent", "5\na b\n\n7\n")), List.of(list("back", "7\r\n5\n5\n"))));
-        assertEquals(
-                List.of(
-                        "0 invoke send [[\"send\",\"topic-0\",5]]",
-                        "1 invoke send [[\"send\",\"topic-0\",\"a b\"]]",
-                        "2 invoke send [[\"send\",\"topic-0\",7]]",
-                        "0 ok send [[\"send\",\"topic-0\",[null,5]]]",
-                        "1 ok send [[\"send\",\"topic-0\",[null,\"a b\"]]]",
-                        "2 ok send [[\"send\",\"topic-0\",[null,7]]]",
-                        "3 invoke poll [[\"poll\"]]",
-                        "3 ok poll [[\"poll\",{\"topic-0\":[[null,7],[null,5],[null,5]]}]]"),
-                found.events());
-    }
-
-    @Test
-    void aListMustNotBeALogOrRepeatAValue() throws IOException {
-        HistorySource log = list("kgo.log", kgo("Wrote partition 0 at 0"));
-        HistoryException thrown = assertThrows(
-                HistoryException.class,
-                () -> ImportedLogs.of(new HistoryImport.Sources(List.of(), List.of(log), List.of())));
-        assertTrue(
-                thrown.getMessage().contains("is not a plain list, but the log of kgo-verifier"), thrown::getMessage);
-        HistorySource twice = list("sent", "5\n6\n5\n");
-        HistoryException sent = assertThrows(
-                HistoryException.class,
-                () -> ImportedLogs.of(new HistoryImport.Sources(List.of(), List.of(twice), List.of())));
-        assertTrue(sent.getMessage().contains("line 3: value 5 was sent to topic-0 before"), sent::getMessage);
     }
 }

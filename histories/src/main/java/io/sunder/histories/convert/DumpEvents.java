@@ -1,0 +1,99 @@
+package io.sunder.histories.convert;
+
+import static io.sunder.histories.convert.ImportedEvents.NODES;
+
+import io.sunder.histories.convert.DumpedReplica.DumpedRecord;
+import io.sunder.histories.convert.ImportedEvents.Polled;
+import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.TransactionEntry;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Writes the dumps of a partition as ordinary evidence. Each replica becomes a {@code replica-read}. The committed
+ * records also become the polls of a consumer, so that they are compared with what producers and other consumers
+ * logged. The transactions that aborted are written by {@link UnloggedSends}.
+ */
+final class DumpEvents {
+    private static final int MAX_POLL_RECORDS = 10_000;
+
+    private final DumpedPartition dumps;
+    private final ImportIndex index;
+    private final ImportedEvents out;
+
+    private DumpEvents(DumpedPartition dumps, ImportIndex index, ImportedEvents out) {
+        this.dumps = dumps;
+        this.index = index;
+        this.out = out;
+    }
+
+    static void write(DumpedPartition dumps, ImportIndex index, ImportedEvents out) {
+        DumpEvents events = new DumpEvents(dumps, index, out);
+        dumps.replicas().forEach(events::replicaRead);
+        // A dump that is compared with nothing verifies nothing, so it must not count as a successful read.
+        if (index.hasClientRecords() || dumps.hasOverlap()) {
+            events.consumers();
+        }
+    }
+
+    private void replicaRead(int replica, DumpedReplica log) {
+        ObjectNode request = NODES.objectNode().put("replica", replica);
+        request.putArray("keys").add(dumps.name());
+        ObjectNode read = NODES.objectNode().put("replica", replica);
+        ObjectNode found = read.putObject(dumps.name());
+        found.put("start", log.startOffset()).put("hw", log.endOffset()).put("end", log.endOffset());
+        found.set("records", ImportedEvents.records(named(log.records())));
+        ArrayNode epochs = found.putArray("epochs");
+        log.epochs().forEach(epoch -> epochs.addArray().add(epoch.epoch()).add(epoch.startOffset()));
+        for (TransactionEntry entry : log.transactions()) {
+            found.withArrayProperty("transactions")
+                    .addArray()
+                    .add(entry.offset())
+                    .add(entry.producerId())
+                    .add(entry.type().json());
+        }
+        long process = out.newProcess();
+        out.event(process, EventType.INVOKE, "replica-read", request);
+        out.event(process, EventType.OK, "replica-read", read);
+    }
+
+    private void consumers() {
+        List<DumpedPartition.Run> runs = dumps.committedRuns();
+        long firstProcess = out.newProcess();
+        long process = firstProcess;
+        if (runs.isEmpty()) {
+            poll(process, List.of());
+        }
+        for (int i = 0; i < runs.size(); i++) {
+            process = i == 0 ? process : out.newProcess();
+            consume(process, runs.get(i));
+        }
+        index.note((process == firstProcess ? "process " + process : "processes " + firstProcess + " to " + process)
+                + ": the committed records in the dumps of " + dumps.name());
+    }
+
+    private void consume(long process, DumpedPartition.Run run) {
+        JsonNode partitions = ImportedEvents.strings(List.of(dumps.name()));
+        Map<String, JsonNode> seek = Map.of("seek-to-beginning?", NODES.booleanNode(run.fromBeginning()));
+        out.event(process, EventType.INVOKE, "assign", partitions, seek);
+        out.event(process, EventType.OK, "assign", partitions, seek);
+        List<DumpedRecord> records = run.records();
+        for (int from = 0; from < records.size(); from += MAX_POLL_RECORDS) {
+            poll(process, records.subList(from, Math.min(records.size(), from + MAX_POLL_RECORDS)));
+        }
+    }
+
+    private void poll(long process, List<DumpedRecord> records) {
+        out.event(process, EventType.INVOKE, "poll", ImportedEvents.poll());
+        out.event(process, EventType.OK, "poll", ImportedEvents.polled(Map.of(dumps.name(), named(records))));
+    }
+
+    private List<Polled> named(List<DumpedRecord> records) {
+        return records.stream()
+                .map(record -> new Polled(record.offset(), index.valueOf(dumps, record)))
+                .toList();
+    }
+}

@@ -1,0 +1,75 @@
+package io.sunder.histories.convert;
+
+import static io.sunder.histories.convert.ImportedEvents.NODES;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The messages of an import. Warnings and alarms are also written to the history, so that the verdict has them. */
+final class ImportNotes {
+    private static final int MAX_ALARMS = 10;
+    private static final int MAX_ALARM_LENGTH = 300;
+
+    private final Map<String, Long> notes = new TreeMap<>();
+    private final Map<Warning, String> warnings = new EnumMap<>(Warning.class);
+    private final List<String> alarms = new ArrayList<>();
+    private long omittedAlarms;
+
+    /** A way in which the input limits the check. */
+    enum Warning {
+        VALUES_NOT_UNIQUE,
+        DUMPED_VALUES_NOT_COMPARED,
+        ASSIGNMENTS_UNKNOWN
+    }
+
+    /** Adds a note. Repeated notes are printed once, with a count. */
+    void note(String note) {
+        notes.merge(note, 1L, Long::sum);
+    }
+
+    /** Adds a warning, unless there is one of that type. */
+    void warn(Warning type, String message) {
+        warnings.putIfAbsent(type, message);
+    }
+
+    /** Adds a problem that the tool which wrote a file found itself. */
+    void alarm(String file, String text) {
+        if (alarms.size() == MAX_ALARMS) {
+            omittedAlarms++;
+        } else {
+            alarms.add(file + ": " + (text.length() > MAX_ALARM_LENGTH ? text.substring(0, MAX_ALARM_LENGTH) + "..." : text));
+        }
+    }
+
+    private List<String> alarms() {
+        List<String> all = new ArrayList<>(alarms);
+        if (omittedAlarms > 0) {
+            all.add(omittedAlarms + " more of the same kind");
+        }
+        return all;
+    }
+
+    /** Writes the warnings and alarms as events. */
+    void write(ImportedEvents out) {
+        write(out, "warning", List.copyOf(warnings.values()));
+        write(out, "alarm", alarms());
+    }
+
+    private static void write(ImportedEvents out, String f, List<String> problems) {
+        if (!problems.isEmpty()) {
+            out.fault(f, NODES.objectNode().put("phase", "note").set("problems", ImportedEvents.strings(problems)));
+        }
+    }
+
+    /** Returns all messages for the user. */
+    List<String> messages() {
+        List<String> messages = new ArrayList<>();
+        alarms().forEach(alarm -> messages.add("the tool itself reported a problem, so the history cannot be valid: " + alarm));
+        warnings.values().forEach(warning -> messages.add("warning: " + warning));
+        notes.forEach((note, count) -> messages.add(count > 1 ? count + " times: " + note : note));
+        return messages;
+    }
+}

@@ -1,0 +1,99 @@
+package io.sunder.histories.convert;
+
+import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.history.HistorySource;
+import io.sunder.histories.verdict.Verdict;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Imports texts as {@code sunder import} does, and checks the result. */
+final class ImportRun {
+    private final Path folder;
+    private final List<HistorySource> files = new ArrayList<>();
+    private final List<HistorySource> acknowledged = new ArrayList<>();
+    private final List<HistorySource> readBack = new ArrayList<>();
+    private final List<HistorySource> partialReadBack = new ArrayList<>();
+    private final ObjectNode contract = JsonNodeFactory.instance.objectNode();
+    private int count;
+
+    /** Starts an import of files whose contents are the objects' texts. */
+    ImportRun(Path folder, Object... texts) throws IOException {
+        this.folder = folder;
+        for (Object text : texts) {
+            files.add(source(text.toString()));
+        }
+    }
+
+    private HistorySource source(String text) throws IOException {
+        return HistorySource.of(Files.writeString(folder.resolve("input-" + ++count), text));
+    }
+
+    ImportRun acknowledged(String... lines) throws IOException {
+        acknowledged.add(source(String.join("\n", lines)));
+        return this;
+    }
+
+    ImportRun readBack(String... lines) throws IOException {
+        readBack.add(source(String.join("\n", lines)));
+        return this;
+    }
+
+    ImportRun partialReadBack(String... lines) throws IOException {
+        partialReadBack.add(source(String.join("\n", lines)));
+        return this;
+    }
+
+    ImportRun contract(String field, String value) {
+        contract.put(field, value);
+        return this;
+    }
+
+    Verdict verdict() throws IOException {
+        StringWriter out = new StringWriter();
+        HistoryImport.run(new HistoryImport.Sources(files, acknowledged, readBack, partialReadBack), contract, out);
+        return HistoryCheck.check(Files.writeString(folder.resolve("imported.jsonl"), out.toString()));
+    }
+
+    /** Returns the outcome and the violations, such as {@code invalid, 2 lost-write}. */
+    String result() throws IOException {
+        return summary(verdict());
+    }
+
+    static String summary(Verdict verdict) {
+        return verdict.outcome().json()
+                + verdict.violations().stream()
+                        .map(found -> ", " + found.count() + " " + found.kind().json())
+                        .collect(Collectors.joining());
+    }
+
+    /** Returns the output of the console consumer for records of partition 0 in the form {@code OFFSET=VALUE}. */
+    static String console(String... records) {
+        return Arrays.stream(records)
+                .map(record -> "Partition:0\tOffset:" + record.replace('=', '\t') + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** Returns a line of {@code kcat -J} for the topic {@code stock}. The value {@code null} is a tombstone. */
+    static String kcat(int partition, long offset, String key, String value) {
+        return "{\"topic\":\"stock\",\"partition\":" + partition + ",\"offset\":" + offset + ",\"ts\":" + (1000 + offset)
+                + ",\"key\":\"" + key + "\",\"payload\":" + (value.equals("null") ? value : '"' + value + '"') + "}\n";
+    }
+
+    /** Returns the verifiable producer's lines for the values {@code v0}, {@code v1} and so on, in rotation. */
+    static String producer(int values, int partitions) {
+        return IntStream.range(0, values)
+                .mapToObj(n -> "{\"timestamp\":" + (1000 + n) + ",\"name\":\"producer_send_success\",\"key\":null,"
+                        + "\"value\":\"v" + n + "\",\"topic\":\"stock\",\"partition\":" + n % partitions + ",\"offset\":"
+                        + n / partitions + "}\n")
+                .collect(Collectors.joining());
+    }
+}
