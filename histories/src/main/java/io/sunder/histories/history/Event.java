@@ -196,7 +196,7 @@ public final class Event {
         return Optional.ofNullable(error);
     }
 
-    /** Returns the value of a nemesis or observer event. */
+    /** Returns the value of a nemesis or observer event, or of an operation on transactional state. */
     public Optional<JsonNode> value() {
         return value;
     }

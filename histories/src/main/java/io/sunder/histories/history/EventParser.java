@@ -309,7 +309,8 @@ public final class EventParser {
         }
         switch (event.kind) {
             case SEND, POLL, TXN -> microOps.read(parser, event);
-            case ASSIGN, SUBSCRIBE, END_OFFSETS, COMMIT, READ_COMPLETE -> partitions(parser);
+            case ASSIGN, SUBSCRIBE, END_OFFSETS, COMMIT, COMMITTED_OFFSETS -> partitions(parser);
+            case INIT_TRANSACTIONS, OPEN_TRANSACTIONS -> event.value = Optional.of(BoundedTree.read(parser));
             case REBALANCE -> rebalance(parser);
             case ACKNOWLEDGE -> acknowledged(parser);
             case REPLICA_READ -> replicaReads.read(parser, event);
@@ -325,7 +326,8 @@ public final class EventParser {
                 event.addPartition(microOps.partition(parser), Event.UNKNOWN_OFFSET);
             }
         } else if (token == JsonToken.START_OBJECT
-                && (event.kind == OperationKind.END_OFFSETS || event.kind == OperationKind.COMMIT)) {
+                && event.kind != OperationKind.ASSIGN
+                && event.kind != OperationKind.SUBSCRIBE) {
             offsets(parser);
         } else if (token != JsonToken.VALUE_NULL) {
             throw new MalformedEventException(
@@ -333,14 +335,14 @@ public final class EventParser {
         }
     }
 
-    /** Parses a map from partition to offset. Entries with a null offset are ignored, except in a rebalance. */
+    /** Parses a map from partition to offset. A null offset is kept only in a rebalance and committed offsets. */
     private void offsets(JsonParser parser) {
         Tokens.expect(parser, JsonToken.START_OBJECT, "a map from partition to offset");
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             if (parser.currentToken() != JsonToken.VALUE_NULL) {
                 event.addPartition(partitions.id(name), Tokens.nonNegative(parser, "an offset"));
-            } else if (event.kind == OperationKind.REBALANCE) {
+            } else if (event.kind == OperationKind.REBALANCE || event.kind == OperationKind.COMMITTED_OFFSETS) {
                 event.addPartition(partitions.id(name), Event.UNKNOWN_OFFSET);
             }
         }

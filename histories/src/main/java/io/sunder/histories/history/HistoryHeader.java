@@ -119,6 +119,8 @@ public record HistoryHeader(
         ObjectNode expect = node.putObject("expect");
         expect.put("min-acknowledged", expectations.minAcknowledged());
         expectations.unavailableLimitMs().ifPresent(limit -> expect.put("unavailable-limit-ms", limit));
+        expectations.progress().stallMs().ifPresent(limit -> expect.put("max-stall-ms", limit));
+        expectations.progress().unavailableMs().ifPresent(limit -> expect.put("max-unavailable-ms", limit));
         if (!expectations.finalRead()) {
             expect.put("final-read", false);
         }
@@ -187,13 +189,18 @@ public record HistoryHeader(
         if (expect == null || !expect.isObject()) {
             return Expectations.none();
         }
-        long limit = number(expect, "unavailable-limit-ms", -1);
         return new Expectations(
                 number(expect, "min-acknowledged", 1),
-                limit < 0 ? OptionalLong.empty() : OptionalLong.of(limit),
+                limit(expect, "unavailable-limit-ms"),
                 isExpected(expect, "final-read"),
                 isExpected(expect, "sends"),
-                !node.has("slice"));
+                !node.has("slice"),
+                new ProgressLimits(limit(expect, "max-stall-ms"), limit(expect, "max-unavailable-ms")));
+    }
+
+    private static OptionalLong limit(JsonNode expect, String name) {
+        long limit = number(expect, name, -1);
+        return limit < 0 ? OptionalLong.empty() : OptionalLong.of(limit);
     }
 
     private static boolean isExpected(JsonNode expect, String name) {
@@ -262,9 +269,10 @@ public record HistoryHeader(
      * @param finalRead whether a complete final read is required; an imported history has no recognizable one
      * @param sends whether sends are recorded; if not, a value without a send is not a phantom
      * @param complete whether all operations are present; a slice omits most, and any of them could explain an anomaly
+     * @param progress the limits on stalls and unavailability
      */
     public record Expectations(
-            long minAcknowledged, OptionalLong unavailableLimitMs, boolean finalRead, boolean sends, boolean complete) {
+            long minAcknowledged, OptionalLong unavailableLimitMs, boolean finalRead, boolean sends, boolean complete, ProgressLimits progress) {
         public Expectations {
             if (minAcknowledged < 1) {
                 throw new IllegalArgumentException("min-acknowledged must be at least 1, got " + minAcknowledged);
@@ -273,12 +281,17 @@ public record HistoryHeader(
 
         /** Creates expectations for a history in which all operations are recorded. */
         public Expectations(long minAcknowledged, OptionalLong unavailableLimitMs, boolean finalRead) {
-            this(minAcknowledged, unavailableLimitMs, finalRead, true, true);
+            this(minAcknowledged, unavailableLimitMs, finalRead, true, true, ProgressLimits.NONE);
         }
 
         /** Creates expectations for a history in which all operations are recorded and a final read is required. */
         public Expectations(long minAcknowledged, OptionalLong unavailableLimitMs) {
             this(minAcknowledged, unavailableLimitMs, true);
+        }
+
+        /** Returns a copy with other limits on stalls and unavailability. */
+        public Expectations with(ProgressLimits limits) {
+            return new Expectations(minAcknowledged, unavailableLimitMs, finalRead, sends, complete, limits);
         }
 
         /** Returns the defaults: one acknowledged send, no unavailability limit, and a final read. */

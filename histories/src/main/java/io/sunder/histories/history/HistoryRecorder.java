@@ -219,6 +219,28 @@ public final class HistoryRecorder implements AutoCloseable {
                 startEvent(process, type, OperationKind.ACKNOWLEDGE).put(JSON.writeValueAsBytes(offsets)), error));
     }
 
+    /** Records the invocation or completion of a producer's initialization of its transactional id. */
+    public long initTransactions(EventType type, int process, String transactionalId, @Nullable String error) {
+        return append(error(startEvent(process, type, OperationKind.INIT_TRANSACTIONS).put(encoded(transactionalId)), error));
+    }
+
+    /** Records the invocation or completion of a request for open transactions. Only an {@code OK} lists any. */
+    public long openTransactions(EventType type, int process, List<OpenTransaction> open, @Nullable String error) {
+        LineBuffer tail = startEvent(process, type, OperationKind.OPEN_TRANSACTIONS);
+        return append(error(tail.put(JSON.writeValueAsBytes(OpenTransaction.toJson(open))), error));
+    }
+
+    /**
+     * Records the invocation or completion of a request for a group's committed offsets.
+     *
+     * @param offsets by partition; {@link #UNKNOWN_OFFSET} unless the coordinator returned an offset
+     */
+    public long committedOffsets(
+            EventType type, int process, String group, Map<String, Long> offsets, @Nullable String error) {
+        LineBuffer tail = offsets(startEvent(process, type, OperationKind.COMMITTED_OFFSETS), offsets);
+        return append(error(group(tail, group), error));
+    }
+
     public long invokeTransaction(int process, RecordedTransaction transaction) {
         LineBuffer tail = startEvent(process, EventType.INVOKE, OperationKind.TXN);
         transaction.write(tail, this::encoded, false);

@@ -14,6 +14,7 @@ public final class OpenOperation {
     String f = "";
     private String group = "";
     private boolean polls;
+    private long producer;
     long invokeIndex;
     long invokeTime;
     private int notes;
@@ -31,6 +32,7 @@ public final class OpenOperation {
         f = event.f();
         group = event.groupName();
         polls = kind == OperationKind.POLL || event.polls();
+        producer = event.producer();
         invokeIndex = event.index();
         invokeTime = event.time();
         notes = 0;
@@ -59,6 +61,11 @@ public final class OpenOperation {
     /** Returns whether the operation polls. A transaction may consist only of sends. */
     public boolean polls() {
         return polls;
+    }
+
+    /** Returns the producer of a send, or {@link Event#UNKNOWN_PRODUCER}. */
+    public long producer() {
+        return producer;
     }
 
     /** Returns the event index of the invocation. */

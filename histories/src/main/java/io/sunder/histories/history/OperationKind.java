@@ -19,6 +19,12 @@ public enum OperationKind {
     ACKNOWLEDGE,
     /** Declares that the polls between its invocation and its completion return all records of some partitions. */
     READ_COMPLETE,
+    /** A producer initializes its transactional id, which is the value. Its later transactions belong to that id. */
+    INIT_TRANSACTIONS,
+    /** A client requests the open transactions of partitions; see {@link OpenTransaction}. */
+    OPEN_TRANSACTIONS,
+    /** A client requests a group's committed offsets from its coordinator. */
+    COMMITTED_OFFSETS,
     CRASH,
     /** Any other operation. It is counted but not checked. */
     OTHER;

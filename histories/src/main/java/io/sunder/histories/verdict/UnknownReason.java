@@ -29,6 +29,8 @@ public record UnknownReason(Kind kind, String message) {
         FAULT_WITHOUT_EFFECT(Category.VACUOUS),
         /** Fewer than half of the optional faults have a witness. */
         TOO_FEW_EFFECTIVE_FAULTS(Category.VACUOUS),
+        /** No send was acknowledged before the last fault ended, so the faults had no record to act on. */
+        NOTHING_ACKNOWLEDGED_BEFORE_HEAL(Category.VACUOUS),
         /** The run was stopped before the end of its schedule. */
         STOPPED_EARLY(Category.VACUOUS),
         /** The cluster did not become ready, so no workload ran. */

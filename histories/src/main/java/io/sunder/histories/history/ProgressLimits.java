@@ -1,0 +1,28 @@
+package io.sunder.histories.history;
+
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The limits that a history's header sets on progress, in milliseconds. Exceeding one can be a violation.
+ *
+ * @param stallMs the longest stall after the last heal that the timeouts and backoffs of the clients and brokers
+ *     explain; if empty, Kafka's default settings are assumed
+ * @param unavailableMs the longest time that a partition may go without an acknowledgement while sends are attempted,
+ *     even during a fault; if empty, there is no limit
+ */
+public record ProgressLimits(OptionalLong stallMs, OptionalLong unavailableMs) {
+    /** The limits of a header that sets none. */
+    public static final ProgressLimits NONE = new ProgressLimits(OptionalLong.empty(), OptionalLong.empty());
+
+    /**
+     * Kafka's default {@code delivery.timeout.ms}. It exceeds the default {@code session.timeout.ms}, and the default
+     * {@code transaction.timeout.ms} plus the coordinator's check interval.
+     */
+    private static final long DEFAULT_STALL_MS = 120_000;
+
+    /** Returns the longest stall that the settings explain, in nanoseconds. */
+    public long stallNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(stallMs.orElse(DEFAULT_STALL_MS));
+    }
+}
