@@ -3,13 +3,13 @@ about: >
   Two elections happen with no record between them. Broker 2 is elected and receives no writes, then broker 1 is elected
   again. Broker 2 has no records to truncate, but must still remove its own epoch from its epoch cache. If it does not
   (KAFKA-10706), it gets the same diverging epoch forever, and all writes wait until it leaves the ISR. No safety
-  guarantee is violated; the verdict reports it under availability. Needs the embedded link engine.
+  guarantee is violated; the outage exceeds max-unavailable. Needs the embedded link engine.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}]
 properties: {replica.lag.time.max.ms: 12000}
 workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 200}
 time-limit: 24s
-unavailable-limit: 8s
+max-unavailable: 8s
 faults:
   - {id: nothing-for-second, at: 3500ms, hold: {from: client, to: 2, api: Produce, message: request, count: all}, for: 3500ms}
   - {id: second-leads, at: 4s, elect: {partition: orders-0, leader: 2}}

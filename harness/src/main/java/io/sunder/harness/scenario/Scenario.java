@@ -87,11 +87,12 @@ public record Scenario(
      * @param recovery the maximum time for which recovery may make no progress, and for the final read
      * @param minAcknowledged the number of acknowledged sends below which the verdict is unknown
      * @param unavailable the minimum gap between a partition's acknowledgements that is reported as unavailability
+     * @param maxUnavailable the gap above which the run fails, if there is such a limit
      */
-    public record Limits(Duration time, Optional<Duration> afterLastHeal, Duration recovery, int minAcknowledged, Duration unavailable) {
+    public record Limits(Duration time, Optional<Duration> afterLastHeal, Duration recovery, int minAcknowledged, Duration unavailable, Optional<Duration> maxUnavailable) {
         /** Returns a copy with another time limit. */
         public Limits withTime(Duration newTime) {
-            return new Limits(newTime, afterLastHeal, recovery, minAcknowledged, unavailable);
+            return new Limits(newTime, afterLastHeal, recovery, minAcknowledged, unavailable, maxUnavailable);
         }
     }
 

@@ -44,6 +44,7 @@ public final class ScenarioFile {
             "recovery-limit",
             "min-acknowledged",
             "unavailable-limit",
+            "max-unavailable",
             "seed",
             "claim",
             "faults",
@@ -221,7 +222,8 @@ public final class ScenarioFile {
                 file.find("after-last-heal").map(YamlValue::duration),
                 file.duration("recovery-limit", Duration.ofSeconds(60)),
                 file.integer("min-acknowledged", 1, Integer.MAX_VALUE, 100),
-                file.duration("unavailable-limit", Duration.ofSeconds(1)));
+                file.duration("unavailable-limit", Duration.ofSeconds(1)),
+                file.find("max-unavailable").map(YamlValue::duration));
     }
 
     private static Map<String, String> claim(YamlValue claim) {

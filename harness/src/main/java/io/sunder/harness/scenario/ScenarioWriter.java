@@ -68,6 +68,7 @@ public final class ScenarioWriter {
                 "recovery-limit", limits.recovery(),
                 "min-acknowledged", limits.minAcknowledged(),
                 "unavailable-limit", limits.unavailable(),
+                "max-unavailable", limits.maxUnavailable(),
                 "seed", scenario.seed(),
                 "claim", sorted(scenario.claim()),
                 "faults", faults,

@@ -9,7 +9,6 @@ import io.sunder.harness.trial.Symptom;
 import io.sunder.harness.trial.TimeBudget;
 import io.sunder.harness.trial.TrialKey;
 import io.sunder.harness.trial.TrialResult;
-import io.sunder.harness.trial.TrialResult.Status;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -109,12 +108,12 @@ final class TrialEvaluator {
     }
 
     /**
-     * Runs a trial. Repeated harness errors count as one miss only if another scenario still runs. Otherwise the machine
+     * Runs a trial. Repeated harness errors or vacuous runs count as one miss only if another scenario still runs. Otherwise the machine
      * is at fault, and this candidate and all later ones would be rejected permanently.
      */
     private TrialResult runTrial(Scenario scenario) throws InterruptedException {
         TrialResult result = runWithinBudget(scenario);
-        consecutiveErrors = result.hasVerdict() ? 0 : consecutiveErrors + 1;
+        consecutiveErrors = symptom.counts(result) ? 0 : consecutiveErrors + 1;
         if (consecutiveErrors < MAX_CONSECUTIVE_ERRORS) {
             return result;
         }
@@ -123,10 +122,10 @@ final class TrialEvaluator {
             throw new RunException(
                     "the scenario failed to run " + MAX_CONSECUTIVE_ERRORS + " times: " + result.message());
         }
-        if (!runWithinBudget(runnable.get()).hasVerdict()) {
+        if (!symptom.counts(runWithinBudget(runnable.get()))) {
             throw new ShrinkStoppedException("the harness can no longer run any scenario: " + result.message());
         }
-        return result.withStatus(Status.UNKNOWN);
+        return result.asMiss();
     }
 
     /** Starts no trial that would exceed the budget if it took as long as the previous one. */

@@ -96,20 +96,14 @@ public record DefectCatalogue(List<PlantedDefect> defects) {
      *
      * @param id the argument of {@code --defect}, such as {@code KIP-101}
      * @param era the version of the replication protocol in which the bug occurs
-     * @param anomaly the name of the anomaly that a run must show, or {@value #UNAVAILABLE}
+     * @param anomaly the name of the anomaly that a run must show
      * @param source the place where the bug is described
      * @param description a one-line description of the broker's incorrect behaviour
      */
     public record PlantedDefect(String id, String era, String anomaly, String source, String description) {
-        /**
-         * Stands for a period without acknowledgements that exceeds the scenario's {@code unavailable-limit}. Verdicts
-         * list it under availability and remain {@code valid}, because liveness and safety are reported separately.
-         */
-        public static final String UNAVAILABLE = "unavailable";
-
         /** Returns the symptom that a run with this defect must show. */
         public Symptom symptom() {
-            return anomaly.equals(UNAVAILABLE) ? Symptom.UNAVAILABLE : Symptom.anyOf(List.of(anomaly));
+            return Symptom.anyOf(List.of(anomaly));
         }
 
         /** Returns the name of the scenario that exposes this defect. */

@@ -51,10 +51,10 @@ public final class Reproduction {
         return List.copyOf(replays);
     }
 
-    /** Returns the replays with a verdict whose run directories are kept. */
+    /** Returns the replays that count, and whose run directories are kept. */
     public List<TrialResult> kept() {
         List<TrialResult> trials =
-                replays.stream().filter(TrialResult::hasVerdict).toList();
+                replays.stream().filter(symptom::counts).toList();
         return keepAll
                 ? trials
                 : Stream.of(true, false)
@@ -75,7 +75,7 @@ public final class Reproduction {
                         times,
                         replay.status().json(),
                         replay.seconds(),
-                        replay.hasVerdict() ? shown : "not counted",
+                        symptom.counts(replay) ? shown : "not counted",
                         replay.violations().isEmpty() ? replay.message() : replay.anomalies())
                 .stripTrailing();
     }
@@ -84,7 +84,7 @@ public final class Reproduction {
     public String summary() {
         Proportion rate = symptom.rate(replays);
         if (rate.trials() == 0) {
-            return "no replay reached a verdict; looked for " + symptom;
+            return "no replay reached a verdict or tested anything; looked for " + symptom;
         }
         StringBuilder text = new StringBuilder("reproduced " + symptom + ": " + rate);
         if (anomalies.size() > 1) {
@@ -103,7 +103,8 @@ public final class Reproduction {
         for (TrialResult replay : replays) {
             ObjectNode node = rows.addObject()
                     .put("verdict", replay.status().json())
-                    .put("reproduced", symptom.isShownBy(replay));
+                    .put("reproduced", symptom.isShownBy(replay))
+                    .put("counted", symptom.counts(replay));
             replay.violations().forEach(node.putObject("anomalies")::put);
             node.put("seconds", Math.round(replay.seconds() * 10) / 10.0)
                     .put("message", replay.message())

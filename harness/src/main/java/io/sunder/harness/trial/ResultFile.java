@@ -113,7 +113,8 @@ public final class ResultFile {
                     violations,
                     new Liveness(
                             node.path("unavailable-ms").asLong(0),
-                            node.path("recovered").asBoolean(true)),
+                            node.path("recovered").asBoolean(true),
+                            node.path("tested").asBoolean(true)),
                     node.path("message").asString(""),
                     node.path("seconds").asDouble(0),
                     node.path("folder").asString(""),
@@ -144,7 +145,8 @@ public final class ResultFile {
         result.violations().forEach(node.putObject("violations")::put);
         if (!result.liveness().equals(Liveness.OK)) {
             node.put("unavailable-ms", result.liveness().unavailableMs())
-                    .put("recovered", result.liveness().recovered());
+                    .put("recovered", result.liveness().recovered())
+                    .put("tested", result.liveness().tested());
         }
         result.details().forEach(detail -> node.withArrayProperty("details").add(detail));
         return node.put("message", result.message())

@@ -11,11 +11,6 @@ import java.util.function.Predicate;
  * of "reproduced". A harness error never shows a symptom, and does not count in a rate.
  */
 public final class Symptom {
-    /** The run is valid, but a partition acknowledged nothing for longer than the scenario's limit. */
-    public static final Symptom UNAVAILABLE = new Symptom(
-            "unavailable",
-            result -> result.status() == Status.VALID && result.liveness().unavailableMs() > 0);
-
     /** The cluster did not recover, or could not be read, after all faults were healed. */
     public static final Symptom NO_RECOVERY =
             new Symptom("no-recovery", result -> !result.liveness().recovered());
@@ -49,10 +44,15 @@ public final class Symptom {
         return result.hasVerdict() && test.test(result);
     }
 
-    /** Returns how many of the results with a verdict show the symptom. */
+    /** Returns whether a result counts in a rate. A run whose faults had no record to act on is not a miss. */
+    public boolean counts(TrialResult result) {
+        return isShownBy(result) || (result.hasVerdict() && result.liveness().tested());
+    }
+
+    /** Returns how many of the results that {@linkplain #counts count} show the symptom. */
     public Proportion rate(List<TrialResult> results) {
         return new Proportion((int) results.stream().filter(this::isShownBy).count(), (int)
-                results.stream().filter(TrialResult::hasVerdict).count());
+                results.stream().filter(this::counts).count());
     }
 
     /** Returns a description such as {@code lost-write or duplicate}. */

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * @param status the verdict, or a harness error
  * @param expected the verdict that the scenario expects
  * @param violations the number of violations by anomaly name, the most severe anomaly first; empty unless invalid
- * @param liveness the findings about progress, which never make a verdict invalid
+ * @param liveness the findings about progress, other than violations
  * @param message one sentence that says why the run is not valid; empty if it is valid
  * @param seconds the duration of the trial
  * @param runPath the path of the run directory; empty if it was deleted or never created
@@ -90,10 +90,11 @@ public record TrialResult(
      * @param unavailableMs the longest time without an acknowledgement if it exceeded the scenario's
      *     {@code unavailable-limit}, otherwise 0
      * @param recovered false if the cluster did not recover, or could not be read, after all faults were healed
+     * @param tested false if no record was acknowledged before the last fault ended
      */
-    public record Liveness(long unavailableMs, boolean recovered) {
+    public record Liveness(long unavailableMs, boolean recovered, boolean tested) {
         /** No finding. */
-        public static final Liveness OK = new Liveness(0, true);
+        public static final Liveness OK = new Liveness(0, true, true);
 
         /** Returns the findings of a verdict. */
         public static Liveness of(Verdict verdict) {
@@ -105,7 +106,9 @@ public record TrialResult(
             // A harness failure, such as a fault that was not healed, can keep a correct cluster from recovering.
             boolean clusterFailed = verdict.hasUnknown(UnknownReason.Category.CLUSTER)
                     && !verdict.hasUnknown(UnknownReason.Category.HARNESS);
-            return new Liveness(unavailableMs, !clusterFailed);
+            boolean tested = verdict.unknown().stream()
+                    .noneMatch(reason -> reason.kind() == UnknownReason.Kind.NOTHING_ACKNOWLEDGED_BEFORE_HEAL);
+            return new Liveness(unavailableMs, !clusterFailed, tested);
         }
     }
 
@@ -191,6 +194,11 @@ public record TrialResult(
 
     public TrialResult withStatus(Status status) {
         return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details);
+    }
+
+    /** Returns a copy that counts as a run without any symptom. */
+    public TrialResult asMiss() {
+        return new TrialResult(key, Status.UNKNOWN, expected, violations, Liveness.OK, message, seconds, runPath, details);
     }
 
     public TrialResult withSeconds(double seconds) {

@@ -83,6 +83,7 @@ final class AppendedEvents implements AutoCloseable {
     private final List<String> problems = new ArrayList<>();
     private volatile boolean closing;
     private long count;
+    private boolean anyAcknowledged;
 
     /**
      * Creates the file and starts tailing it.
@@ -167,6 +168,7 @@ final class AppendedEvents implements AutoCloseable {
         Map<String, JsonNode> fields = new LinkedHashMap<>();
         json.remove(List.of("index", "process", "type", "f", "value")).forEachEntry(fields::put);
         history.operationWith(fields, event.type(), FIRST_PROCESS + (int) event.process(), event.f(), value);
+        anyAcknowledged |= event.type() == EventType.OK && event.sends() > 0;
         count++;
     }
 
@@ -237,6 +239,9 @@ final class AppendedEvents implements AutoCloseable {
             } finally {
                 consumer.close(POLL_TIMEOUT);
             }
+        }
+        if (problems.isEmpty() && !sent.isEmpty() && !anyAcknowledged) {
+            problems.add("none of the sends that you appended was acknowledged, so they tested nothing");
         }
         return problems;
     }

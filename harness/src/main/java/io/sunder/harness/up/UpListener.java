@@ -81,7 +81,7 @@ public final class UpListener implements RunListener, AutoCloseable {
         return userScenario
                 .withTopics(
                         Stream.concat(userScenario.topics().stream(), copies).toList())
-                .withLimits(new Scenario.Limits(limits.time(), limits.afterLastHeal(), limits.recovery(), 1, limits.unavailable()));
+                .withLimits(new Scenario.Limits(limits.time(), limits.afterLastHeal(), limits.recovery(), 1, limits.unavailable(), limits.maxUnavailable()));
     }
 
     private static String copyName(String topic) {

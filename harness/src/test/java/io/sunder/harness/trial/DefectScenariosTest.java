@@ -50,8 +50,7 @@ class DefectScenariosTest {
     void everyDefectNamesAKnownAnomaly() throws IOException {
         for (PlantedDefect defect : catalogue().defects()) {
             assertTrue(
-                    defect.anomaly().equals(PlantedDefect.UNAVAILABLE)
-                            || AnomalyKind.named(defect.anomaly()).isPresent(),
+                    AnomalyKind.named(defect.anomaly()).isPresent(),
                     defect.id());
         }
     }

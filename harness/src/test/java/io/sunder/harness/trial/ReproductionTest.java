@@ -8,6 +8,7 @@ import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.trial.TrialResult.Liveness;
 import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -56,6 +57,17 @@ class ReproductionTest {
                 reproduced lost-write or duplicate: 3 of 5 (60 %, 95 % interval 23-88 %)
                            lost-write: 2 of 5 (40 %, 95 % interval 12-77 %)
                            duplicate: 1 of 5 (20 %, 95 % interval 4-62 %)""", mixed(false).summary());
+    }
+
+    @Test
+    void aReplayThatTestedNothingIsNotAMiss() throws InterruptedException {
+        TrialResult vacuous = new TrialResult(
+                VALID.key(), Status.UNKNOWN, Status.VALID, Map.of(), new Liveness(0, true, false), "", 0, "", List.of());
+        Reproduction reproduction =
+                replay(new Reproduction(Outcome.INVALID, List.of(AnomalyKind.LOST_WRITE), false), LOST, vacuous);
+        assertTrue(reproduction.summary().startsWith("reproduced lost-write: 1 of 1"), reproduction.summary());
+        assertTrue(reproduction.lastRow(2).contains("not counted"), reproduction.lastRow(2));
+        assertEquals(new Proportion(0, 1), reproduction.symptom().rate(List.of(vacuous.asMiss())));
     }
 
     @Test

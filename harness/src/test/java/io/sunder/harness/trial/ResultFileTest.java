@@ -49,7 +49,7 @@ class ResultFileTest {
                 Status.UNKNOWN,
                 Status.VALID,
                 Map.of(),
-                new Liveness(9_000, false),
+                new Liveness(9_000, false, false),
                 "",
                 1,
                 "",

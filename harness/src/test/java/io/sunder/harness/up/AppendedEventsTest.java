@@ -66,6 +66,12 @@ class AppendedEventsTest {
     }
 
     @Test
+    void sendsOfWhichNoneWasAcknowledgedTestNothing() throws IOException, InterruptedException {
+        check(TWO_SENDS.replace("'ok'", "'fail'"));
+        assertThat(problems).singleElement().asString().contains("none of the sends");
+    }
+
+    @Test
     void aDuplicateIsFound() throws IOException, InterruptedException {
         assertThat(check(TWO_SENDS, "7", "eight", "7").findings())
                 .extracting(Findings::kind)

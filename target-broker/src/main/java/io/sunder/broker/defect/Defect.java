@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * era, anomaly, source and incorrect behaviour. The anomaly is the one that clients or a replica observer must detect
  * when the right faults are injected. It is {@code vanished-read} if records are replaced after consumers read them; a
  * record that was read but never acknowledged is detected through the other record that takes its offset. {@code
- * unavailable} is not a verdict anomaly: it means that a period without acknowledgements exceeded its limit.
+ * unavailable} needs a scenario with {@code max-unavailable}.
  */
 public enum Defect {
     KIP_101(ProtocolEra.KIP_320),

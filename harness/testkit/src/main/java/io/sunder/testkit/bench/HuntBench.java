@@ -33,6 +33,7 @@ import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.TrialSource;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.YamlValue;
+import io.sunder.histories.verdict.AnomalyKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,7 +180,7 @@ public final class HuntBench implements Callable<Integer> {
         try {
             Stream<String> all = catalogue.defects().stream()
                     .filter(defect -> defect.scenarioText().isPresent()
-                            && !defect.anomaly().equals(PlantedDefect.UNAVAILABLE))
+                            && !defect.anomaly().equals(AnomalyKind.UNAVAILABLE.json()))
                     .map(PlantedDefect::id);
             return only.isEmpty()
                     ? Stream.concat(Stream.of(NONE), all).toList()

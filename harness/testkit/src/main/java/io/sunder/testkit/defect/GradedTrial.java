@@ -34,12 +34,12 @@ public record GradedTrial(Grade grade, String text, double seconds) {
         } else {
             grade = result.status() == Status.VALID ? Grade.CORRECT : Grade.UNPROVEN;
         }
-        return new GradedTrial(grade, describe(result, shown), result.seconds());
+        return new GradedTrial(grade, describe(result), result.seconds());
     }
 
-    private static String describe(TrialResult result, boolean shown) {
+    private static String describe(TrialResult result) {
         return switch (result.status()) {
-            case VALID -> shown ? "valid: unavailable for " + result.liveness().unavailableMs() + " ms" : "valid";
+            case VALID -> "valid";
             case INVALID ->
                 result.violations().entrySet().stream()
                         .map(entry -> entry.getValue() + " " + entry.getKey())

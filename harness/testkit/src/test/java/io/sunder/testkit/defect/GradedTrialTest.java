@@ -80,27 +80,15 @@ class GradedTrialTest {
     }
 
     @Test
-    void anOutageCountsOnlyInAValidRun() {
+    void anOutageCountsOnlyIfItIsAViolation() {
         assertEquals(
-                new GradedTrial(Grade.CORRECT, "valid: unavailable for 9000 ms", 0),
-                graded("unavailable", true, verdict(List.of(), OUTAGE)));
-        assertEquals(
-                Grade.MISSED,
-                graded("unavailable", true, verdict(List.of(), SHORT_PAUSE)).grade());
+                Grade.CORRECT, graded("unavailable", true, example("unavailable")).grade());
         assertEquals(
                 Grade.MISSED,
-                graded("unavailable", true, verdict(List.of(NO_WITNESS), OUTAGE))
-                        .grade());
-    }
-
-    @Test
-    void anOutageIsAnAlarmOnlyIfTheDefectWouldCauseOne() {
-        assertEquals(
-                Grade.FALSE_ALARM,
-                graded("unavailable", false, verdict(List.of(), OUTAGE)).grade());
+                graded("unavailable", true, verdict(List.of(), OUTAGE)).grade());
         assertEquals(
                 Grade.CORRECT,
-                graded("lost-write", false, verdict(List.of(), OUTAGE)).grade());
+                graded("unavailable", false, verdict(List.of(), OUTAGE)).grade());
     }
 
     @Test
