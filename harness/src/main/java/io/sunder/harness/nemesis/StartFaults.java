@@ -5,6 +5,7 @@ import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.fault.LinkFault;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,9 +63,13 @@ public final class StartFaults implements AutoCloseable {
                 clock.now().plus(timeout));
     }
 
-    /** Writes the buffered events to the history. */
+    /** Writes the buffered events to the history, marked as preceding the workload. */
     public void writeTo(FaultScheduler.EventLog log) {
-        events.forEach(event -> log.record(event.getKey(), event.getValue()));
+        events.forEach(event -> {
+            Map<String, Object> value = new LinkedHashMap<>(event.getValue());
+            value.put("at-start", true);
+            log.record(event.getKey(), value);
+        });
     }
 
     /** Returns the injected and skipped faults. Their times are not on the run's clock, which starts later. */

@@ -3,6 +3,7 @@ package io.sunder.harness.run;
 import io.sunder.harness.fault.Administrator;
 import io.sunder.harness.fault.KafkaAdministrator;
 import io.sunder.harness.yaml.Suggestion;
+import io.sunder.histories.history.HistoryRecorder;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -58,6 +59,11 @@ final class ClusterAdmin implements AutoCloseable {
     /** Returns the admin operations for faults, backed by the same client. {@code nanoTime} is a monotonic clock. */
     Administrator administrator(LongSupplier nanoTime) {
         return new KafkaAdministrator(admin, brokers.nodeIds(), nanoTime);
+    }
+
+    /** Returns the queries of the coordinators, backed by the same client and recorded as the given process. */
+    CoordinatorQueries coordinators(HistoryRecorder history, int process) {
+        return new CoordinatorQueries(admin, history, process);
     }
 
     /** Returns whether the cluster advertises the API. */

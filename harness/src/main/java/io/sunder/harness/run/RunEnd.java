@@ -6,7 +6,6 @@ import io.sunder.harness.nemesis.FaultScheduler;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
-import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.RecoveryReport;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.workload.FinalReader;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -34,7 +32,6 @@ final class RunEnd {
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(25);
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final TestBed bed;
     private final FaultScheduler nemesis;
@@ -49,7 +46,7 @@ final class RunEnd {
     /** The maximum time for the final read. */
     private final Duration timeout;
 
-    private BooleanSupplier groupStalled = () -> false;
+    private final ProgressWait progress;
     private boolean stoppedDuringWorkload;
 
     RunEnd(
@@ -74,6 +71,7 @@ final class RunEnd {
                 stop::isRequested,
                 STOP_TIMEOUT);
         this.timeout = run.scenario().limits().recovery();
+        this.progress = new ProgressWait(RunWorkload.stallLimit(run.scenario()), timeout, clock, stop::isRequested);
     }
 
     /** Records a stop request, if there was one. The run is then incomplete even if all its faults were injected. */
@@ -95,7 +93,7 @@ final class RunEnd {
     }
 
     /**
-     * Heals all faults. Then waits until every existing partition has recovered and the consumer group is served again.
+     * Heals all faults. Then waits until every existing partition has recovered and every client has advanced.
      * Records the state of the cluster after the wait, nodes that cannot be restarted, and deleted partitions.
      */
     void heal() throws InterruptedException {
@@ -117,21 +115,23 @@ final class RunEnd {
         RecoveryReport report = recovery.await(recovering);
         journal.recorder().observeRecovery(report);
         report.unrecovered().forEach(partition -> problems.add("not recovered: " + partition.describe()));
-        if (problems.isEmpty()) {
-            groupStalled = workload.groupStalled();
-            awaitGroup();
-        } else {
+        if (!problems.isEmpty()) {
             problems.forEach(console::note);
             journal.note("recovery", problems);
+        } else if (recovering.deletedPartitions().isEmpty()) {
+            awaitProgress();
         }
         recovering.deletedPartitions().forEach(journal::gone);
     }
 
-    /** The checker measures a group's stall from the last heal, so a group needs time to rejoin after it. */
-    private void awaitGroup() throws InterruptedException {
-        long deadline = clock.nanoTime() + HistoryCheck.GROUP_RECOVERY.toNanos();
-        while (groupStalled.getAsBoolean() && !stop.isRequested() && clock.nanoTime() - deadline < 0) {
-            clock.sleep(POLL_INTERVAL.toNanos());
+    /** Records the recovery, from which the checker measures stalls, and which clients then fail to advance. */
+    private void awaitProgress() throws InterruptedException {
+        journal.note("recovered", List.of());
+        console.progress("recovered; waiting for every client to advance");
+        List<String> pending = progress.await(workload.trackProgress());
+        if (!stop.isRequested()) {
+            pending.forEach(client -> console.note("no progress after recovery: " + client));
+            journal.note("progress", pending);
         }
     }
 
@@ -148,8 +148,8 @@ final class RunEnd {
         }
     }
 
-    /** Drains in-flight requests, then reads all partitions from the beginning. */
-    void readAll() throws InterruptedException {
+    /** Drains in-flight requests, then reads all partitions from the beginning. Returns whether all were read. */
+    boolean readAll() throws InterruptedException {
         Set<String> deleted = recovering.deletedPartitions();
         console.progress("healed; draining in-flight requests");
         // A send to a deleted partition stays in flight until the producer times out.
@@ -166,10 +166,7 @@ final class RunEnd {
                 + (read.complete()
                         ? ""
                         : read.lastError().map(error -> " (" + error + ")").orElse("")));
-        if (read.complete()) {
-            // Only a complete read proves that the cluster serves: metadata looks healthy even without a controller.
-            awaitGroup();
-        }
+        return read.complete() && deleted.isEmpty();
     }
 
     private FinalReader.Extent read(Set<String> deleted) {

@@ -13,6 +13,7 @@ import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
+import io.sunder.histories.history.ProgressLimits;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import io.sunder.workloads.client.WorkloadRecords;
 import io.sunder.workloads.workload.Workload;
@@ -70,8 +71,15 @@ final class RunHeader {
                         .toList(),
                 new Expectations(
                         scenario.limits().minAcknowledged(),
-                        OptionalLong.of(scenario.limits().unavailable().toMillis())),
+                        OptionalLong.of(scenario.limits().unavailable().toMillis()))
+                        .with(progressLimits(scenario)),
                 Optional.empty());
+    }
+
+    private static ProgressLimits progressLimits(Scenario scenario) {
+        return new ProgressLimits(
+                OptionalLong.of(RunWorkload.stallLimit(scenario).toMillis()),
+                scenario.limits().maxUnavailable().stream().mapToLong(Duration::toMillis).findFirst());
     }
 
     static boolean isIdempotent(Scenario scenario) {

@@ -8,8 +8,10 @@ import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.workload.RunningWorkload.BrokerAddress;
 import io.sunder.workloads.workload.RunningWorkload.ClusterAddresses;
+import io.sunder.workloads.workload.StallLimit;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,6 +46,11 @@ final class RunWorkload {
                             + " support; use --target kafka, or run the built-in broker with the workload "
                             + String.join(", ", supported.subList(0, last)) + " or " + supported.get(last));
         }
+    }
+
+    /** Returns the longest stall after the last heal that the scenario's timeouts and backoffs explain. */
+    static Duration stallLimit(Scenario scenario) {
+        return StallLimit.of(scenario.workload(), scenario.cluster().properties());
     }
 
     /** Returns the settings with security properties added. The workload's own client properties take precedence. */

@@ -25,11 +25,13 @@ final class WorkloadPhase {
     private final RunContext run;
     private final Scenario scenario;
     private final TestBed bed;
+    private final ClusterAdmin admin;
     private final Observer observer;
     private final RunJournal journal;
     private final RunListener listener;
     private final ObservedRoles roles;
     private final ScheduleFile schedule;
+    private final ScheduleClock time;
     private final FaultContext faults;
     private final Map<String, Long> firstOffsets;
 
@@ -44,11 +46,13 @@ final class WorkloadPhase {
         this.run = run;
         this.scenario = run.scenario();
         this.bed = bed;
+        this.admin = admin;
         this.observer = observer;
         this.journal = journal;
         this.listener = listener;
         this.roles = new ObservedRoles(bed.cluster(), scenario.partitions(), observer, admin);
         this.schedule = new ScheduleFile(run.settings(), roles::replicas);
+        this.time = new ScheduleClock(journal::elapsed, run.clock());
         this.faults = new FaultContext(bed.cluster(), bed.mesh(), roles, admin.administrator(run.clock()::nanoTime));
         this.firstOffsets = new TargetFit(scenario).firstOffsets(observer::servedEndOffset);
     }
@@ -66,6 +70,9 @@ final class WorkloadPhase {
             bed.startFaults().writeTo(journal::fault);
             suspensions.start();
             workload.start();
+            time.awaitFirstAcknowledgement(
+                    scenario.faults(),
+                    () -> signals.acknowledged() > 0 || workload.failure().isPresent() || run.stop().isRequested());
             nemesis.start();
             listener.started(liveRun(nemesis, signals));
 
@@ -74,18 +81,21 @@ final class WorkloadPhase {
             try {
                 monitor(workload, nemesis);
                 run.directory().showLive(List.of("healing, final read, checking"));
-                listener.ending(journal.elapsed());
-                length = listener.length(length, journal.elapsed());
+                listener.ending(time.elapsed());
+                length = listener.length(length, time.elapsed());
                 end.recordStopDuringWorkload(length);
                 if (!listener.sendsWhileRecovering()) {
-                    workload.stopSending(scenario.limits().recovery());
+                    workload.pauseSending();
                 }
                 end.heal();
             } finally {
                 saveSchedule(nemesis, length);
             }
             listener.healed();
-            end.readAll();
+            if (end.readAll() && !run.stop().isRequested()) {
+                admin.coordinators(journal.recorder(), workload.newProcess())
+                        .record(listener.workloadScenario(scenario), admin::supports);
+            }
             listener.conclude().forEach(problem -> journal.note("client", List.of(problem)));
             end.recordStopDuringFinalRead();
         }
@@ -113,7 +123,7 @@ final class WorkloadPhase {
                 roles,
                 signals,
                 journal.faultLog(),
-                journal::elapsed,
+                time::elapsed,
                 fault -> run.clock().random(scenario.seed(), fault.hashCode()));
     }
 
@@ -126,7 +136,7 @@ final class WorkloadPhase {
                 roles,
                 nemesis,
                 signals,
-                journal::elapsed,
+                time::elapsed,
                 observer,
                 journal.recorder());
     }
@@ -134,7 +144,7 @@ final class WorkloadPhase {
     /** Shows the live status until the listener ends the run or a stop is requested. */
     private void monitor(RunningWorkload workload, FaultScheduler nemesis) throws InterruptedException {
         Console screen = listener.showsProgress() ? run.console() : OngoingRuns.silent();
-        while (!listener.isOver(journal.elapsed()) && !run.stop().await(STATUS_INTERVAL)) {
+        while (!listener.isOver(time.elapsed()) && !run.stop().await(STATUS_INTERVAL)) {
             journal.requireWritable();
             workload.failure().ifPresent(problem -> {
                 Object reason = problem.getCause() instanceof ProgramException cause ? cause.getMessage() : problem;
@@ -153,7 +163,7 @@ final class WorkloadPhase {
             }
         }
         return new LiveStatus(
-                journal.elapsed(),
+                time.elapsed(),
                 scenario.limits().time(),
                 tally(workload.stats().send()),
                 tally(workload.stats().poll()),

@@ -5,6 +5,7 @@ import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.histories.history.HistoryRecorder.ProducerInfo;
 import io.sunder.workloads.client.ClientErrors.Attempts;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -44,6 +45,7 @@ public final class ProducerSession {
     private final Set<PendingSend> inFlight = ConcurrentHashMap.newKeySet();
     private final AtomicIntegerArray inFlightByPartition;
     private final int sharePerPartition;
+    private volatile Optional<ClientProgress.Client> client = Optional.empty();
     private volatile boolean broken;
 
     /**
@@ -73,6 +75,11 @@ public final class ProducerSession {
         for (int i = 0; i < processes; i++) {
             idle.add(recording.newProcess());
         }
+    }
+
+    /** Counts the acknowledgements of this producer as progress of a client. */
+    public void reportTo(ClientProgress.Client owner) {
+        client = Optional.of(owner);
     }
 
     /** Returns whether the producer must be replaced. */
@@ -195,6 +202,7 @@ public final class ProducerSession {
             try {
                 if (type == EventType.OK) {
                     recording.okSend(process, partition, offset, value);
+                    client.ifPresent(owner -> owner.advanced(records.name(partition)));
                 } else {
                     recording.failedSend(type, process, partition, value, error);
                 }

@@ -127,10 +127,15 @@ public final class RecordedClients {
     public TransactionSession transactor(int n, WorkloadRecords consumed, Optional<Mistake> mistake) {
         ClientPair pair = kafka.transactor(
                 ClientDefaults.transactional(
-                        bootstrapServers, id("transactor"), "sunder-transactor-" + n, producerProperties),
+                        bootstrapServers, id("transactor"), transactionalId(n), producerProperties),
                 ClientDefaults.member(bootstrapServers, id("transactor"), consumerProperties));
         return new TransactionSession(
-                pair.producer(), new RecordedConsumer(pair.consumer(), recording, consumed), mistake, recording);
+                transactionalId(n), pair.producer(), new RecordedConsumer(pair.consumer(), recording, consumed), mistake, recording);
+    }
+
+    /** Returns the transactional id of the transactor with an index. */
+    public static String transactionalId(int n) {
+        return "sunder-transactor-" + n;
     }
 
     /** Returns the isolation level of the consumers. */

@@ -29,7 +29,7 @@ public abstract class RecordedReader {
     final HistoryRecorder history;
     final WorkloadRecords records;
     private final PolledRecords polled = new PolledRecords();
-    private boolean member;
+    private Optional<ClientProgress.Client> client = Optional.empty();
     private boolean ended;
 
     RecordedReader(Recording recording, WorkloadRecords records) {
@@ -68,8 +68,12 @@ public abstract class RecordedReader {
     /** Records a subscription to all topics, which {@code joining} performs. */
     final void subscribe(String group, Runnable joining) {
         recorded((type, error) -> history.subscribe(type, process, group, records.topics(), error), joining);
-        member = true;
-        recording.group().subscribed(records.names());
+        reportTo(recording.progress().group(group, records.names()));
+    }
+
+    /** Counts the records that this consumer receives as progress of a client. */
+    public final void reportTo(ClientProgress.Client owner) {
+        client = Optional.of(owner);
     }
 
     /** Polls once and returns the number of records. */
@@ -95,11 +99,9 @@ public abstract class RecordedReader {
             for (ConsumerRecord<byte[], byte[]> message : received.records(partition)) {
                 if (message.offset() >= first) {
                     add(name, message);
-                    if (member) {
-                        recording.group().delivered(name, message.offset());
                     }
-                }
             }
+            client.ifPresent(owner -> owner.advanced(name));
         }
         return polled;
     }

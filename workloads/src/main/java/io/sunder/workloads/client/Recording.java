@@ -27,7 +27,7 @@ public final class Recording {
     private final AtomicInteger nextProducer = new AtomicInteger();
     private final Counter sends = new Counter();
     private final Counter polls = new Counter();
-    private final GroupDeliveries group = new GroupDeliveries();
+    private final ClientProgress progress = new ClientProgress();
     private final AtomicLongArray lastAcknowledged;
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
@@ -87,9 +87,9 @@ public final class Recording {
         return records;
     }
 
-    /** Returns the deliveries to group members. */
-    public GroupDeliveries group() {
-        return group;
+    /** Returns the progress of the clients since the cluster recovered. */
+    public ClientProgress progress() {
+        return progress;
     }
 
     /** Returns a new process number. */
@@ -134,6 +134,7 @@ public final class Recording {
     /** Updates the highest acknowledged offset. An unknown offset is lower than all others. */
     private void acknowledged(int partition, long offset) {
         lastAcknowledged.accumulateAndGet(partition, offset, Math::max);
+        progress.acknowledged(records.name(partition));
     }
 
     void invokeTransaction(int process, RecordedTransaction transaction) {

@@ -37,12 +37,14 @@ public final class TransactionSession {
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
+    private final String transactionalId;
     private final ProducerClient producer;
     private final RecordedConsumer consumer;
     private final Optional<Mistake> mistake;
     private final Recording recording;
     private final WorkloadRecords records;
     private final GroupMembership membership;
+    private Optional<ClientProgress.Client> client = Optional.empty();
 
     /**
      * The contents of a transaction.
@@ -59,7 +61,8 @@ public final class TransactionSession {
 
     /** Creates a session that takes ownership of two new clients. {@code mistake} is made deliberately, if present. */
     TransactionSession(
-            ProducerClient producer, RecordedConsumer consumer, Optional<Mistake> mistake, Recording recording) {
+            String transactionalId, ProducerClient producer, RecordedConsumer consumer, Optional<Mistake> mistake, Recording recording) {
+        this.transactionalId = transactionalId;
         this.producer = producer;
         this.consumer = consumer;
         this.mistake = mistake;
@@ -68,10 +71,17 @@ public final class TransactionSession {
         this.membership = consumer.membership();
     }
 
+    /** Counts the commits of this session as progress of a client, whose step is the transactional id. */
+    public void reportTo(ClientProgress.Client owner) {
+        client = Optional.of(owner);
+    }
+
     /** Completes any transaction of an earlier session, and joins the group. Returns false if that fails. */
     public boolean start() {
         try {
-            producer.initTransactions();
+            consumer.recorded(
+                    (type, error) -> consumer.history.initTransactions(type, consumer.process, transactionalId, error),
+                    producer::initTransactions);
         } catch (InterruptException e) {
             throw e;
         } catch (KafkaException e) {
@@ -160,6 +170,7 @@ public final class TransactionSession {
                 producer.commitTransaction();
                 complete(EventType.OK, attempt, "");
                 membership.committed();
+                client.ifPresent(owner -> owner.advanced(transactionalId));
                 return true;
             } catch (ProgramException.Refused e) {
                 return abort(attempt, e);

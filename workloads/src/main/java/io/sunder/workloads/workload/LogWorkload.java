@@ -1,5 +1,6 @@
 package io.sunder.workloads.workload;
 
+import io.sunder.workloads.client.ClientProgress;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.ProducerSession;
 import io.sunder.workloads.client.RecordedConsumer;
@@ -26,18 +27,22 @@ class LogWorkload extends Workload {
     final ReaderWorker<?> consumer(Context run, int n) {
         return new ReaderWorker<>(
                 () -> run.clients().consumer("consumer", rack(run.racks(), n), run.records()),
-                new FromBeginning(run.clock()),
+                new FromBeginning(run.progress().reader("consumer " + (n + 1), run.records().names()), run.clock()),
                 run.clock());
     }
 
     /** Assigns all partitions, seeks to their beginning, and polls. */
     static final class FromBeginning extends ReaderWorker.Polling<RecordedConsumer> {
-        FromBeginning(Clock clock) {
+        private final ClientProgress.Client progress;
+
+        FromBeginning(ClientProgress.Client progress, Clock clock) {
             super(clock);
+            this.progress = progress;
         }
 
         @Override
         public void start(RecordedConsumer consumer) {
+            consumer.reportTo(progress);
             consumer.assignFromBeginning();
         }
     }
@@ -72,6 +77,7 @@ class LogWorkload extends Workload {
 
         private final Supplier<ProducerSession> sessions;
         private final int partitions;
+        private final ClientProgress.Client progress;
 
         /** {@code n} is the producer's index, counted from 0. */
         ProducerWorker(Workload.Context run, int n) {
@@ -80,12 +86,14 @@ class LogWorkload extends Workload {
             this.sessions =
                     () -> run.clients().producer(run.settings().acksOf(n), run.get(Workload.IN_FLIGHT), written);
             this.partitions = written.count();
+            this.progress = run.progress().writer("producer " + (n + 1), written.names());
         }
 
         @Override
         void work() throws InterruptedException {
             while (!stopping()) {
                 ProducerSession session = sessions.get();
+                session.reportTo(progress);
                 try {
                     sendUntilBroken(session);
                 } finally {
@@ -111,7 +119,7 @@ class LogWorkload extends Workload {
 
         private void sendWhenPermitted(ProducerSession session, int process) throws InterruptedException {
             OptionalInt partition = awaitPermits(1, session::broken)
-                    ? session.partitionWithCapacity(random.nextInt(partitions))
+                    ? session.partitionWithCapacity(progress.nextPending(random.nextInt(partitions)))
                     : OptionalInt.empty();
             if (partition.isEmpty()) {
                 session.release(process);

@@ -3,8 +3,8 @@ package io.sunder.workloads.workload;
 import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.ClientErrors;
+import io.sunder.workloads.client.ClientProgress;
 import io.sunder.workloads.client.Clock;
-import io.sunder.workloads.client.GroupDeliveries;
 import io.sunder.workloads.client.LeaderEndOffsets;
 import io.sunder.workloads.client.RecordedClients;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -56,6 +55,7 @@ public final class RunningWorkload implements AutoCloseable {
     private final List<Thread> reading = new CopyOnWriteArrayList<>();
     private final LeaderEndOffsets leaderEndOffsets;
     private final boolean transactional;
+    private final Pacer pacer;
     private volatile Optional<FinalReader> finalReader = Optional.empty();
     private volatile boolean closing;
 
@@ -122,20 +122,22 @@ public final class RunningWorkload implements AutoCloseable {
                 recording);
         this.leaderEndOffsets = new LeaderEndOffsets(
                 cluster.brokers().stream().map(BrokerAddress::address).toList(), clients.isolation());
+        this.pacer = new Pacer(settings.get(Workload.RATE), clock);
         Workload workload = settings.kind();
         Workload.Context run = new Workload.Context(
                 settings,
                 clients,
                 records,
                 cluster.brokers().stream().map(BrokerAddress::rack).toList(),
-                new Pacer(settings.get(Workload.RATE), clock),
+                pacer,
+                recording.progress(),
                 new AtomicLong(clock.random(seed, VALUE_STREAM).nextInt(FIRST_VALUE_BELOW)),
                 clock,
                 seed);
         for (int i = 0; i < settings.get(Workload.PRODUCERS); i++) {
             senders.add(new LogWorkload.ProducerWorker(run, i));
         }
-        transactional = senders.addAll(workload.transactors(run));
+        senders.addAll(workload.transactors(run));
         for (int i = 0; i < settings.get(Workload.CONSUMERS); i++) {
             readers.add(workload.consumer(run, i));
         }
@@ -195,17 +197,21 @@ public final class RunningWorkload implements AutoCloseable {
         return recording.failure();
     }
 
-    /**
-     * Returns a condition that is true while the group is stalled: it has members, is behind the acknowledged offsets,
-     * and has received nothing since this call. Always false for a workload without a group.
-     */
-    public BooleanSupplier groupStalled() {
-        GroupDeliveries group = recording.group();
-        long before = group.count();
-        // Transactors are the members of their group, and exit when sending stops.
-        return () -> group.count() == before
-                && group.isBehind(stats().lastAcknowledged())
-                && (!transactional || sending.stream().anyMatch(Thread::isAlive));
+    /** Starts no further sends or transactions until {@link #trackProgress}. Those in flight continue. */
+    public void pauseSending() {
+        pacer.setPaused(true);
+    }
+
+    /** Resumes sending if it was paused, and returns the clients' progress from now on. Call it after recovery. */
+    public ClientProgress trackProgress() {
+        recording.progress().start();
+        pacer.setPaused(false);
+        return recording.progress();
+    }
+
+    /** Returns a new process number, for operations that the caller records itself. */
+    public int newProcess() {
+        return recording.newProcess();
     }
 
     /**
@@ -216,19 +222,13 @@ public final class RunningWorkload implements AutoCloseable {
      * @throws InterruptedException if interrupted while waiting; the producers still stop
      */
     public boolean stopProducing(Duration timeout) throws InterruptedException {
-        long deadline = stopSending(timeout);
+        long deadline = clock.nanoTime() + timeout.toNanos();
+        senders.forEach(sender -> sender.stop(deadline));
         if (await(sending, deadline + Duration.ofSeconds(1).toNanos())) {
             return true;
         }
         sending.forEach(Thread::interrupt);
         return await(sending, clock.nanoTime() + Duration.ofSeconds(1).toNanos());
-    }
-
-    /** Stops sending without waiting. Returns the deadline for sends in flight, by the workload's clock. */
-    public long stopSending(Duration timeout) {
-        long deadline = clock.nanoTime() + timeout.toNanos();
-        senders.forEach(sender -> sender.stop(deadline));
-        return deadline;
     }
 
     /** Waits for threads to exit, and returns whether all did by {@code deadline}. */

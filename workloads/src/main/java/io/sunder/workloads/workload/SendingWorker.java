@@ -25,6 +25,7 @@ abstract class SendingWorker implements Runnable {
         private final Clock clock;
         private final long intervalNanos;
         private final AtomicLong nextPermitNanos;
+        private volatile boolean paused;
 
         /** {@code rate} is in permits per second; 0 means unlimited. */
         Pacer(int rate, Clock clock) {
@@ -33,8 +34,16 @@ abstract class SendingWorker implements Runnable {
             this.nextPermitNanos = new AtomicLong(clock.nanoTime());
         }
 
+        /** Sets whether permits are withheld. */
+        void setPaused(boolean withheld) {
+            paused = withheld;
+        }
+
         /** Takes a permit and returns 0 if one is available. Otherwise returns the nanoseconds until the next one. */
         long tryTake() {
+            if (paused) {
+                return STOP_CHECK_INTERVAL.toNanos();
+            }
             if (intervalNanos == 0) {
                 return 0;
             }

@@ -1,6 +1,8 @@
 package io.sunder.workloads.workload;
 
 import io.sunder.histories.history.Contract.Assignment;
+import io.sunder.workloads.client.ClientProgress;
+import io.sunder.workloads.client.RecordedClients;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import io.sunder.workloads.client.TransactionSession;
 import io.sunder.workloads.client.WorkloadRecords;
@@ -22,7 +24,7 @@ public final class TxnWorkload extends LogWorkload {
             Setting.number("sends", 2, 1, 100, "records that a transaction writes");
 
     public static final Setting<Integer> ABORT_PERCENT =
-            Setting.number("abort-percent", 10, 0, 100, "percentage of transactions that are aborted deliberately");
+            Setting.number("abort-percent", 10, 0, 100, "percentage of transactions that are aborted deliberately, until the final recovery");
 
     static final Setting<Optional<Mistake>> MISBEHAVE =
             GroupWorkload.mistakes("transactors", Mistake.PROCESS_TWICE, Mistake.SKIP_PROCESSING);
@@ -81,6 +83,8 @@ public final class TxnWorkload extends LogWorkload {
         private final List<Integer> partitions;
         private final int sends;
         private final int abortPercent;
+        private final ClientProgress progress;
+        private final ClientProgress.Client commits;
         private boolean mayHaveOpenTransaction;
 
         Transactor(Context run, int n) {
@@ -93,12 +97,15 @@ public final class TxnWorkload extends LogWorkload {
                     .toList();
             this.sends = run.get(SENDS);
             this.abortPercent = run.get(ABORT_PERCENT);
+            this.progress = run.progress();
+            this.commits = progress.writer("transactor " + (n + 1), List.of(RecordedClients.transactionalId(n)));
         }
 
         @Override
         void work() throws InterruptedException {
             while (!stopping() || (mayHaveOpenTransaction && timeLeft())) {
                 TransactionSession session = sessions.get();
+                session.reportTo(commits);
                 try {
                     perform(session);
                 } finally {
@@ -121,7 +128,8 @@ public final class TxnWorkload extends LogWorkload {
                                 .mapToObj(partitions::get)
                                 .toList(),
                         nextValues(sends),
-                        random.nextInt(100) >= abortPercent);
+                        // After recovery, a deliberate abort could not be distinguished from a stall.
+                        random.nextInt(100) >= abortPercent || progress.isTracking());
                 if (!session.transact(plan, this::timeLeft)) {
                     mayHaveOpenTransaction = true;
                     return;

@@ -2,6 +2,7 @@ package io.sunder.workloads.workload;
 
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.Assignment;
+import io.sunder.workloads.client.ClientProgress;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.RecordedClients;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
@@ -86,6 +87,7 @@ public abstract class Workload {
             WorkloadRecords records,
             List<String> racks,
             Pacer pacer,
+            ClientProgress progress,
             AtomicLong nextValue,
             Clock clock,
             long seed) {

@@ -64,6 +64,7 @@ class TransactionSessionTest {
         WorkloadRecords records = new WorkloadRecords(PARTITIONS, recordKeys, 16);
         Recording recording = new Recording(run.recorder(), records);
         session = new TransactionSession(
+                "t",
                 ProducerClient.of(producer),
                 new RecordedConsumer(ConsumerClient.of(consumer), recording, records.ofFirstTopic()),
                 mistake,
@@ -86,7 +87,7 @@ class TransactionSessionTest {
         assertTrue(session.transact(COMMIT, () -> true));
         assertEquals(List.of(INVOKED, DONE), run.lines("txn"));
         JsonNode committed = run.event("txn", 1);
-        assertEquals(4, committed.get("commit-invoked").asLong());
+        assertEquals(6, committed.get("commit-invoked").asLong());
         assertEquals(
                 "{\"group\":\"" + GROUP + "\",\"in-0\":[0,1]}",
                 committed.get("consumed").toString());

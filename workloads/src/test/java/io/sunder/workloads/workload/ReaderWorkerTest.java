@@ -172,7 +172,7 @@ class ReaderWorkerTest {
     void aWokenPollIsRecordedAsFailedAndEndsTheWorker() {
         ScriptedConsumer consumer = new ScriptedConsumer(records);
         consumers.add(consumer);
-        ReaderWorker<RecordedConsumer> worker = worker(new LogWorkload.FromBeginning(clock));
+        ReaderWorker<RecordedConsumer> worker = worker(new LogWorkload.FromBeginning(recording.progress().reader("c", List.of()), clock));
         consumer.schedulePollTask(() -> {
             worker.stop();
             worker.wakeup();
@@ -185,13 +185,13 @@ class ReaderWorkerTest {
     @Test
     void aHistoryThatCanNotBeWrittenEndsTheWorkerWithItsError() {
         consumers.add(new ScriptedConsumer(records));
-        ReaderWorker<RecordedConsumer> worker = worker(new LogWorkload.FromBeginning(clock));
+        ReaderWorker<RecordedConsumer> worker = worker(new LogWorkload.FromBeginning(recording.progress().reader("c", List.of()), clock));
         run.close();
         assertThrows(RuntimeException.class, worker::run);
     }
 
     private void poll(int times) {
-        readTimes(new LogWorkload.FromBeginning(clock), times);
+        readTimes(new LogWorkload.FromBeginning(recording.progress().reader("c", List.of()), clock), times);
     }
 
     /** Runs a worker in this thread until it has read the given number of times. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.workloads.client.CapturingProducer;
+import io.sunder.workloads.client.ClientProgress;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.ConsumerClient;
 import io.sunder.workloads.client.ProducerClient;
@@ -25,7 +26,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
@@ -90,7 +90,7 @@ class RunningWorkloadTest {
     }
 
     @Test
-    void aGroupIsStalledUntilItReceivesARecord() throws InterruptedException {
+    void aGroupIsPendingUntilItReceivesARecordFromEveryPartition() {
         MockConsumer<byte[], byte[]> member = new MockConsumer<>("earliest");
         consumers = () -> member;
         try (RunningWorkload workload = workload(WorkloadSettings.of(new GroupWorkload())
@@ -98,30 +98,30 @@ class RunningWorkloadTest {
                 .with(Workload.CONSUMERS, 1)
                 .with(Workload.END_OFFSET_READERS, 0)
                 .with(GroupWorkload.STAY, Duration.ZERO))) {
-            BooleanSupplier waits = workload.groupStalled();
-            assertFalse(waits.getAsBoolean(), "nothing is written yet");
             workload.start();
-            await().until(waits::getAsBoolean);
-            await().until(() -> workload.stats().acknowledged() > 10);
-            workload.stopProducing(Duration.ofSeconds(5));
-            assertTrue(waits.getAsBoolean());
+            ClientProgress progress = workload.trackProgress();
+            await().until(() -> progress.pending().equals(List.of("group dummy.group.id (orders-0, orders-1)")));
             member.schedulePollTask(() -> {
                 member.updateBeginningOffsets(ends(0, 0));
                 member.rebalance(RECORDS.partitions());
                 member.addRecord(new ConsumerRecord<>("orders", 0, 0, new byte[0], RECORDS.encode(1)));
             });
-            await().until(() -> !waits.getAsBoolean());
-            assertTrue(workload.groupStalled().getAsBoolean(), "for the others");
+            await().until(() -> progress.pending().equals(List.of("group dummy.group.id (orders-1)")));
+            member.schedulePollTask(
+                    () -> member.addRecord(new ConsumerRecord<>("orders", 1, 0, new byte[0], RECORDS.encode(2))));
+            await().until(() -> progress.pending().isEmpty());
         }
     }
 
     @Test
-    void consumersWithManualAssignmentAreNotAGroup() {
-        try (RunningWorkload workload = workload(settings())) {
+    void pausedProducersResumeWhenProgressIsTracked() {
+        try (RunningWorkload workload = workload(settings().with(Workload.CONSUMERS, 0))) {
+            workload.pauseSending();
             workload.start();
-            await().until(() -> workload.stats().acknowledged() > 10
-                    && workload.stats().poll().ok() > 0);
-            assertFalse(workload.groupStalled().getAsBoolean());
+            await().during(Duration.ofMillis(200)).until(() -> workload.stats().acknowledged() == 0);
+            ClientProgress progress = workload.trackProgress();
+            await().until(() -> progress.pending().isEmpty());
+            assertTrue(workload.stats().acknowledged() >= RECORDS.count());
         }
     }
 

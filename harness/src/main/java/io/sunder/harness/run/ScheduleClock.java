@@ -1,0 +1,53 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.nemesis.Anchor;
+import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.workloads.client.Clock;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The time by which faults are scheduled and the workload ends. It lags behind the history's time if the first
+ * acknowledgement arrived after the first fault was due. Without that, a slow start would make the run vacuous.
+ */
+final class ScheduleClock {
+    private static final Duration FIRST_ACK_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
+    private final Supplier<Duration> historyTime;
+    private final Clock clock;
+    private volatile Duration delay = Duration.ZERO;
+
+    ScheduleClock(Supplier<Duration> historyTime, Clock clock) {
+        this.historyTime = historyTime;
+        this.clock = clock;
+    }
+
+    /** Returns the time since the start of the workload, without the delay. */
+    Duration elapsed() {
+        return historyTime.get().minus(delay);
+    }
+
+    /**
+     * Waits until {@code ready} holds, and delays the schedule by the time that its first fault is then overdue. Does
+     * not wait if no fault has a fixed time, or if one is due at time zero: that fault targets the first requests.
+     */
+    void awaitFirstAcknowledgement(List<FaultSpec> faults, BooleanSupplier ready) throws InterruptedException {
+        Duration first = faults.stream()
+                .flatMap(fault -> fault.anchor() instanceof Anchor.At at ? Stream.of(at.time()) : Stream.<Duration>empty())
+                .min(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+        if (first.isZero()) {
+            return;
+        }
+        while (!ready.getAsBoolean() && historyTime.get().compareTo(FIRST_ACK_TIMEOUT) < 0) {
+            clock.sleep(POLL_INTERVAL.toNanos());
+        }
+        Duration overdue = historyTime.get().minus(first);
+        delay = overdue.isNegative() ? Duration.ZERO : overdue;
+    }
+}

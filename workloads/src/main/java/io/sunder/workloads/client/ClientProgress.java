@@ -1,0 +1,115 @@
+package io.sunder.workloads.client;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/**
+ * Tracks which clients of a workload have advanced since the cluster recovered, so that the run can end as soon as all
+ * have. A client keeps its identity when its Kafka client or its process is replaced. Thread-safe.
+ */
+public final class ClientProgress {
+    private final List<Client> clients = new CopyOnWriteArrayList<>();
+    private final Map<String, Client> groups = new ConcurrentHashMap<>();
+
+    /** The partitions that have acknowledged a record, and therefore have one to deliver. */
+    private final Set<String> written = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean tracking;
+
+    /** A producer, a transactional id, a consumer or a group. */
+    public final class Client {
+        private final String name;
+        private final List<String> steps;
+        private final boolean reads;
+        private final Set<String> done = ConcurrentHashMap.newKeySet();
+
+        private Client(String name, List<String> steps, boolean reads) {
+            this.name = name;
+            this.steps = List.copyOf(steps);
+            this.reads = reads;
+        }
+
+        /** Records that the client advanced in a partition, or committed under a transactional id. */
+        public void advanced(String step) {
+            if (tracking) {
+                done.add(step);
+            }
+        }
+
+        /** Returns the first pending partition, searching cyclically from {@code preferred}, or else that one. */
+        public int nextPending(int preferred) {
+            for (int i = 0; tracking && done.size() < steps.size() && i < steps.size(); i++) {
+                int partition = (preferred + i) % steps.size();
+                if (isPending(steps.get(partition))) {
+                    return partition;
+                }
+            }
+            return preferred;
+        }
+
+        private boolean isPending(String step) {
+            return !done.contains(step) && (!reads || written.contains(step));
+        }
+    }
+
+    /** Registers a client that must complete every step: an acknowledged send to a partition, or a commit. */
+    public Client writer(String name, List<String> steps) {
+        return register(new Client(name, steps, false));
+    }
+
+    /** Registers a client that must receive a record from each of the partitions that are written. */
+    public Client reader(String name, List<String> partitions) {
+        return register(new Client(name, partitions, true));
+    }
+
+    /** Returns the reader that all members of a group share. */
+    Client group(String name, List<String> partitions) {
+        return groups.computeIfAbsent(name, unused -> reader("group " + name, partitions));
+    }
+
+    private Client register(Client client) {
+        clients.add(client);
+        return client;
+    }
+
+    void acknowledged(String partition) {
+        if (tracking) {
+            written.add(partition);
+        }
+    }
+
+    /** Starts tracking. Earlier advances do not count. */
+    public void start() {
+        tracking = true;
+    }
+
+    /** Returns whether {@link #start} was called. */
+    public boolean isTracking() {
+        return tracking;
+    }
+
+    /** Returns the number of steps that all clients together have completed. It never decreases, and is bounded. */
+    public int completed() {
+        return clients.stream().mapToInt(client -> client.done.size()).sum();
+    }
+
+    /** Describes each client that has not advanced everywhere, for example {@code consumer 2 (orders-1)}. */
+    public List<String> pending() {
+        // Producers come first: they can complete only after their partitions are marked as written.
+        return clients.stream()
+                .sorted(Comparator.comparing(client -> client.reads))
+                .flatMap(client -> {
+                    List<String> steps =
+                            client.steps.stream().filter(client::isPending).toList();
+                    return steps.isEmpty()
+                            ? Stream.<String>empty()
+                            : Stream.of(client.name + " (" + String.join(", ", steps) + ")");
+                })
+                .toList();
+    }
+}
