@@ -1,0 +1,139 @@
+package io.sunder.histories.check.progress;
+
+import io.sunder.histories.history.Event;
+import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.OpenOperation;
+import it.unimi.dsi.fastutil.longs.Long2ObjectLinkedOpenHashMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The sends to one partition, and what is known about the records that it can deliver. */
+final class PartitionActivity {
+    private final QuietPeriod period;
+    private final int id;
+    private final String name;
+    private final Service acknowledgements;
+    private final Attempts sends;
+    private final Long2ObjectLinkedOpenHashMap<Attempts> byProducer = new Long2ObjectLinkedOpenHashMap<>(0);
+
+    /** The processes whose sends name no producer, from their first failure to their next acknowledgement. */
+    private final Long2ObjectLinkedOpenHashMap<Attempts> byProcess = new Long2ObjectLinkedOpenHashMap<>(0);
+
+    /** Index of the first acknowledgement of the newest producer, which may have replaced an older one. */
+    private long newestProducerEvent = -1;
+
+    private long lowestOffset = Long.MAX_VALUE;
+    private long highestOffset = Event.UNKNOWN_OFFSET;
+    private long highestReadOffset = Event.UNKNOWN_OFFSET;
+    private long highestReadEvent = -1;
+    private long availableOffset = Event.UNKNOWN_OFFSET;
+    private long availableEvent = -1;
+
+    PartitionActivity(QuietPeriod period, int id, String name) {
+        this.period = period;
+        this.id = id;
+        this.name = name;
+        this.acknowledgements = new Service(period);
+        this.sends = new Attempts(period);
+    }
+
+    int id() {
+        return id;
+    }
+
+    String name() {
+        return name;
+    }
+
+    Service acknowledgements() {
+        return acknowledgements;
+    }
+
+    void acknowledged(Event event, long producer, long offset) {
+        acknowledgements.succeeded(event.time());
+        sends.advanced(event.time());
+        exists(offset);
+        if (producer != Event.UNKNOWN_PRODUCER) {
+            Attempts attempts = byProducer.get(producer);
+            if (attempts == null) {
+                attempts = new Attempts(period);
+                byProducer.put(producer, attempts);
+                newestProducerEvent = event.index();
+            }
+            attempts.advanced(event.time());
+        } else if (!byProcess.isEmpty()) {
+            byProcess.remove(event.process());
+        }
+    }
+
+    void failed(Event event, OpenOperation send) {
+        sends.failed(send.invokeTime(), event);
+        if (send.producer() != Event.UNKNOWN_PRODUCER) {
+            byProducer.computeIfAbsent(send.producer(), unused -> new Attempts(period)).failed(send.invokeTime(), event);
+        } else if (event.type() == EventType.FAIL) {
+            byProcess.computeIfAbsent(event.process(), unused -> new Attempts(period)).failed(send.invokeTime(), event);
+        } else {
+            byProcess.remove(event.process()); // the client continues as another process
+        }
+    }
+
+    /** Records the offset of the last record that a poll returned. */
+    void read(long offset, long event) {
+        exists(offset);
+        available(offset, event);
+        if (offset >= highestReadOffset || !period.contains(highestReadEvent)) {
+            highestReadOffset = offset;
+            highestReadEvent = event;
+        }
+    }
+
+    /** Records that consumers could fetch the record at an offset. What was so before a fault may be truncated. */
+    void available(long offset, long event) {
+        if (offset >= availableOffset || !period.contains(availableEvent)) {
+            availableOffset = offset;
+            availableEvent = event;
+        }
+    }
+
+    private void exists(long offset) {
+        if (offset != Event.UNKNOWN_OFFSET) {
+            lowestOffset = Math.min(lowestOffset, offset);
+            highestOffset = Math.max(highestOffset, offset);
+        }
+    }
+
+    /** Returns the highest offset that was acknowledged or read. */
+    long highestOffset() {
+        return highestOffset;
+    }
+
+    /** Returns whether the history has the log's first record. Otherwise a consumer may be reading older ones. */
+    boolean startsAtZero() {
+        return lowestOffset == 0;
+    }
+
+    boolean isAvailableFrom(long offset) {
+        return availableOffset >= offset && period.contains(availableEvent);
+    }
+
+    boolean wasReadFrom(long offset) {
+        return highestReadOffset >= offset;
+    }
+
+    /** Returns the stall of the partition or else those of its producers, given all partitions' acknowledgements. */
+    List<Stall> stalls(Service allPartitions) {
+        Optional<Stall> all = sends.stall(id, () -> name + " acknowledged no send", allPartitions);
+        List<Stall> stalls = new ArrayList<>();
+        byProducer.forEach((producer, attempts) -> attempts.stall(id, () -> failing("producer " + producer), acknowledgements)
+                .filter(stall -> attempts.lastEvent() > newestProducerEvent)
+                .ifPresent(stalls::add));
+        byProcess.forEach((process, attempts) -> attempts.stall(id, () -> failing("process " + process), acknowledgements)
+                .ifPresent(stalls::add));
+        return all.isEmpty() || stalls.stream().anyMatch(Stall::isViolation) ? stalls : List.of(all.get());
+    }
+
+    private String failing(String client) {
+        return "no send of " + client + " to " + name + " was acknowledged";
+    }
+}

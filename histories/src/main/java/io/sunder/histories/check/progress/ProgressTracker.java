@@ -1,0 +1,178 @@
+package io.sunder.histories.check.progress;
+
+import io.sunder.histories.history.Event;
+import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.HistoryReader.HistoryVisitor;
+import io.sunder.histories.history.OpenOperation;
+import io.sunder.histories.history.PartitionIds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/**
+ * Finds what stalls after the last heal: a partition, a producer, a transactional id, a consumer or a group.
+ *
+ * <p>A run writes two notes. {@code recovered} restarts the measurement, because nodes may need a long time to start.
+ * {@code progress} lists the clients that did not advance while the run waited for them.
+ *
+ * <p>The results for a partition depend on the offsets of that partition alone, as a multi-pass check requires.
+ */
+public final class ProgressTracker implements HistoryVisitor {
+    private static final Set<String> RESTARTING_NOTES = Set.of("recovered", "harness");
+
+    private final PartitionIds partitionIds;
+    private final QuietPeriod period = new QuietPeriod();
+    private final Service acknowledgements = new Service(period);
+    private final List<PartitionActivity> partitions = new ArrayList<>();
+    private final TransactionProgress transactions = new TransactionProgress(period);
+    private final ReadProgress reads = new ReadProgress(period, this::partition);
+    private final StableOffsetProgress stableOffsets = new StableOffsetProgress(period);
+
+    /** The clients that the run waited for in vain; absent if it did not wait. */
+    private Optional<List<String>> awaited = Optional.empty();
+
+    /** Whether a nemesis event does not say if it injects or heals a fault. */
+    private boolean faultsUnknown;
+
+    private long firstAcknowledgementEvent = Long.MAX_VALUE;
+
+    /** Creates a tracker for a history whose partitions have the given ids. */
+    public ProgressTracker(PartitionIds partitionIds) {
+        this.partitionIds = partitionIds;
+    }
+
+    @Override
+    public void header(HistoryHeader header) {
+        period.setLimit(header.expectations().progress());
+        reads.setAssignment(header.judgedBy().assignment());
+    }
+
+    @Override
+    public void completed(Event event, OpenOperation operation) {
+        boolean ok = event.type() == EventType.OK;
+        if (ok) {
+            acknowledged(event, operation);
+        }
+        if (operation.polls()) {
+            reads.polled(event, operation, partitions.size());
+        }
+        switch (operation.kind()) {
+            case SEND -> {
+                // A send to several partitions does not show which of them failed.
+                if (!ok && operation.notes() == 1) {
+                    partition(operation.partition(0)).failed(event, operation);
+                }
+            }
+            case TXN -> transactions.completed(event, operation);
+            case INIT_TRANSACTIONS -> transactions.initialized(event, operation);
+            default -> {
+                if (ok) {
+                    succeeded(event, operation);
+                }
+            }
+        }
+        if (event.type() == EventType.INFO) {
+            crashed(event);
+        }
+    }
+
+    private void acknowledged(Event event, OpenOperation operation) {
+        for (int i = 0; i < event.sends(); i++) {
+            firstAcknowledgementEvent = Math.min(firstAcknowledgementEvent, event.index());
+            acknowledgements.succeeded(event.time());
+            partition(event.sendPartition(i)).acknowledged(event, operation.producer(), event.sendOffset(i));
+        }
+    }
+
+    private void succeeded(Event event, OpenOperation operation) {
+        switch (operation.kind()) {
+            case ASSIGN -> reads.assigned(event);
+            case SUBSCRIBE -> reads.subscribed(event);
+            case END_OFFSETS -> endOffsets(event, operation);
+            case OPEN_TRANSACTIONS -> stableOffsets.described(event);
+            default -> {}
+        }
+    }
+
+    /** The operation's notes have the highest offset that each partition had acknowledged before the request. */
+    private void endOffsets(Event event, OpenOperation operation) {
+        if (!period.contains(operation.invokeIndex())) {
+            return;
+        }
+        for (int i = 0; i < event.partitionCount(); i++) {
+            int partition = event.partition(i);
+            stableOffsets.returned(partition, event.endOffset(i), event, operation);
+            if (i < operation.notes() && operation.partition(i) == partition && operation.mark(i) < event.endOffset(i)) {
+                partition(partition).available(operation.mark(i), event.index());
+            }
+        }
+    }
+
+    @Override
+    public void crashed(Event event) {
+        reads.terminated(event.process());
+        transactions.terminated(event.process());
+    }
+
+    @Override
+    public void rebalanced(Event event) {
+        reads.rebalanced(event);
+    }
+
+    @Override
+    public void nemesis(Event event) {
+        JsonNode value = event.value().orElse(MissingNode.getInstance());
+        boolean note = value.path("phase").asString("").equals("note");
+        if (note && event.f().equals("progress")) {
+            awaited = Optional.of(value.path("problems").valueStream().map(client -> client.asString("")).toList());
+        } else if (!note || RESTARTING_NOTES.contains(event.f())) {
+            period.restart(event);
+            faultsUnknown |= !value.hasNonNull("id") || !value.hasNonNull("phase");
+        }
+    }
+
+    private PartitionActivity partition(int id) {
+        while (partitions.size() <= id) {
+            partitions.add(new PartitionActivity(period, partitions.size(), partitionIds.name(partitions.size())));
+        }
+        return partitions.get(id);
+    }
+
+    /** Returns the stalls. One within the limit is omitted if the run saw every client advance after its recovery. */
+    public List<Stall> stalls() {
+        boolean allAdvanced = awaited.filter(List::isEmpty).isPresent();
+        return Stream.of(
+                        partitions.stream().flatMap(partition -> partition.stalls(acknowledgements).stream()),
+                        transactions.stalls(acknowledgements).stream(),
+                        reads.stalls().stream())
+                .flatMap(stalls -> stalls)
+                .filter(stall -> !allAdvanced || stall.evidence() != Stall.Evidence.WITHIN_LIMIT)
+                .map(stall -> faultsUnknown ? stall.unattributed() : stall)
+                .toList();
+    }
+
+    /** Returns the clients that had not advanced when the run stopped waiting for them. */
+    public List<String> pendingClients() {
+        return awaited.orElse(List.of());
+    }
+
+    /** Returns whether the history shows when its faults were healed. */
+    public boolean knowsLastHeal() {
+        return !faultsUnknown;
+    }
+
+    /** Returns the evidence about transactions that stay open. */
+    public StableOffsetProgress stableOffsets() {
+        return stableOffsets;
+    }
+
+    /** Returns whether any send was acknowledged before an event. */
+    public boolean acknowledgedBefore(long event) {
+        return firstAcknowledgementEvent < event;
+    }
+}

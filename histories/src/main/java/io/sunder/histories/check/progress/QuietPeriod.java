@@ -1,0 +1,33 @@
+package io.sunder.histories.check.progress;
+
+import io.sunder.histories.history.Event;
+import io.sunder.histories.history.ProgressLimits;
+
+/** The part of a history in which progress is required: since the last fault event, recovery or harness pause. */
+final class QuietPeriod {
+    private long startEvent = -1;
+    private long startNanos;
+    private long limitNanos = ProgressLimits.NONE.stallNanos();
+
+    void restart(Event event) {
+        startEvent = event.index();
+        startNanos = event.time();
+    }
+
+    void setLimit(ProgressLimits limits) {
+        limitNanos = limits.stallNanos();
+    }
+
+    boolean contains(long event) {
+        return event > startEvent;
+    }
+
+    long startNanos() {
+        return startNanos;
+    }
+
+    /** Returns the longest stall that the settings of the clients and brokers explain. */
+    long limitNanos() {
+        return limitNanos;
+    }
+}

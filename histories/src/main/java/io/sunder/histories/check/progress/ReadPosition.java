@@ -1,0 +1,85 @@
+package io.sunder.histories.check.progress;
+
+import io.sunder.histories.history.Event;
+import io.sunder.histories.history.EventType;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The position of a consumer, or of a group, in one partition, and the polls that did not advance it. */
+final class ReadPosition {
+    private static final long NO_OWNER = -1;
+
+    private final String reader;
+    private final PartitionActivity partition;
+
+    /** The polls while a record at or beyond the position had been acknowledged. */
+    private final Attempts whileAcknowledged;
+
+    /** The polls of the owner while such a record was also known to be available to consumers. */
+    private final Attempts whileAvailable;
+
+    private long nextOffset = Event.UNKNOWN_OFFSET;
+    private boolean known;
+    private long owner = NO_OWNER;
+
+    ReadPosition(String reader, PartitionActivity partition, QuietPeriod period) {
+        this.reader = reader;
+        this.partition = partition;
+        this.whileAcknowledged = new Attempts(period);
+        this.whileAvailable = new Attempts(period);
+    }
+
+    /** Moves the position without an advance, as a seek or a rebalance does. */
+    void moveTo(long offset) {
+        nextOffset = offset;
+        known = true;
+    }
+
+    void assignedTo(long process) {
+        owner = process;
+    }
+
+    void revokedFrom(long process) {
+        owner = owner == process ? NO_OWNER : owner;
+    }
+
+    /** Records a delivery. The members of a share group receive records in any order. */
+    void delivered(long lastOffset, long nanos, boolean inOrder) {
+        long next = lastOffset == Event.UNKNOWN_OFFSET || lastOffset == Long.MAX_VALUE ? Long.MAX_VALUE : lastOffset + 1;
+        moveTo(inOrder ? next : Math.max(next, nextOffset));
+        whileAcknowledged.advanced(nanos);
+        whileAvailable.advanced(nanos);
+    }
+
+    /** Records a poll, before its deliveries. */
+    void polled(Event event, long invokeNanos) {
+        if (nextOffset == Event.UNKNOWN_OFFSET) {
+            nextOffset = partition.highestOffset() + 1; // the consumer may start at the end of the log
+        }
+        if (partition.highestOffset() < nextOffset) {
+            whileAcknowledged.advanced(event.time());
+            whileAvailable.advanced(event.time());
+            return;
+        }
+        // The record may have arrived at any time during a poll that succeeded.
+        long startNanos = event.type() == EventType.OK ? event.time() : invokeNanos;
+        whileAcknowledged.failed(startNanos, event);
+        boolean certain = known && (nextOffset > 0 || partition.startsAtZero());
+        if (certain && (owner == NO_OWNER || owner == event.process()) && partition.isAvailableFrom(nextOffset)) {
+            whileAvailable.failed(event.time(), event);
+        }
+    }
+
+    /** Returns the stall, if another reader proved that there was a record to receive. */
+    Optional<Stall> stall(Service allDeliveries) {
+        if (nextOffset == Event.UNKNOWN_OFFSET || !partition.wasReadFrom(nextOffset)) {
+            return Optional.empty();
+        }
+        Supplier<String> description =
+                () -> reader + " received none of the records of " + partition.name() + " from offset " + nextOffset + " on";
+        return whileAvailable
+                .stall(partition.id(), description, allDeliveries, partition.acknowledgements())
+                .filter(Stall::isViolation)
+                .or(() -> whileAcknowledged.stall(partition.id(), description));
+    }
+}

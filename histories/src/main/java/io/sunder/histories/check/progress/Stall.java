@@ -1,0 +1,47 @@
+package io.sunder.histories.check.progress;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Something that kept trying after the last heal, and never advanced again.
+ *
+ * @param partition the id of the affected partition
+ * @param description a sentence such as {@code process 4 received nothing from orders-0}
+ * @param firstEvent index of the completion of the first unsuccessful attempt
+ * @param lastEvent index of the completion of the last one
+ * @param nanos the length of the stall
+ * @param evidence what the history shows about its cause
+ */
+public record Stall(int partition, String description, long firstEvent, long lastEvent, long nanos, Evidence evidence) {
+    /** What a history shows about the cause of a stall. */
+    public enum Evidence {
+        /** The timeouts and backoffs could explain a stall of this length. */
+        WITHIN_LIMIT,
+        /** The stall exceeds the limit, but the machine or something that is not recorded may have caused it. */
+        UNATTRIBUTED,
+        /** The stall exceeds the limit, and other clients or partitions were served during it. */
+        PEERS_SERVED
+    }
+
+    /** Returns whether the stall is a violation. */
+    public boolean isViolation() {
+        return evidence == Evidence.PEERS_SERVED;
+    }
+
+    /** Returns a copy that is not a violation. */
+    Stall unattributed() {
+        return isViolation()
+                ? new Stall(partition, description, firstEvent, lastEvent, nanos, Evidence.UNATTRIBUTED)
+                : this;
+    }
+
+    /** Returns the description, the length and the evidence as one sentence. */
+    public String describe() {
+        return description + " for the last " + TimeUnit.NANOSECONDS.toSeconds(nanos) + " s without a fault"
+                + switch (evidence) {
+                    case WITHIN_LIMIT -> "; a timeout may explain that";
+                    case UNATTRIBUTED -> "; the history does not show that the cluster or the client is the cause";
+                    case PEERS_SERVED -> ", while other requests were served";
+                };
+    }
+}
