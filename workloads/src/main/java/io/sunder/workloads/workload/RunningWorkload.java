@@ -54,7 +54,6 @@ public final class RunningWorkload implements AutoCloseable {
     private final List<Thread> sending = new CopyOnWriteArrayList<>();
     private final List<Thread> reading = new CopyOnWriteArrayList<>();
     private final LeaderEndOffsets leaderEndOffsets;
-    private final boolean transactional;
     private final Pacer pacer;
     private volatile Optional<FinalReader> finalReader = Optional.empty();
     private volatile boolean closing;
