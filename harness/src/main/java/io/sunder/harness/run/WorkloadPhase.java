@@ -64,7 +64,7 @@ final class WorkloadPhase {
                 RunSignals signals = new RunSignals(workload, bed.brokers(), roles::leader);
                 FaultScheduler nemesis = newNemesis(signals);
                 RecoveringCluster recovering = new RecoveringCluster(
-                        run, bed.cluster(), observer, nodes, roles, () -> workload.stopSending(scenario.limits().recovery()));
+                        run, bed.cluster(), observer, nodes, roles, workload::pauseSending);
                 SuspensionDetector suspensions = new SuspensionDetector(
                         journal::nanos, System::currentTimeMillis, run.clock(), journal::suspended)) {
             bed.startFaults().writeTo(journal::fault);
