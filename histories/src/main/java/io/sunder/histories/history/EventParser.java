@@ -309,7 +309,7 @@ public final class EventParser {
         }
         switch (event.kind) {
             case SEND, POLL, TXN -> microOps.read(parser, event);
-            case ASSIGN, SUBSCRIBE, END_OFFSETS, COMMIT, COMMITTED_OFFSETS -> partitions(parser);
+            case ASSIGN, SUBSCRIBE, END_OFFSETS, COMMIT, READ_COMPLETE, COMMITTED_OFFSETS -> partitions(parser);
             case INIT_TRANSACTIONS, OPEN_TRANSACTIONS -> event.value = Optional.of(BoundedTree.read(parser));
             case REBALANCE -> rebalance(parser);
             case ACKNOWLEDGE -> acknowledged(parser);

@@ -11,7 +11,7 @@ final class Attempts {
     /** Shorter stalls occur in healthy runs, and are ignored. */
     private static final long MIN_STALL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Fewer attempts are too few chances, unless they took half of the stall limit. */
+    /** Fewer attempts are too few chances for a violation, unless they took half of the stall limit. */
     private static final int MIN_ATTEMPTS = 5;
 
     private final QuietPeriod period;
@@ -57,12 +57,12 @@ final class Attempts {
     Optional<Stall> stall(int partition, Supplier<String> description, Service... peers) {
         long nanos = lastNanos - firstNanos;
         boolean enoughChances = count >= MIN_ATTEMPTS || (count > 0 && busyNanos >= period.limitNanos() / 2);
-        if (!enoughChances || !period.contains(lastEvent) || nanos < Math.min(MIN_STALL_NANOS, period.limitNanos())) {
+        if ((count < 2 && !enoughChances) || !period.contains(lastEvent) || nanos < Math.min(MIN_STALL_NANOS, period.limitNanos())) {
             return Optional.empty();
         }
         Stall.Evidence evidence = nanos < period.limitNanos()
                 ? Stall.Evidence.WITHIN_LIMIT
-                : Stream.of(peers).anyMatch(peer -> peer.covers(firstNanos, lastNanos))
+                : enoughChances && Stream.of(peers).anyMatch(peer -> peer.covers(firstNanos, lastNanos))
                         ? Stall.Evidence.PEERS_SERVED
                         : Stall.Evidence.UNATTRIBUTED;
         return Optional.of(new Stall(partition, description.get(), firstEvent, lastEvent, nanos, evidence));
