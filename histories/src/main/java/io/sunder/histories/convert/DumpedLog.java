@@ -6,6 +6,7 @@ import io.sunder.histories.convert.DumpedReplica.Epoch;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.TransactionEntry;
 import io.sunder.histories.history.ValueIds;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -59,6 +60,10 @@ final class DumpedLog extends ClientLog {
         return new Dump();
     }
 
+    private static boolean isRemark(String text) {
+        return REMARK.matcher(text).matches() || ToolNotices.matches(text);
+    }
+
     /** Splits a dump into the sections of its files. Text before the first, and other files, are skipped. */
     private static final class Dump implements Reader {
         private final List<Segment> segments = new ArrayList<>();
@@ -71,7 +76,7 @@ final class DumpedLog extends ClientLog {
                 segment = startSection(text.strip());
                 segment.ifPresent(segments::add);
             } else if (segment.isEmpty() || !segment.get().read(text)) {
-                if (segment.isPresent() && !REMARK.matcher(text).matches() && !ToolNotices.matches(line)) {
+                if (segment.isPresent() && !isRemark(text) && !ToolNotices.matches(line)) {
                     throw new MalformedEventException("is not a kafka-dump-log line: expected a batch with baseOffset,"
                             + " or a record, after a line '" + DUMPING + "...'; found '" + ImportFormats.excerpt(text)
                             + "'");
@@ -125,6 +130,9 @@ final class DumpedLog extends ClientLog {
         private long endOffset;
         private Optional<Batch> batch = Optional.empty();
         private long printedInBatch;
+        /** Whether the last payload may contain a newline, which the tool prints unescaped. */
+        private boolean payloadMayContinue;
+
         /** The offset after the last record that has a line of its own, or 0 if there is none. */
         private long printedEndOffset;
 
@@ -142,6 +150,11 @@ final class DumpedLog extends ClientLog {
                 startOffset = OptionalLong.of(endOffset);
             } else if (next.matches()) {
                 batch(next);
+            } else if (payloadMayContinue && !text.startsWith("| offset: ")) {
+                if (isRemark(text)) {
+                    return false;
+                }
+                continuePayload(text);
             } else if (text.startsWith("|") && batch.isPresent()) {
                 record(text, batch.get());
             } else {
@@ -150,7 +163,13 @@ final class DumpedLog extends ClientLog {
             return true;
         }
 
+        private void continuePayload(String text) {
+            DumpedRecord last = records.remove(records.size() - 1);
+            records.add(new DumpedRecord(last.offset(), last.value() + "\n" + text, last.content(), last.recordKey()));
+        }
+
         private void batch(Matcher line) {
+            payloadMayContinue = false;
             if (startOffset.isEmpty()) {
                 throw new MalformedEventException("comes before a line 'Log starting offset: ...'");
             }
@@ -192,6 +211,7 @@ final class DumpedLog extends ClientLog {
                         + in.firstOffset + " to " + in.lastOffset);
             }
             printedInBatch++;
+            payloadMayContinue = false;
             printedEndOffset = offset + 1;
             String payload = line.group("payload");
             String recordKey = Objects.requireNonNullElse(line.group("key"), "");
@@ -204,7 +224,9 @@ final class DumpedLog extends ClientLog {
             } else if (payload == null) {
                 add(new DumpedRecord(offset, in.checksum(offset), Content.CHECKSUM, recordKey), in);
             } else {
-                Content content = payload.indexOf(UNDECODABLE) < 0 ? Content.PAYLOAD : Content.BINARY;
+                payloadMayContinue = payload.indexOf(UNDECODABLE) >= 0
+                        || payload.getBytes(StandardCharsets.UTF_8).length < Long.parseLong(line.group("size"));
+                Content content = payloadMayContinue ? Content.BINARY : Content.PAYLOAD;
                 add(new DumpedRecord(offset, payload, content, recordKey), in);
             }
         }

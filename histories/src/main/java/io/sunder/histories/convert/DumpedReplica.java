@@ -33,7 +33,7 @@ record DumpedReplica(
     enum Content {
         /** The value as a consumer prints it. */
         PAYLOAD,
-        /** The dump shows a binary value, which other tools print differently. */
+        /** The dump shows a binary or multi-line value, which other tools print differently. */
         BINARY,
         /** Only the checksum of the batch, which identifies the value among replicas. */
         CHECKSUM,

@@ -96,4 +96,12 @@ class DumpedLogTest {
                 ImportedLogs.of(folder, "dump.txt", first + second).events(),
                 ImportedLogs.of(folder, "dump.txt", second + first).events());
     }
+
+    @Test
+    void aPayloadMaySpanSeveralLines() throws IOException {
+        String one = HEAD + batch(0, 1, 2, 0, false) + record(0, 5, " payload: a\n| b") + record(1, 1, " payload: c");
+
+        assertEquals("[]", findings("1.txt", one, "2.txt", one));
+        assertEquals("[replica-divergence]", findings("1.txt", one, "2.txt", one.replace("| b", "| x")));
+    }
 }
