@@ -8,6 +8,7 @@ import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.Contract.RetentionLimits;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The guarantees that the effective configuration of a run gives for a topic. Written to the history header and to the
@@ -164,6 +165,21 @@ public record Contract(
             }
             retentionMs = Math.max(NO_LIMIT, retentionMs);
             retentionBytes = Math.max(NO_LIMIT, retentionBytes);
+        }
+
+        /** Returns whether {@code retention.ms} may delete a record that is at most this old, in nanoseconds. */
+        public boolean mayDeleteByTime(long maxAgeNanos) {
+            return retentionMs != NO_LIMIT && maxAgeNanos >= TimeUnit.MILLISECONDS.toNanos(retentionMs);
+        }
+
+        /**
+         * Returns whether {@code retention.bytes} may delete a record that at most this many records and markers follow.
+         * Kafka deletes a segment only if the rest of the log still has that size
+         * (UnifiedLog.deleteRetentionSizeBreachedSegments).
+         */
+        public boolean mayDeleteBySize(long maxLaterEntries) {
+            long requiredEntries = -Math.floorDiv(-retentionBytes, maxRecordBytes);
+            return retentionBytes != NO_LIMIT && maxLaterEntries >= requiredEntries;
         }
 
         /** Returns limits that permit every deletion that these or the other limits permit. */

@@ -1,6 +1,7 @@
 package io.sunder.histories.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,6 +44,19 @@ class HistoryHeaderTopicsTest {
     void aClaimThatEqualsTheRunsContractStillAppliesToAWeakerTopic() {
         assertEquals(1, HEADER.contract("audit-0").minInsyncReplicas());
         assertEquals(2, HEADER.judgedBy("audit-0").minInsyncReplicas());
+    }
+
+    @Test
+    void retentionDeletesOnlyAtItsLimits() {
+        RetentionLimits limits = new RetentionLimits(5000, 1000, 300);
+        assertFalse(limits.mayDeleteByTime(4_999_999_999L));
+        assertTrue(limits.mayDeleteByTime(5_000_000_000L));
+        assertFalse(limits.mayDeleteBySize(3));
+        assertTrue(limits.mayDeleteBySize(4));
+
+        RetentionLimits none = new RetentionLimits(-1, -1, 300);
+        assertFalse(none.mayDeleteByTime(Long.MAX_VALUE));
+        assertFalse(none.mayDeleteBySize(Long.MAX_VALUE));
     }
 
     @Test
