@@ -28,13 +28,13 @@ record Outage(String key, double from, double to, String length, String span, St
                             ms(to),
                             seconds(to - from),
                             seconds(from) + " to " + seconds(to),
-                            reasons(verdict, series.states(key), from, to)));
+                            reasons(verdict, key, series.states(key), from, to)));
                 }));
         outages.sort(Comparator.comparingDouble(Outage::from));
         return outages;
     }
 
-    private static String reasons(Verdict verdict, List<LeaderState> states, long from, long to) {
+    private static String reasons(Verdict verdict, String partition, List<LeaderState> states, long from, long to) {
         Set<String> reasons = new LinkedHashSet<>();
         verdict.faults().stream()
                 .filter(fault -> fault.witness().isPresent()
@@ -59,7 +59,7 @@ record Outage(String key, double from, double to, String length, String span, St
                 reasons.add("the ISR shrank");
             }
             if (!state.isr().isEmpty()
-                    && state.isr().size() < verdict.contract().minInsyncReplicas()) {
+                    && state.isr().size() < verdict.contract(partition).minInsyncReplicas()) {
                 reasons.add("ISR below min.insync.replicas");
             }
         }

@@ -9,7 +9,8 @@ import io.sunder.harness.evidence.ServerLogs.LogLine;
 import io.sunder.harness.report.HtmlTemplates.FileLink;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.HistoryIndex;
-import io.sunder.histories.history.ContractJson;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.IoReason;
@@ -37,7 +38,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -108,9 +108,14 @@ public final class RunReport {
         String target = header.filter(runHeader -> !runHeader.target().isEmpty())
                 .map(runHeader -> " on " + runHeader.target() + ", seed " + runHeader.seed())
                 .orElse("");
-        String contract = ContractJson.write(index.contract()).properties().stream()
-                .map(field -> field.getKey() + "=" + field.getValue().asString())
-                .collect(Collectors.joining(", "));
+        Contract checked = verdict.claim().orElse(verdict.contract());
+        var topicContracts = header.stream()
+                .flatMap(runHeader -> runHeader.topics().stream()
+                        .map(topic -> Map.entry(
+                                topic.name(),
+                                ContractOverrides.between(checked, runHeader.judgedBy(topic.name() + "-0")))))
+                .filter(topic -> !topic.getValue().isEmpty())
+                .map(topic -> Map.of("topic", topic.getKey(), "fields", topic.getValue().describe()));
         var firstViolation =
                 violations().flatMap(found -> extents(found).stream()).limit(1);
         var findingsWithExtents = findings.stream().map(found -> Map.of("found", found, "extents", extents(found)));
@@ -123,7 +128,8 @@ public final class RunReport {
         model.put("verdict", verdict);
         model.put("headline", headline());
         model.put("about", name + target);
-        model.put("contract", contract);
+        model.put("contract", ContractOverrides.all(checked).describe());
+        model.put("topicContracts", topicContracts.toList());
         model.put("lead", firstViolation.toList());
         model.put("findings", findingsWithExtents.toList());
         model.put("operations", operations.toList());

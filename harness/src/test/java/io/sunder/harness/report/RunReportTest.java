@@ -49,6 +49,15 @@ class RunReportTest {
     }
 
     @Test
+    void showsTheContractOfEachTopicThatDiffers() throws IOException {
+        Path history = Files.writeString(folder.resolve("topics.jsonl"), """
+                {"format":"sunder-history/1","topics":["views",{"name":"counts","contract":{"cleanup-policy":"compact"}}]}
+                {"index":0,"time":1,"process":1,"type":"invoke","f":"send","value":[["send","views-0",1]]}
+                """);
+        assertThat(page(history)).contains("For the topic counts:").doesNotContain("For the topic views");
+    }
+
+    @Test
     void aLongHistoryIsSampledExceptForItsAnomalies() throws IOException {
         Path history = folder.resolve("long.jsonl");
         AtomicLong now = new AtomicLong();

@@ -1,6 +1,7 @@
 package io.sunder.histories.verdict;
 
 import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,6 +22,8 @@ import java.util.Set;
  * @param operations completion counts by operation name ({@code send}, {@code poll} and so on)
  * @param contract the guarantees of the effective configuration; the strictest contract if the history has no header
  * @param claim a stricter contract that the scenario claims; if present, it was checked instead of {@code contract}
+ * @param topicContracts the effective contracts that differ from {@code contract}, by topic name; a claim applies to
+ *     them too
  * @param findings the anomalies by kind and class, in report order; every entry has a positive count
  * @param unknown the reasons why the history cannot be valid even without a violation; may also be non-empty for an
  *     invalid verdict
@@ -37,6 +40,7 @@ public record Verdict(
         Map<String, CompletionCounts> operations,
         Contract contract,
         Optional<Contract> claim,
+        Map<String, Contract> topicContracts,
         List<Findings> findings,
         List<UnknownReason> unknown,
         List<FaultSummary> faults,
@@ -158,11 +162,47 @@ public record Verdict(
 
     public Verdict {
         operations = Collections.unmodifiableMap(new LinkedHashMap<>(operations));
+        topicContracts = Collections.unmodifiableMap(new LinkedHashMap<>(topicContracts));
         findings = List.copyOf(findings);
         unknown = List.copyOf(unknown);
         faults = List.copyOf(faults);
         availability = Collections.unmodifiableMap(new LinkedHashMap<>(availability));
         warnings = List.copyOf(warnings);
+    }
+
+    /** Creates the verdict on a history whose topics all have the run's contract. */
+    public Verdict(
+            Outcome outcome,
+            String history,
+            long events,
+            Map<String, CompletionCounts> operations,
+            Contract contract,
+            Optional<Contract> claim,
+            List<Findings> findings,
+            List<UnknownReason> unknown,
+            List<FaultSummary> faults,
+            Map<String, Availability> availability,
+            long unavailableLimitMs,
+            List<String> warnings) {
+        this(
+                outcome,
+                history,
+                events,
+                operations,
+                contract,
+                claim,
+                Map.of(),
+                findings,
+                unknown,
+                faults,
+                availability,
+                unavailableLimitMs,
+                warnings);
+    }
+
+    /** Returns the guarantees of the effective configuration for a partition, such as {@code orders-0}. */
+    public Contract contract(String partition) {
+        return topicContracts.getOrDefault(HeaderTopic.nameOf(partition), contract);
     }
 
     /** Returns the messages of {@link #unknown()}, in the same order. */
@@ -211,6 +251,7 @@ public record Verdict(
                 operations,
                 contract,
                 claim,
+                topicContracts,
                 remaining,
                 unknown,
                 faults,

@@ -1,6 +1,7 @@
 package io.sunder.histories.verdict;
 
 import io.sunder.histories.history.ContractJson;
+import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.RecordValue;
 import io.sunder.histories.verdict.Verdict.Availability;
@@ -37,6 +38,9 @@ public final class VerdictJson {
         verdict.operations().forEach((f, counts) -> operation(operations.putObject(f), counts));
         node.set("contract", ContractJson.write(verdict.contract()));
         verdict.claim().ifPresent(claim -> node.set("claim", ContractJson.write(claim)));
+        verdict.topicContracts()
+                .forEach((topic, contract) -> node.withObjectProperty("topic-contracts")
+                        .set(topic, ContractOverrides.between(verdict.contract(), contract).toJson()));
         anomalies(node.putObject("anomalies"), verdict.findings());
         strings(node.putArray("unknown"), verdict.unknownMessages());
         if (!verdict.unknown().isEmpty()) {

@@ -3,6 +3,7 @@ package io.sunder.histories.verdict;
 import static io.sunder.histories.verdict.Extent.seconds;
 
 import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Verdict.Availability;
@@ -61,6 +62,7 @@ public final class VerdictText {
         verdict.claim()
                 .ifPresent(claim -> rendering.line("  checked against the claim " + guarantees(claim)
                         + "; the configuration gives " + guarantees(verdict.contract())));
+        rendering.topicContracts(verdict);
         rendering.findings(verdict.findings());
         rendering.unknown(verdict.unknownMessages());
         rendering.faults(verdict.faults());
@@ -97,6 +99,16 @@ public final class VerdictText {
             appendEscaped(paint(
                     FAINT, "    " + outcome + "           and " + (counts.size() - MAX_REASONS) + " more reasons"));
         }
+    }
+
+    /** Prints how the contracts of single topics differ from the run's. Kafka's internal topics always differ. */
+    private void topicContracts(Verdict verdict) {
+        verdict.topicContracts().forEach((topic, contract) -> {
+            if (!topic.startsWith("__")) {
+                line("  topic " + topic + " has its own contract: "
+                        + ContractOverrides.between(verdict.contract(), contract).describe());
+            }
+        });
     }
 
     private static String guarantees(Contract contract) {
