@@ -83,6 +83,12 @@
       <scope>runtime</scope>
       <optional>true</optional>
     </dependency>
+    <!-- Tests check the histories of simulated runs -->
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-histories</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Tests verify the broker's log files with Kafka's own dump tool and readers -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("io.sunder");
+            .importPackages("io.sunder.broker");
 
     /** Fails if a package is not listed here, is empty, or has a dependency that is not listed. */
     @Test

@@ -32,7 +32,7 @@ final class Run {
     static Result of(long seed, Behaviour behaviour, List<Step> schedule) {
         Random random = new Random(seed * 31 + 7);
         int fetchBytes = random.nextBoolean() ? 1 << 20 : 60;
-        World world = new World(behaviour, new World.Options(BROKERS, 2, 500, 600, 20, fetchBytes), random);
+        World world = new World(behaviour, new World.Options(BROKERS, 2, false, 500, 600, 20, fetchBytes), random);
         new Run(world).play(schedule);
         Oracle oracle = world.oracle();
         return new Result(oracle.anomaly(), world.steps(), oracle.committedCount(), oracle.acknowledgedCount());

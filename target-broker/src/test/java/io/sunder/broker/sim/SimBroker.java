@@ -27,6 +27,7 @@ final class SimBroker {
     private final SimDisk disk = new SimDisk();
     private Optional<BrokerNode> node = Optional.empty();
     private boolean tainted;
+    private boolean listening;
 
     SimBroker(World world, int id) {
         this.world = world;
@@ -43,6 +44,11 @@ final class SimBroker {
 
     boolean up() {
         return node.isPresent();
+    }
+
+    /** Returns whether clients can connect. Like the server, a broker listens once it has been unfenced. */
+    boolean listening() {
+        return listening;
     }
 
     BrokerNode node() {
@@ -94,7 +100,8 @@ final class SimBroker {
     private void tick(int expectedIncarnation) {
         if (node.isPresent() && incarnation() == expectedIncarnation) {
             node.get().tick();
-            world.network().after(TICK_MS, () -> tick(expectedIncarnation));
+            listening |= !node.get().fenced();
+            world.network().afterOn(id, TICK_MS, () -> tick(expectedIncarnation));
         }
     }
 
@@ -107,6 +114,7 @@ final class SimBroker {
     void kill() {
         partition().ifPresent(p -> disk.checkpoint(p.id(), p.highWatermark()));
         node = Optional.empty();
+        listening = false;
         world.network().newIncarnation(id);
     }
 

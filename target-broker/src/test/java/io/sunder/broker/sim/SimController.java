@@ -84,6 +84,10 @@ final class SimController {
         return keep(machine.heartbeat(heartbeat, clock.getAsLong()));
     }
 
+    long endOffset() {
+        return log.size();
+    }
+
     List<MetadataRecord> records(long from) {
         return List.copyOf(log.subList((int) Math.min(from, log.size()), log.size()));
     }

@@ -7,11 +7,14 @@ import io.sunder.broker.replica.ReplicaLog.LogSlice;
 import io.sunder.broker.replica.ReplicaLog.LogSlice.Span;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.apache.kafka.common.errors.OutOfOrderSequenceException;
 
 /** An in-memory log of integers that survives a restart, either completely or up to the last flush. */
 final class SimLog implements ReplicaLog {
     /** A batch on the network or in a log. A producer's batch has no offset or epoch yet. */
-    record Batch(long baseOffset, int epoch, List<Integer> values) {
+    record Batch(long baseOffset, int epoch, List<Integer> values, OptionalInt idempotentProducer) {
         long nextOffset() {
             return baseOffset + values.size();
         }
@@ -19,7 +22,16 @@ final class SimLog implements ReplicaLog {
 
     record Batches(List<Batch> list) implements LogSlice {
         static Batches produced(List<Integer> values) {
-            return new Batches(List.of(new Batch(-1, -1, values)));
+            return produced(values, OptionalInt.empty());
+        }
+
+        /** The values of an idempotent producer must increase, because they also serve as its sequence numbers. */
+        static Batches produced(List<Integer> values, OptionalInt idempotentProducer) {
+            return new Batches(List.of(new Batch(-1, -1, values, idempotentProducer)));
+        }
+
+        static List<Batch> in(LogSlice slice) {
+            return slice instanceof Batches batches ? batches.list() : List.of();
         }
 
         @Override
@@ -91,9 +103,25 @@ final class SimLog implements ReplicaLog {
     @Override
     public Appended appendAsLeader(LogSlice batch, int leaderEpoch) {
         Batch produced = ((Batches) batch).list().get(0);
+        Optional<Batch> last = lastBatchOf(produced.idempotentProducer());
+        if (last.isPresent() && last.get().values().equals(produced.values())) {
+            return new Appended(last.get().baseOffset(), last.get().nextOffset() - 1, -1, true);
+        }
+        if (last.isPresent() && last.get().values().get(0) > produced.values().get(0)) {
+            throw new OutOfOrderSequenceException("a later batch of the producer is in the log");
+        }
         long base = endOffset();
-        add(new Batch(base, leaderEpoch, produced.values()));
+        add(new Batch(base, leaderEpoch, produced.values(), produced.idempotentProducer()));
         return new Appended(base, endOffset() - 1, -1, false);
+    }
+
+    private Optional<Batch> lastBatchOf(OptionalInt producer) {
+        for (int i = batches.size() - 1; i >= 0 && producer.isPresent(); i--) {
+            if (batches.get(i).idempotentProducer().equals(producer)) {
+                return Optional.of(batches.get(i));
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

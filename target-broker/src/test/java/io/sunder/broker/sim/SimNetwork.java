@@ -21,7 +21,9 @@ final class SimNetwork {
         ALTER_ISR,
         REGISTER,
         HEARTBEAT,
-        METADATA
+        METADATA,
+        PRODUCE,
+        LIST_OFFSETS
     }
 
     /**
@@ -48,12 +50,16 @@ final class SimNetwork {
 
     private record Event(long atMs, long order, Runnable action) {}
 
+    /** One direction of a connection, which preserves order. */
+    private record Lane(int from, int to, Kind kind, boolean answer) {}
+
     private static final long CALL_TIMEOUT_MS = 400;
 
     private final PriorityQueue<Event> events = new PriorityQueue<>(
             (a, b) -> a.atMs != b.atMs ? Long.compare(a.atMs, b.atMs) : Long.compare(a.order, b.order));
     private final List<Rule> rules = new ArrayList<>();
-    private final Map<String, Long> lastArrival = new HashMap<>();
+    private final Map<Lane, Long> lastArrival = new HashMap<>();
+    private final Map<Integer, List<Runnable>> deferredByPausedNode = new HashMap<>();
     private final Map<Integer, Integer> incarnations = new HashMap<>();
     private final Random random;
     private final int maxDelayMs;
@@ -85,6 +91,27 @@ final class SimNetwork {
         events.add(new Event(nowMs + ms, order++, action));
     }
 
+    /** Schedules an action of a node. If the node is paused then, the action runs when it resumes. */
+    void afterOn(int node, long ms, Runnable action) {
+        after(ms, () -> {
+            List<Runnable> deferred = deferredByPausedNode.get(node);
+            if (deferred == null) {
+                action.run();
+            } else {
+                deferred.add(action);
+            }
+        });
+    }
+
+    /** Defers a node's timers and incoming messages. */
+    void pause(int node) {
+        deferredByPausedNode.put(node, new ArrayList<>());
+    }
+
+    void resume(int node) {
+        deferredByPausedNode.remove(node).forEach(Runnable::run);
+    }
+
     /** Runs the next event, unless it is scheduled after the given time. */
     boolean step(long untilMs) {
         if (events.isEmpty() || events.peek().atMs > untilMs) {
@@ -114,7 +141,7 @@ final class SimNetwork {
     <T> void call(int from, int to, Kind kind, Object request, Consumer<Consumer<T>> serve, Outcome<T> outcome) {
         int callerIncarnation = incarnation(from);
         boolean[] over = {false};
-        after(CALL_TIMEOUT_MS, () -> {
+        afterOn(from, CALL_TIMEOUT_MS, () -> {
             if (!over[0] && incarnation(from) == callerIncarnation) {
                 over[0] = true;
                 outcome.onFailure();
@@ -146,10 +173,10 @@ final class SimNetwork {
         if (fate.lost()) {
             return;
         }
-        String lane = message.from() + ">" + message.to() + message.kind() + message.answer();
+        Lane lane = new Lane(message.from(), message.to(), message.kind(), message.answer());
         long earliest = nowMs + 1 + random.nextInt(maxDelayMs) + fate.extraMs();
         long at = Math.max(earliest, lastArrival.getOrDefault(lane, 0L));
         lastArrival.put(lane, at);
-        events.add(new Event(at, order++, arrival));
+        afterOn(message.answer() ? message.from() : message.to(), at - nowMs, arrival);
     }
 }

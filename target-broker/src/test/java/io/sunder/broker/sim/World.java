@@ -28,7 +28,7 @@ final class World {
     static final int CONTROLLER = 100;
     static final long HEARTBEAT_MS = 100;
 
-    private static final int ALL_BYTES = 1 << 20;
+    static final int ALL_BYTES = 1 << 20;
 
     private final Behaviour behaviour;
     private final Options options;
@@ -44,14 +44,21 @@ final class World {
      *
      * @param fetchBytes the fetch limit per partition; small values make catching up take several fetches
      */
-    record Options(int brokers, int minInsync, long lagTimeMs, long sessionMs, int maxDelayMs, int fetchBytes) {}
+    record Options(
+            int brokers,
+            int minInsync,
+            boolean uncleanElection,
+            long lagTimeMs,
+            long sessionMs,
+            int maxDelayMs,
+            int fetchBytes) {}
 
     World(Behaviour behaviour, Options options, Random random) {
         this.behaviour = behaviour;
         this.options = options;
         this.network = new SimNetwork(random, options.maxDelayMs());
         this.controller = new SimController(
-                new ControllerSettings(options.sessionMs(), options.minInsync(), false, LeaderRebalance.OFF),
+                new ControllerSettings(options.sessionMs(), options.minInsync(), options.uncleanElection(), LeaderRebalance.OFF),
                 behaviour,
                 network::nowMs);
         for (int id = 1; id <= options.brokers(); id++) {
@@ -194,9 +201,7 @@ final class World {
         FetchCall.Part all = new FetchCall.Part(PARTITION, -1, 0, -1, -1, ALL_BYTES);
         FetchCall call = new FetchCall(FetchCall.CONSUMER, -1, 0, 1, ALL_BYTES, List.of(all));
         from.node().replicas().fetch(call, reply -> {
-            for (var batch : reply.partitions().get(0).records() instanceof SimLog.Batches b
-                    ? b.list()
-                    : List.<SimLog.Batch>of()) {
+            for (SimLog.Batch batch : SimLog.Batches.in(reply.partitions().get(0).records())) {
                 for (int i = 0; i < batch.values().size(); i++) {
                     oracle.read(from, batch.baseOffset() + i, batch.values().get(i));
                 }
