@@ -1,11 +1,11 @@
 package io.sunder.harness.hunt;
 
-import io.sunder.histories.check.HistoryIndex;
-import io.sunder.histories.check.ObservedLeaders.LeaderChange;
-import io.sunder.histories.check.Records;
-import io.sunder.histories.check.ReplicaTimeline.LogTruncation;
-import io.sunder.histories.check.ReplicaTimeline.ReplicaReport;
-import io.sunder.histories.check.Transactions;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.check.timeline.Election;
+import io.sunder.histories.check.timeline.ReplicaTimeline.LogTruncation;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -46,12 +46,12 @@ enum Situation {
     LOG_EMPTIED(p -> p.truncations.stream().anyMatch(cut -> cut.to() == 0)),
     ISR_OF_TWO(p -> p.isrs().anyMatch(isr -> isr.size() == 2)),
     ISR_OF_ONE(p -> p.isrs().anyMatch(isr -> isr.size() == 1)),
-    LEADER_FROM_OUTSIDE_THE_ISR(p -> p.index.leaders().of(p.partition).stream().anyMatch(LeaderChange::unclean)),
+    LEADER_FROM_OUTSIDE_THE_ISR(p -> p.index.cluster().partition(p.partition).leaderChanges().stream().anyMatch(Election::unclean)),
     ELECTION_WHILE_A_FRAME_IS_HELD(p -> p.electedDuring("hold")),
     ELECTION_WHILE_FRAMES_ARE_LOST(p -> p.electedDuring("drop")),
     SEND_OF_UNKNOWN_OUTCOME_IS_READ(p -> p.anyRecord((records, i) -> records.wasRead(i) && !records.acked(i))),
     ACKNOWLEDGED_RECORD_NEVER_READ(p -> p.anyRecord((records, i) -> records.acked(i) && !records.wasRead(i))),
-    GROUP_COORDINATOR_CHANGES(p -> !p.index.leaders().of("__consumer_offsets-0").isEmpty()),
+    GROUP_COORDINATOR_CHANGES(p -> !p.index.cluster().partition("__consumer_offsets-0").leaderChanges().isEmpty()),
     TRANSACTION_ACROSS_AN_ELECTION(p -> p.transactionAcross(p.partition)),
     TRANSACTION_ACROSS_A_COORDINATOR_CHANGE(p -> p.transactionAcross("__transaction_state-0")),
     TRANSACTION_OF_UNKNOWN_OUTCOME(
@@ -79,9 +79,9 @@ enum Situation {
                     index,
                     partition,
                     index.partition(number).records(),
-                    index.replicas().roles(partition),
-                    index.replicas().elections(partition),
-                    index.replicas().truncations(partition));
+                    index.cluster().replicas().roles(partition),
+                    index.cluster().replicas().elections(partition),
+                    index.cluster().replicas().truncations(partition));
             List<Situation> present = Stream.of(values())
                     .filter(situation -> situation.test.test(events))
                     .toList();
@@ -124,7 +124,7 @@ enum Situation {
         }
 
         Stream<List<Integer>> isrs() {
-            return index.leaders().inSyncBetween(partition, 0, Long.MAX_VALUE).stream();
+            return index.cluster().partition(partition).phases().stream().map(phase -> phase.state().isr()).filter(isr -> !isr.isEmpty());
         }
 
         boolean electedDuring(String kind) {
@@ -141,11 +141,11 @@ enum Situation {
 
         boolean transactionAcross(String elected) {
             Transactions all = index.transactions();
-            return index.leaders().of(elected).stream()
+            return index.cluster().partition(elected).leaderChanges().stream()
                     .anyMatch(change -> IntStream.range(0, all.size())
                             .anyMatch(one -> !all.single(one)
-                                    && all.invoked(one) < change.index()
-                                    && change.index() < all.completed(one)));
+                                    && all.invoked(one) < change.observedEvent()
+                                    && change.observedEvent() < all.completed(one)));
         }
     }
 }

@@ -3,9 +3,9 @@ package io.sunder.harness.report;
 import static io.sunder.histories.verdict.Extent.seconds;
 
 import io.sunder.harness.evidence.ReplicaDump;
-import io.sunder.histories.check.ReplicaTimeline;
-import io.sunder.histories.check.ReplicaTimeline.LogTruncation;
-import io.sunder.histories.check.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.check.timeline.ReplicaTimeline;
+import io.sunder.histories.check.timeline.ReplicaTimeline.LogTruncation;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import java.util.ArrayList;

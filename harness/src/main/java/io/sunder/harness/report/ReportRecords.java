@@ -1,9 +1,9 @@
 package io.sunder.harness.report;
 
-import io.sunder.histories.check.AnomalyLocations;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
-import io.sunder.histories.check.HistoryIndex;
-import io.sunder.histories.check.Records;
+import io.sunder.histories.check.finding.AnomalyLocations;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.Records;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.OperationKind;

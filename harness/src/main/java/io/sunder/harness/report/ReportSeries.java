@@ -1,8 +1,8 @@
 package io.sunder.harness.report;
 
-import io.sunder.histories.check.FinalReads.PartitionFinalRead;
-import io.sunder.histories.check.HistoryIndex;
-import io.sunder.histories.check.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
@@ -202,7 +202,7 @@ final class ReportSeries implements HistoryVisitor {
                 .map(state -> List.of(ms(state.time), state.leader, state.epoch, state.isr))
                 .toList();
         List<List<Object>> cuts = new ArrayList<>();
-        for (var truncation : index.replicas().truncations(partition)) {
+        for (var truncation : index.cluster().replicas().truncations(partition)) {
             var cause = truncation.cause();
             cuts.add(List.of(ms(cause.timeNanos()), truncation.from(), truncation.to(), cause.text()));
         }
@@ -217,7 +217,7 @@ final class ReportSeries implements HistoryVisitor {
     private List<List<Number>> offsets(String name) {
         List<List<Number>> rows = new ArrayList<>();
         Map<Integer, Long> due = new HashMap<>();
-        for (ReplicaReport report : index.replicas().of(name)) {
+        for (ReplicaReport report : index.cluster().replicas().of(name)) {
             boolean truncation = report.truncatedTo() >= 0;
             boolean decisive =
                     truncation || report.logEnd() < 0 || !report.role().isEmpty();

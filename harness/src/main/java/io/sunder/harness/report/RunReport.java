@@ -8,7 +8,7 @@ import io.sunder.harness.evidence.ServerLogs;
 import io.sunder.harness.evidence.ServerLogs.LogLine;
 import io.sunder.harness.report.HtmlTemplates.FileLink;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
-import io.sunder.histories.check.HistoryIndex;
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.HistoryHeader;
@@ -75,8 +75,8 @@ public final class RunReport {
                 .mapToObj(partition -> index.partition(partition).name())
                 .sorted()
                 .forEach(all::add);
-        all.addAll(index.leaders().partitionsOf("__consumer_offsets"));
-        all.addAll(index.leaders().partitionsOf("__transaction_state"));
+        all.addAll(index.cluster().partitionsOf("__consumer_offsets"));
+        all.addAll(index.cluster().partitionsOf("__transaction_state"));
         partitions = all.stream().limit(MAX_PARTITIONS).toList();
         records = new ReportRecords(checked, findings);
         series = new ReportSeries(index, partitions, records);
@@ -234,7 +234,7 @@ public final class RunReport {
             Optional<AnomalyExample> example = violationExamples()
                     .filter(candidate -> candidate.partition().equals(partition))
                     .findFirst();
-            ReplicaTable.of(partition, index.replicas(), disks, causes, example).ifPresent(tables::add);
+            ReplicaTable.of(partition, index.cluster().replicas(), disks, causes, example).ifPresent(tables::add);
         }
         return tables;
     }

@@ -21,7 +21,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.trial.UsageException;
-import io.sunder.histories.check.HistoryIndex;
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;

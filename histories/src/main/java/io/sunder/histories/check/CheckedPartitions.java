@@ -1,6 +1,9 @@
 package io.sunder.histories.check;
 
 import io.sunder.histories.check.UnknownReasons.StalledGroup;
+import io.sunder.histories.check.finding.ReportedRecords;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.SendWindows;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict.Availability;
@@ -60,7 +63,7 @@ public record CheckedPartitions(List<Findings> findings, List<String> crashes, L
                 Optional.of(history.partition(partition).windows())
                         .filter(SendWindows::attempted)
                         .map(windows -> windows.availability(
-                                HistoryCheck.unavailableLimitMs(history),
+                                history.unavailableLimitMs(),
                                 history.faults().harnessPauses())));
     }
 

@@ -1,6 +1,28 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.TornTransactions.Missing;
+import io.sunder.histories.check.anomaly.DirtyReads;
+import io.sunder.histories.check.anomaly.EndOffsetOrder;
+import io.sunder.histories.check.anomaly.GroupOrder;
+import io.sunder.histories.check.anomaly.IsrMembers;
+import io.sunder.histories.check.anomaly.LostWrites;
+import io.sunder.histories.check.anomaly.MinIsrCommits;
+import io.sunder.histories.check.anomaly.MissingRecord;
+import io.sunder.histories.check.anomaly.OffsetConflicts;
+import io.sunder.histories.check.anomaly.PartitionCheck;
+import io.sunder.histories.check.anomaly.PartitionFindings;
+import io.sunder.histories.check.anomaly.PollOrder;
+import io.sunder.histories.check.anomaly.Processing;
+import io.sunder.histories.check.anomaly.ReplicaAgreement;
+import io.sunder.histories.check.anomaly.ReplicaRegressions;
+import io.sunder.histories.check.anomaly.SendOrder;
+import io.sunder.histories.check.anomaly.TornTransactions;
+import io.sunder.histories.check.anomaly.TransactionCycles;
+import io.sunder.histories.check.anomaly.UnknownOutcomes;
+import io.sunder.histories.check.anomaly.UnstableEndOffsets;
+import io.sunder.histories.check.anomaly.VanishedReads;
+import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.finding.ReportedRecords;
+import io.sunder.histories.check.index.HistoryIndex;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,17 +47,21 @@ final class Checkers {
     private record PartitionChecker(String name, Function<PartitionCheck, PartitionFindings> checker) {}
 
     private static final List<PartitionChecker> PARTITION_CHECKERS = List.of(
-            // The first three checkers find the missing records. All others depend on their results.
+            // The first six checkers find the missing and conflicting records. All others depend on their results.
             new PartitionChecker("lost writes", LostWrites::check),
             new PartitionChecker("transactions of unknown outcome", UnknownOutcomes::check),
-            new PartitionChecker("vanished reads", VanishedReads::check),
-            new PartitionChecker("offset conflicts", OffsetConflicts::check),
+            new PartitionChecker("replaced reads", VanishedReads::checkReplaced),
+new PartitionChecker("offset conflicts", OffsetConflicts::check),
+new PartitionChecker("lost copies", LostWrites::checkDuplicated),
+new PartitionChecker("vanished reads", VanishedReads::check),
             new PartitionChecker("dirty reads", DirtyReads::check),
             new PartitionChecker("poll order", PollOrder::check),
             new PartitionChecker("groups", GroupOrder::check),
             new PartitionChecker("send order", SendOrder::check),
-            new PartitionChecker("stale end offsets", EndOffsets::stale),
-            new PartitionChecker("end offset regressions", EndOffsets::regressions),
+            new PartitionChecker("end offsets", EndOffsetOrder::check),
+new PartitionChecker("last stable offsets", UnstableEndOffsets::check),
+new PartitionChecker("the minimum ISR", MinIsrCommits::check),
+new PartitionChecker("ISR members", IsrMembers::check),
             new PartitionChecker("replica high watermarks", ReplicaRegressions::highWatermarks),
             new PartitionChecker("replica truncations", ReplicaRegressions::truncations),
             new PartitionChecker("replica agreement", ReplicaAgreement::check),
@@ -53,7 +79,7 @@ final class Checkers {
     /** The results of all checkers, with the reported records by partition and a message for each crashed checker. */
     record Result(Report report, List<ReportedRecords> reportedRecords, List<String> crashes) {}
 
-    private record PartitionResult(Report report, List<Missing> missing, List<String> crashes) {}
+    private record PartitionResult(Report report, List<MissingRecord> missing, List<String> crashes) {}
 
     /** Runs all checkers on all partitions, in parallel; {@code reports} creates empty reports. */
     static Result run(HistoryIndex history, Supplier<Report> reports) {
@@ -68,7 +94,7 @@ final class Checkers {
      */
     static Result run(HistoryIndex history, Supplier<Report> reports, IntPredicate partitions, boolean transactions) {
         PartitionCheck.Scope scope =
-                new PartitionCheck.Scope(history, new ClusterContext(history), new TornTransactions(history), reports);
+                new PartitionCheck.Scope(history, reports);
         List<ReportedRecords> reportedRecords = IntStream.range(0, history.partitionCount())
                 .mapToObj(partition -> new ReportedRecords())
                 .toList();
@@ -79,7 +105,7 @@ final class Checkers {
                 .mapToObj(checkers::checkPartition)
                 .toList();
         Report report = reports.get();
-        List<Missing> missing = new ArrayList<>();
+        List<MissingRecord> missing = new ArrayList<>();
         for (PartitionResult result : results) {
             report.addAll(result.report);
             missing.addAll(result.missing);
@@ -105,13 +131,13 @@ final class Checkers {
         return result;
     }
 
-    private void checkAcrossPartitions(List<Missing> missing, Report report) {
+    private void checkAcrossPartitions(List<MissingRecord> missing, Report report) {
         Map<Integer, PartitionFindings> findingsByPartition = new HashMap<>(); // caches lookups across findings
         IntFunction<PartitionFindings> partitions = number -> findingsByPartition.computeIfAbsent(
                 number,
                 partition -> new PartitionFindings(
                         new PartitionCheck(scope, partition, reportedRecords.get(partition)), report));
-        guard("torn transactions", "", crashes, () -> scope.torn().check(missing, report));
+        guard("torn transactions", "", crashes, () -> TornTransactions.check(scope, missing, report));
         guard("precommitted reads", "", crashes, () -> DirtyReads.amongTransactions(scope.history(), partitions));
         findingsByPartition.forEach(
                 (partition, found) -> reportedRecords.get(partition).add(found.reportedRecords()));

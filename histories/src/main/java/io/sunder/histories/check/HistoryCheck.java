@@ -1,8 +1,13 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.Faults.RecordedFault;
-import io.sunder.histories.check.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.UnknownReasons.StalledGroup;
+import io.sunder.histories.check.finding.AnomalyLocations;
+import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.EventTimes;
+import io.sunder.histories.check.timeline.Faults;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistorySource;
@@ -44,14 +49,14 @@ public final class HistoryCheck {
     public record CheckedHistory(
             Verdict verdict, HistoryIndex history, List<Finding> matches, List<AnomalyLocations> locations) {
         /** Maximum number of matching findings to keep. Further ones are only counted in the verdict. */
-        public static final int MAX_MATCHES = 1_000;
+        public static final int MAX_MATCHES = Report.MAX_MATCHES;
 
         public CheckedHistory {
             matches = List.copyOf(matches);
         }
     }
 
-    private static final long DEFAULT_LIMIT_MS = 1_000;
+
     private static final int MAX_LISTED = 10;
 
     private HistoryCheck() {}
@@ -162,21 +167,17 @@ public final class HistoryCheck {
                 unknown,
                 history.faults().all().stream().map(RecordedFault::summary).toList(),
                 availability,
-                unavailableLimitMs(history),
+                history.unavailableLimitMs(),
                 warnings(history));
     }
 
-    static long unavailableLimitMs(HistoryIndex history) {
-        return history.header()
-                .map(header -> header.expectations().unavailableLimitMs().orElse(DEFAULT_LIMIT_MS))
-                .orElse(DEFAULT_LIMIT_MS);
-    }
+
 
     private static List<String> warnings(HistoryIndex history) {
         List<String> warnings = new ArrayList<>(history.summary().warnings());
         for (Faults.HarnessPause pause : history.faults().harnessPauses()) {
-            warnings.add("nothing was recorded from " + ClusterContext.seconds(pause.from()) + " to "
-                    + ClusterContext.seconds(pause.to()) + ": " + pause.cause()
+            warnings.add("nothing was recorded from " + EventTimes.seconds(pause.from()) + " to "
+                    + EventTimes.seconds(pause.to()) + ": " + pause.cause()
                     + "; the cluster is not responsible for this gap");
         }
         Map<String, Integer> unpaired = history.faults().unpaired();

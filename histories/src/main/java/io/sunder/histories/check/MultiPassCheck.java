@@ -1,5 +1,8 @@
 package io.sunder.histories.check;
 
+import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.Records;
 import io.sunder.histories.history.HistoryPacker;
 import io.sunder.histories.history.HistoryPacker.PackedPiece;
 import io.sunder.histories.history.HistoryPacker.PartitionLoad;

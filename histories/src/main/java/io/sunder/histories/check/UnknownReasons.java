@@ -1,8 +1,13 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.Faults.RecordedFault;
-import io.sunder.histories.check.FinalReads.PartitionFinalRead;
-import io.sunder.histories.check.Groups.ObservedGroup;
+import io.sunder.histories.check.finding.ReportedRecords;
+import io.sunder.histories.check.index.FinalReads;
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.GroupProgress;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.ObservedGroup;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
@@ -54,6 +59,7 @@ final class UnknownReasons {
                 .forEach(partition ->
                         partition.shortReread().ifPresent(message -> unknown.add(Kind.INCOMPLETE_REREAD, message)));
         unknown.unseen(checked.findings());
+        unknown.undecided(checked.findings());
         return unknown.reasons;
     }
 
@@ -141,7 +147,7 @@ final class UnknownReasons {
 
     static Optional<String> incompleteRead(HistoryIndex history, int partition) {
         String name = history.partition(partition).name();
-        if (history.leaders().deletedSince(name).isPresent()) {
+        if (history.cluster().partition(name).deletedEvent().isPresent()) {
             return Optional.empty(); // a deleted topic cannot be read, and is reported as a loss
         }
         Optional<PartitionFinalRead> finalRead = history.finalRead(partition);
@@ -179,6 +185,15 @@ final class UnknownReasons {
             }
         }
         return Optional.empty();
+    }
+
+    private void undecided(List<Findings> findings) {
+        for (Findings found : findings) {
+            if (found.anomalyClass() == AnomalyClass.UNDECIDED) {
+                String missing = found.examples().stream().flatMap(example -> example.clause().stream()).findFirst().orElse("evidence is missing");
+                add(Kind.UNDECIDED_ANOMALY, found.count() + " " + found.kind().json() + " cannot be decided: " + missing);
+            }
+        }
     }
 
     private void unseen(List<Findings> findings) {
@@ -237,7 +252,7 @@ final class UnknownReasons {
             }
             long cutoffNanos = to - STALL_NANOS;
             Records records = history.partition(partition).records();
-            long reached = group.progress(partition).map(GroupProgress::reached).orElse(Event.UNKNOWN_OFFSET);
+            long reached = history.partition(partition).progress(group).map(GroupProgress::reached).orElse(Event.UNKNOWN_OFFSET);
             long count = 0;
             for (int row = 0; row < records.size(); row++) {
                 boolean behind = reached == Event.UNKNOWN_OFFSET

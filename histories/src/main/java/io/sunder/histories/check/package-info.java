@@ -1,8 +1,9 @@
 /**
- * The checkers. {@code HistoryIndex} collects their input in one pass, with a {@code PartitionIndex} for each
- * partition. Each checker detects one anomaly or a family of related ones. {@code Checkers} lists them in order of
- * precedence, {@code Allowances} decides which anomalies the contract allows, and {@code HistoryCheck} builds the
- * verdict.
+ * The entry point of the checkers. {@code HistoryCheck} indexes a history, {@code Checkers} runs the checkers in order of
+ * precedence, and {@code UnknownReasons} decides whether a history without violations proves enough.
+ *
+ * <p>The subpackages are layers: {@code anomaly} uses {@code rule} and {@code finding}, which use {@code index} and
+ * {@code timeline}; {@code graph} stands alone.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.histories.check;

@@ -1,6 +1,6 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.check.HistoryIndex;
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.explain.Selection.SliceOperation;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;

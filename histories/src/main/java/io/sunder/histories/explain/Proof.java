@@ -1,10 +1,10 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.check.FinalReads.PartitionFinalRead;
-import io.sunder.histories.check.Gaps;
-import io.sunder.histories.check.HistoryIndex;
-import io.sunder.histories.check.PartitionIndex;
-import io.sunder.histories.check.Records;
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionIndex;
+import io.sunder.histories.check.index.Records;
 import io.sunder.histories.explain.Selection.SliceOperation;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;

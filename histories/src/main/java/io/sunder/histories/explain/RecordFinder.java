@@ -1,7 +1,7 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.check.HistoryIndex;
-import io.sunder.histories.check.Records;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.Records;
 import io.sunder.histories.explain.Explainer.NoSuchRecordException;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.ValueIds;
@@ -29,7 +29,8 @@ final class RecordFinder {
     Subject at(String partitionName, long offset) {
         int partition = partition(partitionName);
         Records records = historyIndex.partition(partition).records();
-        IntLinkedOpenHashSet rows = records.rowsAt(offset);
+        IntLinkedOpenHashSet rows = new IntLinkedOpenHashSet();
+records.rowsAt(offset).forEach(row -> rows.add(records.original(row)));
         if (rows.isEmpty()) {
             throw new NoSuchRecordException("nothing was acknowledged or read at offset " + offset + " of "
                     + partitionName + "; " + nearest(records, offset));
@@ -77,7 +78,7 @@ final class RecordFinder {
         IntLinkedOpenHashSet rows = new IntLinkedOpenHashSet();
         rows.add(row);
         for (long offset : records.offsetsOf(row)) {
-            rows.addAll(records.rowsAt(offset));
+            records.rowsAt(offset).forEach(other -> rows.add(records.original(other)));
         }
         return subject(partition, rows, records.offsetsOf(row));
     }

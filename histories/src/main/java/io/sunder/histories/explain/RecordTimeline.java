@@ -1,12 +1,12 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.check.Faults.RecordedFault;
-import io.sunder.histories.check.FinalReads.PartitionFinalRead;
-import io.sunder.histories.check.HistoryIndex;
-import io.sunder.histories.check.ObservedLeaders.LeaderChange;
-import io.sunder.histories.check.ReplicaTimeline;
-import io.sunder.histories.check.ReplicaTimeline.LogTruncation;
-import io.sunder.histories.check.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.Election;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.check.timeline.ReplicaTimeline;
+import io.sunder.histories.check.timeline.ReplicaTimeline.LogTruncation;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.explain.RecordFinder.Subject;
@@ -106,7 +106,7 @@ final class RecordTimeline {
     private void replicas() {
         String partition = subject.partitionName();
         Sample sample = new Sample(FIRST, LAST, "truncations and elections");
-        for (LogTruncation cut : historyIndex.replicas().truncations(partition)) {
+        for (LogTruncation cut : historyIndex.cluster().replicas().truncations(partition)) {
             long time = cut.cause().timeNanos();
             if (time >= from && subject.offsets().longStream().anyMatch(offset -> cut.removes(offset, offset))) {
                 sample.add(
@@ -117,7 +117,7 @@ final class RecordTimeline {
                         cut.cause().text());
             }
         }
-        for (ReplicaReport role : historyIndex.replicas().elections(partition)) {
+        for (ReplicaReport role : historyIndex.cluster().replicas().elections(partition)) {
             if (role.time() >= from
                     && role.time() <= to
                     && subject.offsets().longStream().anyMatch(offset -> role.logEnd() <= offset)) {
@@ -129,8 +129,8 @@ final class RecordTimeline {
     }
 
     private String uncleanSuffix(long event) {
-        for (LeaderChange change : historyIndex.leaders().of(subject.partitionName())) {
-            if (change.index() == event && change.unclean()) {
+        for (Election change : historyIndex.cluster().partition(subject.partitionName()).leaderChanges()) {
+            if (change.observedEvent() == event && change.unclean()) {
                 return ", elected from outside the ISR";
             }
         }

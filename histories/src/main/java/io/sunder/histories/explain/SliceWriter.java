@@ -1,6 +1,6 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.check.HistoryIndex;
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.HistoryLines;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,7 +2,7 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
-import io.sunder.histories.check.HistoryIndex;
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.explain.Selection.SliceOperation;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;

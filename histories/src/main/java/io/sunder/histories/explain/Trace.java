@@ -1,6 +1,6 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.check.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.explain.RecordFinder.Subject;

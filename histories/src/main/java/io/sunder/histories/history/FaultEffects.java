@@ -184,6 +184,11 @@ public final class FaultEffects {
         return affected.getOrDefault(effect, List.of()).contains(name);
     }
 
+    /** Returns whether a partition effect applies to anything other than links between two nodes. */
+    public boolean partitionsClients() {
+        return affected.getOrDefault(Effect.PARTITION, List.of()).stream().anyMatch(link -> !LINK.matcher(link).matches());
+    }
+
     /** Returns the ids of the nodes to which an effect applies. */
     public List<Integer> nodes(Effect effect) {
         return affected.getOrDefault(effect, List.of()).stream()

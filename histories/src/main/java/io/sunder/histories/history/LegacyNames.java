@@ -22,7 +22,7 @@ public enum LegacyNames {
             "elects=election",
             "elects-unclean=unclean-election"),
     /** Fields and keywords of a history's header and events. */
-    HISTORY("does=effects"),
+    HISTORY("does=effects", "said-by=reported-by"),
     /** Keys and keywords of scenario, schedule and target files. */
     SCENARIO(
             "whole=recovered-when",

@@ -36,7 +36,8 @@ public enum AnomalyKind {
     REALTIME_REORDER(
             "realtime-reorder", "a send received a smaller offset than a send that was acknowledged before it started"),
     END_OFFSET_REGRESSION("end-offset-regression", "the end offsets returned to one client decrease"),
-    STALE_END_OFFSET("stale-end-offset", "an end offset does not include a previously acknowledged record"),
+    STALE_END_OFFSET("stale-end-offset", "an end offset does not include a previously committed record"),
+    UNSTABLE_END_OFFSET("unstable-end-offset", "an end offset under read_committed lies beyond an open transaction"),
     G0("G0", "a cycle of transactions with write-write dependencies only"),
     G0_PROCESS("G0-process", "a G0 cycle that includes a process-order dependency"),
     G0_REALTIME("G0-realtime", "a G0 cycle that includes a real-time dependency"),
@@ -51,7 +52,10 @@ public enum AnomalyKind {
     G2_REALTIME("G2-realtime", "a G2 cycle that includes a real-time dependency"),
     HIGH_WATERMARK_REGRESSION("high-watermark-regression", "a replica's high watermark decreased without a restart"),
     COMMITTED_TRUNCATION("committed-truncation", "a replica lost records that were below its high watermark"),
-    REPLICA_DIVERGENCE("replica-divergence", "two replicas differ at an offset below both high watermarks"),
+    REPLICA_DIVERGENCE("replica-divergence", "a replica's committed records differ from another replica's, or from what clients saw"),
+    INCOMPLETE_ISR_MEMBER("incomplete-isr-member", "a member of the ISR lacks committed records"),
+    ACK_BELOW_MIN_ISR("ack-below-min-isr", "a send with acks=all was acknowledged with fewer copies than min.insync.replicas"),
+    COMMIT_BELOW_MIN_ISR("commit-below-min-isr", "the high watermark passed a record with fewer copies than min.insync.replicas"),
     EPOCH_REGRESSION("epoch-regression", "the leader epochs in a replica's log decrease"),
     EPOCH_FORK("epoch-fork", "one leader epoch has two leaders"),
     NO_PROGRESS("no-progress", "after the last heal, something stayed stalled while its peers were served"),
@@ -109,10 +113,12 @@ public enum AnomalyKind {
         NOTE,
         /** A clause of the contract allows the anomaly. It would be a violation under a stricter contract. */
         ALLOWED,
+        /** The anomaly is a violation unless something happened that the history does not record. The verdict is unknown. */
+        UNDECIDED,
         /** The anomaly violates a guarantee of the contract. */
         VIOLATION;
 
-        /** Returns the name used in files: {@code note}, {@code allowed} or {@code violation}. */
+        /** Returns the name used in files: {@code note}, {@code allowed}, {@code undecided} or {@code violation}. */
         public String json() {
             return name().toLowerCase(Locale.ROOT);
         }

@@ -57,6 +57,8 @@ public record UnknownReason(Kind kind, String message) {
         VERIFIER_ALARM(Category.CLUSTER),
         /** Acknowledged records were never consumed, and no consumer read past them. */
         UNREAD_RECORDS(Category.MISSING_EVIDENCE),
+        /** An anomaly is legal only if something happened, such as an election, that the history does not record. */
+        UNDECIDED_ANOMALY(Category.MISSING_EVIDENCE),
         /** The history does not record the heal of a fault. */
         FAULT_NOT_HEALED(Category.HARNESS),
         /** Injecting or healing a fault failed. */

@@ -282,7 +282,7 @@ public final class VerdictText {
     private static String colour(AnomalyClass anomalyClass) {
         return switch (anomalyClass) {
             case VIOLATION -> RED;
-            case ALLOWED -> YELLOW;
+            case ALLOWED, UNDECIDED -> YELLOW;
             case NOTE -> CYAN;
         };
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.UnknownReason.Category;

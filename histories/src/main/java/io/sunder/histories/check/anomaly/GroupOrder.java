@@ -1,0 +1,246 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.index.GroupProgress;
+import io.sunder.histories.check.index.GroupProgress.CommitAhead;
+import io.sunder.histories.check.index.GroupProgress.Commits;
+import io.sunder.histories.check.index.GroupProgress.Move;
+import io.sunder.histories.check.index.GroupProgress.RedeliveryAfterAck;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.verdict.AnomalyKind;
+import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
+import java.util.Optional;
+
+/**
+ * Checks where group members start and continue. {@code lost-commit}: a member starts below the committed offset.
+ * {@code group-skip}: the group skips a record that no member received. {@code redelivery}: a rebalance moves a member
+ * back, which is allowed. Without a rebalance, {@code nonmonotonic-poll} and {@code poll-skip} apply as for any
+ * consumer. {@code commit-ahead}: a member commits past records that no member received.
+ */
+public final class GroupOrder {
+    private final PartitionCheck partition;
+    private final Records records;
+    private final GroupProgress progress;
+    /**
+     * Events in which a member resumed below the committed offset. The resulting redeliveries are not reported separately.
+     */
+    private final LongOpenHashSet lostCommitEvents = new LongOpenHashSet();
+
+    private final PartitionFindings found;
+
+    private GroupOrder(PartitionFindings found, GroupProgress progress) {
+        this.found = found;
+        this.partition = found.partition();
+        this.records = partition.records();
+        this.progress = progress;
+    }
+
+    public static PartitionFindings check(PartitionCheck partition) {
+        PartitionFindings found = new PartitionFindings(partition);
+        for (GroupProgress progress : partition.index().groups()) {
+            GroupOrder order = new GroupOrder(found, progress);
+            progress.moves().forEach(order::moved);
+            progress.commitsAhead().forEach(order::ahead);
+            progress.redeliveriesAfterAck().forEach(order::redeliveredAfterAck);
+        }
+        return found;
+    }
+
+    private void moved(Move move) {
+        int row = records.at(move.to());
+        boolean rebalanced = !move.hasPreviousPosition()
+                || (move.movable() && !progress.group().rebalancesRecorded());
+        boolean back = move.hasPreviousPosition() ? move.to() < move.from() : move.again();
+        boolean below =
+                move.committed().filter(commit -> move.to() < commit.offset()).isPresent();
+        if (below && (rebalanced || back)) {
+            lostCommit(move, row);
+        } else if (back) {
+            checkRegression(move, row, rebalanced);
+        } else {
+            if (move.again() && !lostCommitEvents.contains(move.fromEvent())) {
+                checkRegression(move, row, true); // a rebalance event had reported the start offset
+            }
+            if (move.hasPreviousPosition() && !rebalanced) {
+                skipped(move, move.from());
+            } else if (move.committed().isPresent() && move.to() > move.highestCommit()) {
+                skipped(move, move.highestCommit());
+            }
+        }
+    }
+
+    private void lostCommit(Move move, int row) {
+        lostCommitEvents.add(move.event());
+        Commits.Floor commit = move.committed().orElseThrow();
+        if (Processing.processedTwiceFrom(partition.transactions(), progress, move)) {
+            return;
+        }
+        String text = describeMember(move) + " started " + partition.name() + " at offset " + move.to() + " ("
+                + partition.at(move.event()) + "), although the group had committed " + commit.acknowledged() + " ("
+                + partition.at(commit.event()) + ")";
+        found.addAnomaly(
+                AnomalyKind.LOST_COMMIT,
+                commitLoss(commit, move),
+                () -> found.evidence(move.to(), row, text, commit.event(), move.event()));
+    }
+
+    /** Either the commit was lost, or the committed position was truncated and the member followed the truncation (KIP-320). */
+    private Ruling commitLoss(Commits.Floor commit, Move move) {
+        return partition.rules().commits().loss(commit.event(), move.event())
+                .or(() -> partition.losses().ofPosition(commit.acknowledged(), commit.event(), move.event()))
+                .or(() -> partition.losses().ofPosition(move.from(), move.fromEvent(), move.event()));
+    }
+
+    /** Reports a redelivery after an acknowledgement. KIP-932: the broker replicates an acknowledgement before it
+     * responds.
+     */
+    private void redeliveredAfterAck(RedeliveryAfterAck record) {
+        int row = records.at(record.offset());
+        found.addAnomaly(
+                AnomalyKind.LOST_COMMIT,
+                partition.rules().commits().loss(record.acknowledged(), record.event()),
+                () -> found.evidence(
+                        record.offset(),
+                        row,
+                        "process " + record.process() + " of the share group received offset " + record.offset()
+                                + " of "
+                                + partition.name() + " (" + partition.at(record.event())
+                                + "), although a member had acknowledged it ("
+                                + partition.at(record.acknowledged()) + ")",
+                        record.acknowledged(),
+                        record.event()));
+    }
+
+    private void checkRegression(Move move, int row, boolean rebalanced) {
+        if (partition.hasViolation(row)) {
+            return;
+        }
+        if (rebalanced) {
+            redelivered(move, row);
+            return;
+        }
+        if (Processing.processedTwiceFrom(partition.transactions(), progress, move)) {
+            return;
+        }
+        found.addAnomaly(
+                AnomalyKind.NONMONOTONIC_POLL,
+                partition.losses().ofPosition(move.from(), move.fromEvent(), move.event()),
+                () -> backwards(move, row));
+    }
+
+    private void redelivered(Move move, int row) {
+        found.note(
+                AnomalyKind.REDELIVERY,
+                Optional.of("assignment=subscribe: a rebalance may move a position"),
+                () -> backwards(move, row));
+    }
+
+    private AnomalyEvidence backwards(Move move, int row) {
+        String read = " (" + partition.at(move.event()) + ")";
+        String text = describeMember(move);
+        if (!move.hasPreviousPosition()) {
+            text += " read offset " + move.to() + " of " + partition.name() + " again" + read;
+        } else if (move.to() < move.from()) {
+            text += " was at offset " + move.from() + " of " + partition.name() + " (" + partition.at(move.fromEvent())
+                    + ") and then read offset " + move.to() + read;
+        } else {
+            text += " read offset " + move.to() + " of " + partition.name() + " again" + read
+                    + ", after a rebalance had positioned it at " + move.from() + " (" + partition.at(move.fromEvent())
+                    + ")";
+        }
+        String explanation = text;
+        return found.evidence(move.to(), row, explanation, move.fromEvent(), move.event());
+    }
+
+    /** Checks the offsets that the group skipped, from {@code from} to the end of the move. */
+    private void skipped(Move move, long from) {
+        int unreceived = first(from, move.to(), false);
+        if (unreceived == Records.NONE) {
+            int elsewhere =
+                    move.hasPreviousPosition() && from == move.from() ? first(from, move.to(), true) : Records.NONE;
+            if (elsewhere != Records.NONE) {
+                reportSkip(AnomalyKind.POLL_SKIP, move, from, true, "which other members received");
+            }
+            return;
+        }
+        if (Processing.skipped(partition.transactions(), progress, records.offset(unreceived))) {
+            return; // a record that transactions skip is reported as lost-processing
+        }
+        
+        if (from == move.from() || !mayBeLogEnd(move)) {
+            reportSkip(AnomalyKind.GROUP_SKIP, move, from, false, "which no member received");
+        } else {
+            reportSkip(
+                    AnomalyKind.LOST_COMMIT,
+                    move, from, false,
+                    "as if nothing had been committed and auto.offset.reset were latest");
+        }
+    }
+
+    private void reportSkip(AnomalyKind kind, Move move, long from, boolean received, String detail) {
+        long positionEvent = from == move.from() ? move.fromEvent() : move.committed().orElseThrow().event();
+        Ruling reset = kind == AnomalyKind.LOST_COMMIT
+                ? partition.rules().cleanup().retention(from + 1, move.event()).or(() -> partition.rules().commits().loss(positionEvent, move.event()))
+                : Ruling.FORBIDDEN;
+        Optional<PartitionCheck.RuledRecord> strictest = partition.strictest(
+                from, move.to(), row -> isCandidate(row, received),
+                row -> partition.skip(row, from, positionEvent, move.to(), Gaps.Kind.BETWEEN_POLLS, move.event()).or(() -> reset));
+        if (strictest.isEmpty()) {
+            return;
+        }
+        int row = strictest.get().row();
+        if (!received && strictest.get().ruling().isForbidden()) {
+            found.reportedRecords().addSkipped(progress, from, move.to());
+        }
+        String text = describeMember(move) + " continued at offset " + move.to() + " of " + partition.name() + " (" + partition.at(move.event()) + "), although "
+                + (from == move.from() ? "its position was " : "the group had committed ") + from + " (" + partition.at(positionEvent)
+                + "), and skipped value " + partition.value(row) + " at offset " + records.offset(row) + ", " + detail;
+        found.addAnomaly(kind, strictest.get().ruling(), () -> found.evidence(records.offset(row), row, text, positionEvent, records.firstRead(row), move.event())
+                .withContext(positionEvent, move.event()));
+    }
+
+    private boolean isCandidate(int row, boolean received) {
+        return partition.isConsistent(row) && progress.received().has(records.offset(row)) == received;
+    }
+
+    /**
+     * Returns whether the member's start offset may have been the log end offset, as with a reset to the latest offset.
+     */
+    private boolean mayBeLogEnd(Move move) {
+        int row = partition.firstSeenAtOrBeyond(move.to());
+        return row == Records.NONE || partition.seenEvent(row) >= move.offsetFetchAfter();
+    }
+
+    /** Returns the first consistent record in an offset range that some member received, or that none received. */
+    private int first(long from, long to, boolean received) {
+        return records.firstBetween(
+                from,
+                to,
+                row -> isCandidate(row, received));
+    }
+
+    private void ahead(CommitAhead ahead) {
+        int row = first(ahead.from(), ahead.committed(), false);
+        if (row != Records.NONE) {
+            found.note(
+                    AnomalyKind.COMMIT_AHEAD,
+                    Optional.of("a client may commit any offset, and its group resumes there"),
+                    () -> found.evidence(
+                            records.offset(row),
+                            row,
+                            "process " + ahead.process() + " committed offset " + ahead.committed() + " of "
+                                    + partition.name() + " (" + partition.at(ahead.event())
+                                    + "), although it had received no records from offset "
+                                    + ahead.from() + " on; value " + partition.value(row) + " at offset "
+                                    + records.offset(row) + " was not delivered to any member of "
+                                    + progress.group().describe(),
+                            ahead.event()));
+        }
+    }
+
+    private String describeMember(Move move) {
+        return "process " + move.process() + " of " + progress.group().describe();
+    }
+}

@@ -1,0 +1,62 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.index.ReplicaIndex.LogEnd;
+import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.history.FaultEffects.Effect;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Detects {@code incomplete-isr-member}: a replica's log ends before a committed record while the replica is in the ISR. A
+ * record is committed only once all in-sync replicas have it, and any of them can be elected. There is one finding per
+ * replica and log end offset.
+ */
+public final class IsrMembers {
+    private IsrMembers() {}
+
+    public static PartitionFindings check(PartitionCheck partition) {
+        PartitionFindings found = new PartitionFindings(partition);
+        PartitionTimeline timeline = partition.timeline();
+        if (timeline.phases().isEmpty() || !timeline.isCurrent()) {
+            return found;
+        }
+        Stream<LogEnd> polled = timeline.replicaReports().stream()
+                .filter(ReplicaReport::isPolled)
+                .map(report -> new LogEnd(report.broker(), report.logEnd(), report.asOfEvent(), report.event()));
+        Set<List<Long>> reported = new HashSet<>();
+        Stream.concat(partition.index().replicas().logEnds().stream(), polled).forEach(log -> partition.rules().endOffsets()
+                .committedBefore(log.endOffset(), log.requestEvent(), log.event())
+                .filter(commitment -> isIncomplete(partition, log, commitment))
+                .filter(commitment -> reported.add(List.of((long) log.replica(), log.endOffset())))
+                .ifPresent(commitment -> report(found, log, commitment)));
+        return found;
+    }
+
+    /** A replica that loses its disk stays in the ISR until the controller notices, so it counts only after it has rejoined. */
+    private static boolean isIncomplete(PartitionCheck partition, LogEnd log, Commitment commitment) {
+        PartitionTimeline timeline = partition.timeline();
+        return timeline.wasInIsr(log.replica(), log.requestEvent(), log.event())
+                && !timeline.mayHaveBeenRecreated(commitment.event(), log.event())
+                && partition.evidence().nodes().faultsOn(log.replica(), Effect.DATA_LOSS, Effect.CORRUPTION).stream()
+                        .noneMatch(fault -> fault.beginIndex() < log.event() && timeline.rejoinedAfter(log.replica(), fault.endEventOrNever()) > log.requestEvent());
+    }
+
+    private static void report(PartitionFindings found, LogEnd log, Commitment commitment) {
+        PartitionCheck partition = found.partition();
+        int row = EndOffsetOrder.committedRow(partition, commitment, log.endOffset());
+        found.addAnomaly(AnomalyKind.INCOMPLETE_ISR_MEMBER, Ruling.FORBIDDEN, () -> found.evidence(
+                log.endOffset(),
+                Records.NONE,
+                "replica " + log.replica() + " of " + partition.name() + " was in the ISR with log end offset " + log.endOffset() + " (" + partition.at(log.event())
+                        + "), although " + EndOffsetOrder.describe(partition, commitment, row),
+                commitment.event(),
+                log.event()));
+    }
+}

@@ -1,0 +1,209 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.history.Contract.Acks;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.verdict.AnomalyKind;
+import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Detects lost records. {@code lost-write}: an acknowledged record was never read, although a reader passed its offset or
+ * the final read was complete; this is {@code legal-loss} if a clause permits it. {@code unseen}: an acknowledged record was
+ * never read, and nothing shows that it is missing.
+ *
+ * <p>If other records of the same transaction were read, {@link TornTransactions} reports the record instead.
+ *
+ * <p>A reader that starts in the middle of the log proves nothing about earlier offsets. A reader has passed an offset only
+ * if it started at the beginning, read on both sides of the offset, or read beyond it in a history that records no
+ * assignments.
+ */
+public final class LostWrites {
+    private final PartitionCheck partition;
+    private final Records records;
+    private final Gaps gaps;
+    private final PartitionFindings found;
+    private final boolean ofDuplicates;
+
+    /** For each unread row, the first gap with the strictest ruling in which a reader skipped it. */
+    private final Int2ObjectOpenHashMap<Skip> skips = new Int2ObjectOpenHashMap<>(0);
+
+    private record Skip(int gap, Ruling deletion, Ruling ruling) {}
+
+    private LostWrites(PartitionCheck partition, boolean ofDuplicates) {
+        this.partition = partition;
+        this.records = partition.records();
+        this.gaps = partition.index().gaps();
+        this.found = new PartitionFindings(partition);
+        this.ofDuplicates = ofDuplicates;
+    }
+
+    /** Checks the values that were observed at one offset only. */
+    public static PartitionFindings check(PartitionCheck partition) {
+        LostWrites check = new LostWrites(partition, false);
+        partition.timeline().deletedEvent().ifPresentOrElse(check::lostWithTopic, check::unread);
+        return check.found;
+    }
+
+    /** Checks the acknowledged copies of values that were read at another offset. Only forbidden losses are reported. */
+    public static PartitionFindings checkDuplicated(PartitionCheck partition) {
+        LostWrites check = new LostWrites(partition, true);
+        if (!check.records.secondOffsets().isEmpty()) {
+            check.unread();
+        }
+        return check.found;
+    }
+
+    /** Reports all records of a topic that disappeared unexpectedly as lost, even those that were read. */
+    private void lostWithTopic(long detectedEvent) {
+        for (int row = 0; row < records.size(); row++) {
+            if (records.isAcknowledgedOccurrence(row) && records.completed(row) < detectedEvent) {
+                String detail = ", but the topic no longer exists (" + partition.at(detectedEvent) + ")";
+                lost(row, Ruling.FORBIDDEN, detectedEvent, detail);
+            }
+        }
+    }
+
+    private boolean isUnread(int row) {
+        return !records.wasRead(row) && records.isAcknowledgedOccurrence(row) && records.duplicated(row) == ofDuplicates && !partition.hasViolation(row);
+    }
+
+    private void unread() {
+        int[] unread = IntStream.range(0, records.size()).filter(this::isUnread).toArray();
+        for (int gap = 0; unread.length > 0 && gap < gaps.size(); gap++) {
+            if (gaps.kind(gap) != Gaps.Kind.BETWEEN_POLLS_OF_GROUP) {
+                findSkips(gap);
+            }
+        }
+        Arrays.stream(unread).forEach(this::unread);
+    }
+
+    private void findSkips(int gap) {
+        partition.forEachSkipped(gap, row -> {
+            if (isUnread(row)) {
+                Ruling deletion = partition.rules().cleanup().deletion(row, gaps.kind(gap), gaps.completed(gap));
+                Skip skip = new Skip(gap, deletion, deletion.or(() -> partition.losses().ofSkippedRecord(row, gap)));
+                skips.merge(row, skip, (first, later) -> later.ruling.isStricterThan(first.ruling) ? later : first);
+            }
+        });
+    }
+
+    /** Classifies an unread record by the first applicable proof that it is missing. */
+    private void unread(int row) {
+        long offset = records.offset(row);
+        int rowAtOffset = offset == Event.UNKNOWN_OFFSET ? Records.NONE : records.at(offset);
+        Optional<PartitionFinalRead> end = partition.finalRead().filter(read -> records.completed(row) < read.requestEvent());
+        if (rowAtOffset != Records.NONE && records.wasRead(rowAtOffset)) {
+            replaced(row, rowAtOffset);
+        } else if (skips.containsKey(row)) {
+            Skip skip = skips.get(row);
+            report(row, skip.deletion, skip.ruling, gaps.completed(skip.gap), ", but it was never consumed: " + partition.describeGap(skip.gap));
+        } else if (offset != Event.UNKNOWN_OFFSET && offset < partition.index().highestUnassignedRead()) {
+            beyond(row);
+        } else if (offset == Event.UNKNOWN_OFFSET && isPassedInOrder(row)) {
+            passedInOrder(row);
+        } else if (end.isPresent()) {
+            missing(row, end.get());
+        } else if (!ofDuplicates) {
+            found.note(AnomalyKind.UNSEEN, Optional.empty(), () -> evidence(row, ", but no consumer read it or read past it", Records.NONE));
+        }
+    }
+
+    private void replaced(int row, int other) {
+        long detectedEvent = records.firstRead(other);
+        String detail = ", but consumers read value " + partition.value(other) + " at that offset (" + partition.at(detectedEvent) + ")";
+        // The other record may have been read first, from the log that an election restored.
+        Ruling ruling = partition.losses().ofRecord(row, Math.max(detectedEvent, records.completed(row)));
+        report(row, Ruling.FORBIDDEN, ruling, detectedEvent, detail);
+    }
+
+    private void beyond(int row) {
+        long detectedEvent = partition.index().highestUnassignedReadEvent();
+        String detail = ", but it was never consumed, although a consumer reached offset " + partition.index().highestUnassignedRead() + " (" + partition.at(detectedEvent) + ")";
+        lost(row, deletion(row, detectedEvent), detectedEvent, detail);
+    }
+
+    /** Returns whether a reader received a record that was sent after this one was acknowledged. Used without offsets. */
+    private boolean isPassedInOrder(int row) {
+        int later = partition.index().latestSentRead();
+        return later != Records.NONE && records.invoked(later) > records.completed(row);
+    }
+
+    private void passedInOrder(int row) {
+        long detectedEvent = partition.index().latestSentReadEvent();
+        String detail = ", but it was never consumed, although a consumer received value " + partition.value(partition.index().latestSentRead()) + " (" + partition.at(detectedEvent) + "), which was sent later";
+        lost(row, deletion(row, detectedEvent), detectedEvent, detail);
+    }
+
+    private void missing(int row, PartitionFinalRead read) {
+        boolean beyondEnd = records.offset(row) >= read.targetOffset();
+        Ruling pending = beyondEnd ? partition.rules().endOffsets().heldBack(read).or(() -> notReplicatedYet(row, read)) : Ruling.FORBIDDEN;
+        if (pending.isForbidden()) {
+            lost(row, beyondEnd ? Ruling.FORBIDDEN : deletion(row, read.responseEvent()), read.responseEvent(), notFound(partition, read));
+        } else if (!ofDuplicates) {
+            found.note(AnomalyKind.UNSEEN, pending.clause(), () -> evidence(row, ", and the final read ended before it at " + read.targetOffset(), read.responseEvent()));
+        }
+    }
+
+    static String notFound(PartitionCheck partition, PartitionFinalRead read) {
+        return ", but the final read of process " + read.process() + " did not find it in the log, which ended at " + read.targetOffset() + " (" + partition.at(read.responseEvent()) + ")";
+    }
+
+    /** Rules on an acks=1 record that was never committed, and that nothing can have removed: it may still be replicated. */
+    private Ruling notReplicatedYet(int row, PartitionFinalRead read) {
+        return Ruling.permittedIf(
+                partition.evidence().acks(row) == Acks.LEADER
+                        && !partition.losses().wasCommitted(row, read.requestEvent())
+                        && partition.losses().ofRecord(row, read.responseEvent()).isForbidden(),
+                "acks=1: a record is acknowledged before it is replicated, but is visible only afterwards");
+    }
+
+    private Ruling deletion(int row, long detectedEvent) {
+        return partition.rules().cleanup().deletion(row, Gaps.Kind.FROM_BEGINNING, detectedEvent);
+    }
+
+    private void lost(int row, Ruling deletion, long detectedEvent, String detail) {
+        report(row, deletion, deletion.or(() -> partition.losses().ofVisibleRecord(row, detectedEvent)), detectedEvent, detail);
+    }
+
+    private void report(int row, Ruling deletion, Ruling ruling, long detectedEvent, String detail) {
+        found.markMissing(row, deletion, ruling);
+        if (isPhantomElsewhere(records.value(row)) || (ofDuplicates && ruling.isPermitted())) {
+            return;
+        }
+        if (partition.scope().visible().seen(records.operation(row))) {
+            found.missing().add(new MissingRecord(partition, row, ruling, detectedEvent, detail));
+        } else {
+            found.addAnomaly(ruling.isPermitted() ? AnomalyKind.LEGAL_LOSS : AnomalyKind.LOST_WRITE, ruling, () -> evidence(row, detail, detectedEvent));
+        }
+    }
+
+    /** Returns whether the value was read in another partition to which it was not sent, which is a violation of its own. */
+    private boolean isPhantomElsewhere(long value) {
+        HistoryIndex history = partition.history();
+        for (int other = 0; history.recordsSends() && other < history.partitionCount(); other++) {
+            Records candidate = history.partition(other).records();
+            boolean possible = other != partition.number() && candidate.unsentValues() > 0;
+            int row = possible ? candidate.rowOf(value) : Records.NONE;
+            if (row != Records.NONE && candidate.wasRead(row) && !candidate.sent(row)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private AnomalyEvidence evidence(int row, String detail, long detectedEvent) {
+        long offset = records.offset(row);
+        String where = offset == Event.UNKNOWN_OFFSET ? "at an unknown offset" : "at offset " + offset;
+        String text = "value " + partition.value(row) + " was acknowledged " + where + " of " + partition.name() + " (" + partition.at(records.completed(row)) + ")" + detail;
+        return found.evidence(offset, row, text, records.invoked(row), records.completed(row), detectedEvent)
+                .withContext(records.invoked(row), detectedEvent == Records.NONE ? records.completed(row) : detectedEvent);
+    }
+}

@@ -1,0 +1,76 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.Phase;
+import io.sunder.histories.history.Contract.Acks;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Detects records that were committed on fewer replicas than {@code min.insync.replicas}. {@code ack-below-min-isr}: a send
+ * with acks=all succeeded ({@code Partition.appendRecordsToLeader} refuses it). {@code commit-below-min-isr}: a consumer
+ * could read a record, although the high watermark must not advance below the minimum ISR if eligible leader replicas are
+ * enabled (KIP-966).
+ */
+public final class MinIsrCommits {
+    private MinIsrCommits() {}
+
+    public static PartitionFindings check(PartitionCheck partition) {
+        PartitionFindings found = new PartitionFindings(partition);
+        int minimum = partition.evidence().minInsyncReplicas();
+        List<Phase> phases = partition.timeline().phases();
+        // An ISR that is too small only selects the records. The proof is the number of replicas that can have had them.
+        NavigableMap<Long, Boolean> tooSmallFrom = new TreeMap<>(Map.of(EventIndex.NONE, false));
+        phases.forEach(phase -> tooSmallFrom.put(phase.observedEvent(), phase.state().hasLeader() && !phase.state().isr().isEmpty() && phase.state().isr().size() < minimum));
+        if (!tooSmallFrom.containsValue(true)) {
+            return found;
+        }
+        Records records = partition.records();
+        for (int row = 0; row < records.size(); row++) {
+            if (records.offset(row) != Event.UNKNOWN_OFFSET && tooSmallFrom.floorEntry(records.invoked(row)).getValue()) {
+                check(found, row, minimum);
+            }
+        }
+        return found;
+    }
+
+    private static void check(PartitionFindings found, int row, int minimum) {
+        PartitionCheck partition = found.partition();
+        Records records = partition.records();
+        boolean acknowledged = records.isAcknowledgedOccurrence(row) && partition.evidence().acks(row) == Acks.ALL;
+        long event = acknowledged ? partition.evidence().committedEvent(row) : visibleEvent(partition, row);
+        if (event == EventIndex.NEVER || partition.reportedRecords().lost(row)) {
+            return;
+        }
+        List<Integer> holders = partition.rules().copies().possibleHolders(row, event);
+        if (holders.size() < minimum) {
+            found.addAnomaly(acknowledged ? AnomalyKind.ACK_BELOW_MIN_ISR : AnomalyKind.COMMIT_BELOW_MIN_ISR, Ruling.FORBIDDEN, () -> found.evidence(
+                    records.offset(row),
+                    row,
+                    "value " + partition.value(row) + " at offset " + records.offset(row) + " of " + partition.name() + " was "
+                            + (event == records.completed(row) ? "acknowledged" : "visible to consumers") + " (" + partition.at(event)
+                            + ") when it can only have been on the in-sync replicas " + holders + "; min.insync.replicas is " + minimum,
+                    records.invoked(row),
+                    event));
+        }
+    }
+
+    /** Returns the first event that shows the high watermark beyond a record, if the contract restricts it. */
+    private static long visibleEvent(PartitionCheck partition, int row) {
+        Records records = partition.records();
+        if (!partition.contract().eligibleLeaderReplicas() || !records.wasRead(row)) {
+            return EventIndex.NEVER;
+        }
+        return partition.rules().endOffsets().committedBefore(records.offset(row), records.firstRead(row), records.firstRead(row))
+                .map(Commitment::event)
+                .filter(event -> event > records.invoked(row) && !records.conflicting(row))
+                .orElse(records.firstRead(row));
+    }
+}

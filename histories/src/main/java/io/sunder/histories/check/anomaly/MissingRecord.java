@@ -1,0 +1,11 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.rule.Ruling;
+
+/**
+ * A missing record of a transaction that had another record read.
+ *
+ * @param detectedEvent index of the event that reveals the loss
+ * @param detail a description of the evidence, starting with a comma
+ */
+public record MissingRecord(PartitionCheck partition, int row, Ruling ruling, long detectedEvent, String detail) {}

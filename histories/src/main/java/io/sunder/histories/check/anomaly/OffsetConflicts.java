@@ -1,0 +1,153 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.ReportedRecords;
+import io.sunder.histories.check.index.PartitionIndex;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.verdict.AnomalyKind;
+import it.unimi.dsi.fastutil.ints.IntList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Detects {@code inconsistent-offsets}: two values were read or acknowledged at one offset. There is one finding per
+ * offset. Records that are already reported as lost do not count.
+ *
+ * <p>Also detects {@code duplicate}: one value is at two offsets or, in a history without offsets, is returned twice to one
+ * reader. There is one finding per value. A truncation excuses it only if it removed one of the copies.
+ */
+public final class OffsetConflicts {
+    private final PartitionCheck partition;
+    private final Records records;
+    private final PartitionFindings found;
+
+    private OffsetConflicts(PartitionCheck partition) {
+        this.partition = partition;
+        this.records = partition.records();
+        this.found = new PartitionFindings(partition);
+    }
+
+    public static PartitionFindings check(PartitionCheck partition) {
+        OffsetConflicts check = new OffsetConflicts(partition);
+        check.records.conflicts().forEach(check::conflict);
+        partition.index().readTwice().forEach(check::readTwice);
+        Map<Integer, List<Records.SecondOffset>> byValue = check.records.secondOffsets().stream()
+                .collect(Collectors.groupingBy(Records.SecondOffset::row, LinkedHashMap::new, Collectors.toList()));
+        byValue.values().forEach(check::duplicate);
+        return check.found;
+    }
+
+    /** Only one record can have stayed at the offset. It is the one whose loss would be hardest to explain. */
+    private void conflict(Records.Conflict first) {
+        List<Integer> rows = records.rowsAt(first.offset()).stream().filter(row -> !partition.reportedRecords().lost(row)).toList();
+        if (rows.size() < 2) {
+            return;
+        }
+        long detectedEvent = rows.stream().mapToLong(records::firstSeen).max().orElseThrow();
+        Map<Integer, Ruling> rulings = rows.stream().collect(Collectors.toMap(row -> row, row -> partition.losses().ofRecord(row, detectedEvent)));
+        List<Integer> strictestFirst = rows.stream()
+                .sorted(Comparator.comparing((Integer row) -> partition.evidence().survived(row)).thenComparing(row -> rulings.get(row).answer()).reversed())
+                .toList();
+        Ruling ruling = rulings.get(strictestFirst.get(1));
+        strictestFirst.forEach(row -> found.reportedRecords().add(row, ruling.anomalyClass()));
+        strictestFirst.stream().skip(1).filter(row -> !ruling.isForbidden()).forEach(row -> found.reportedRecords().addMissing(row, false));
+        int a = strictestFirst.get(0);
+        int b = strictestFirst.get(1);
+        Records.Conflict conflict = rows.indexOf(a) < rows.indexOf(b)
+                ? new Records.Conflict(first.offset(), a, b, records.firstSeen(b))
+                : new Records.Conflict(first.offset(), b, a, records.firstSeen(a));
+        found.addAnomaly(AnomalyKind.INCONSISTENT_OFFSETS, ruling, () -> evidence(conflict));
+    }
+
+
+
+    private long acknowledged(int row) {
+        return records.acked(row) ? records.completed(row) : Records.NONE;
+    }
+
+    private AnomalyEvidence evidence(Records.Conflict conflict) {
+        int a = conflict.row();
+        int b = conflict.otherRow();
+        return found.evidence(
+                conflict.offset(),
+                a,
+                "offset " + conflict.offset() + " of " + partition.name() + " holds two values: "
+                        + describeObservation(a) + ", and " + describeObservation(b),
+                acknowledged(a),
+                records.firstRead(a),
+                acknowledged(b),
+                records.firstRead(b),
+                conflict.event());
+    }
+
+    /** Describes how a value was observed at an offset. It may also have been observed at another. */
+    private String describeObservation(int row) {
+        String read = records.wasRead(row) ? "read in " + partition.at(records.firstRead(row)) : "";
+        String acked = records.isAcknowledgedOccurrence(row) ? "acknowledged in " + partition.at(records.completed(row)) : "";
+        String elsewhere = records.isCopy(row) ? ", and first observed at offset " + records.offset(records.original(row)) : "";
+        return "value " + partition.value(row) + " was " + acked + (acked.isEmpty() || read.isEmpty() ? "" : " and ") + read + elsewhere;
+    }
+
+    private void duplicate(List<Records.SecondOffset> copies) {
+        Records.SecondOffset second = copies.get(0);
+        int row = second.row();
+        long first = records.firstSeen(row);
+        long detectedEvent = copies.get(copies.size() - 1).event();
+        IntList rows = records.occurrences(row);
+        // All copies but one must have been removed.
+        Ruling ruling = partition.rules().retries().duplicate(row, second.event()).or(() -> rows.intStream()
+                .mapToObj(copy -> partition.losses().ofRecord(copy, detectedEvent))
+                .sorted(Comparator.comparing(Ruling::answer))
+                .toList()
+                .get(rows.size() - 2));
+        ReportedRecords conflicts = found.reportedRecords();
+        if (rows.intStream().anyMatch(copy -> conflicts.hasViolation(copy) || partition.reportedRecords().hasViolation(copy) || (ruling.isPermitted() && conflicts.lost(copy)))) {
+            return;
+        }
+        rows.forEach(copy -> conflicts.add(copy, ruling.anomalyClass()));
+        found.addAnomaly(
+                AnomalyKind.DUPLICATE, ruling,
+                () -> found.evidence(
+                                records.offset(second.copy()),
+                                row,
+                                "value " + partition.value(row) + " is at two offsets of " + partition.name() + ": "
+                                        + records.offset(row) + " (" + partition.at(first) + ") and " + records.offset(second.copy())
+                                        + " ("
+                                        + partition.at(second.event()) + ")",
+                                records.invoked(row),
+                                acknowledged(row),
+                                records.firstRead(row),
+                                second.event())
+                        .withContext(
+                                records.invoked(row) == Records.NONE ? first : records.invoked(row),
+                                records.completed(row) == Records.NONE ? second.event() : records.completed(row)));
+    }
+
+    private void readTwice(PartitionIndex.ReadTwice twice) {
+        if (twice.ofGroup()) {
+            found.note(
+                    AnomalyKind.REDELIVERY,
+                    Optional.of("a group may redeliver a record after a rebalance"),
+                    () -> evidence(twice));
+        } else {
+            found.addAnomaly(
+                    AnomalyKind.DUPLICATE,
+                    partition.rules().retries().duplicate(twice.row(), twice.event()),
+                    () -> evidence(twice));
+        }
+    }
+
+    private AnomalyEvidence evidence(PartitionIndex.ReadTwice twice) {
+        long first = records.firstRead(twice.row());
+        String text = "value " + partition.value(twice.row()) + " of " + partition.name() + " was delivered to process "
+                + twice.process() + " twice (first " + partition.at(first) + ", then " + partition.at(twice.event())
+                + "); the history has no offsets";
+        return found.evidence(Event.UNKNOWN_OFFSET, twice.row(), text, first, twice.event());
+    }
+}

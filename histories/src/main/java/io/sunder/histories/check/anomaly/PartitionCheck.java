@@ -1,0 +1,245 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.finding.FindingContext;
+import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.finding.ReportedRecords;
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionIndex;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.index.RowsByOffset;
+import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.check.rule.Losses;
+import io.sunder.histories.check.rule.PartitionEvidence;
+import io.sunder.histories.check.rule.PartitionRules;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.Contract.Acks;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.verdict.Findings.RecordValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The checkers' view of one partition: its evidence, its rules, and the records that already have a finding. */
+public final class PartitionCheck {
+    private final Scope scope;
+    private final int number;
+    private final ReportedRecords reportedRecords;
+    private final PartitionEvidence evidence;
+    private final PartitionRules rules;
+    private @Nullable EarliestSeen earliestSeen;
+
+    /**
+     * The state shared by the checks of all partitions of a history.
+     *
+     * @param reports creates empty reports
+     */
+    public record Scope(HistoryIndex history, FindingContext context, VisibleTransactions visible, Supplier<Report> reports) {
+        public Scope(HistoryIndex history, Supplier<Report> reports) {
+            this(history, new FindingContext(history), new VisibleTransactions(history), reports);
+        }
+    }
+
+    /** A record, the ruling on it, and the number of records that were considered. */
+    record RuledRecord(int row, Ruling ruling, int count) {}
+
+    /** Creates the view of the partition with the given id, with the records that earlier checkers reported. */
+    public PartitionCheck(Scope scope, int number, ReportedRecords reportedRecords) {
+        this.scope = scope;
+        this.number = number;
+        this.reportedRecords = reportedRecords;
+        this.evidence = PartitionEvidence.of(scope.history, number);
+        this.rules = PartitionRules.of(evidence);
+    }
+
+    HistoryIndex history() {
+        return scope.history;
+    }
+
+    Scope scope() {
+        return scope;
+    }
+
+    int number() {
+        return number;
+    }
+
+    PartitionEvidence evidence() {
+        return evidence;
+    }
+
+    PartitionRules rules() {
+        return rules;
+    }
+
+    Losses losses() {
+        return rules.losses();
+    }
+
+    PartitionTimeline timeline() {
+        return evidence.timeline();
+    }
+
+    PartitionIndex index() {
+        return evidence.index();
+    }
+
+    public String name() {
+        return index().name();
+    }
+
+    Records records() {
+        return index().records();
+    }
+
+    Transactions transactions() {
+        return scope.history.transactions();
+    }
+
+    /** Returns the contract against which the partition is checked. */
+    Contract contract() {
+        return evidence.contract();
+    }
+
+    /** Returns the final read, if it was complete. */
+    Optional<PartitionFinalRead> finalRead() {
+        return evidence.finalRead();
+    }
+
+    ReportedRecords reportedRecords() {
+        return reportedRecords;
+    }
+
+    /** Returns whether a row exists and has been reported as a violation, or will be reported as a phantom. */
+    boolean hasViolation(int row) {
+        return row != Records.NONE && (reportedRecords.hasViolation(row) || (history().recordsSends() && !records().sent(row)));
+    }
+
+    /** Returns whether consumers should receive the record: one has read it, and it has no violation of its own. */
+    boolean isConsistent(int row) {
+        return records().wasRead(row) && !records().failed(row) && !hasViolation(row);
+    }
+
+    /** Calls the consumer with each row inside a gap. */
+    void forEachSkipped(int gap, IntConsumer row) {
+        records().forEachBetween(index().gaps().from(gap) + 1, index().gaps().to(gap), row);
+    }
+
+    /**
+     * Returns the first record with the strictest ruling among the matching ones from {@code fromOffset} (inclusive) to
+     * {@code toOffset} (exclusive). A record that is already reported missing counts only if its ruling forbids the finding.
+     */
+    Optional<RuledRecord> strictest(long fromOffset, long toOffset, IntPredicate filter, IntFunction<Ruling> rule) {
+        List<RuledRecord> strictest = new ArrayList<>(List.of(new RuledRecord(Records.NONE, Ruling.FORBIDDEN, 0)));
+        records().forEachBetween(fromOffset, toOffset, row -> {
+            if (!filter.test(row)) {
+                return;
+            }
+            RuledRecord known = strictest.get(0);
+            Ruling ruling = rule.apply(row);
+            if (ruling.isForbidden() || !reportedRecords.missing(row)) {
+                boolean stricter = known.count == 0 || ruling.isStricterThan(known.ruling);
+                strictest.set(0, new RuledRecord(stricter ? row : known.row, stricter ? ruling : known.ruling, known.count + 1));
+            }
+        });
+        return Optional.of(strictest.get(0)).filter(found -> found.count > 0);
+    }
+
+    /** Rules on a reader that went from a position to a later offset without receiving a record in between. */
+    Ruling skip(int row, long position, long positionEvent, long toOffset, Gaps.Kind kind, long detectedEvent) {
+        return rules.cleanup()
+                .deletion(row, kind, detectedEvent)
+                .or(() -> losses().ofPosition(position, positionEvent, detectedEvent))
+                // One of the two records may belong to a log that had a marker at the other's offset.
+                .or(() -> evidence.mayHaveInvisibleOffsets()
+                        ? losses().ofVisibleRecord(row, detectedEvent).or(() -> losses().ofPosition(toOffset + 1, detectedEvent, EventIndex.NEVER))
+                        : Ruling.FORBIDDEN);
+    }
+
+    /**
+     * Returns whether a record can be used to check order: it was observed at a known offset of the current log, and has
+     * no violation. With acks=0 a send succeeds before the write, so only a read counts.
+     */
+    boolean ordered(int row) {
+        Records records = records();
+        return records.sent(row)
+                && !records.failed(row)
+                && records.offset(row) != Event.UNKNOWN_OFFSET
+                && seenEvent(row) != Records.NONE
+                && !records.readTooEarly(row)
+                && !reportedRecords.lost(row)
+                && !reportedRecords.hasViolation(row);
+    }
+
+    /** Returns the index of the first event that showed a record in the log, or {@link Records#NONE}. */
+    long seenEvent(int row) {
+        return evidence.acks(row) == Acks.NONE && !records().ackedWithOffset(row) ? records().firstRead(row) : records().firstSeen(row);
+    }
+
+    /**
+     * Returns the {@linkplain #ordered ordered} row at or beyond an offset that was seen first, or {@link Records#NONE}. Call
+     * this only after all losses have been detected.
+     */
+    int firstSeenAtOrBeyond(long offset) {
+        if (earliestSeen == null) {
+            earliestSeen = new EarliestSeen(new RowsByOffset(records(), this::ordered), this::seenEvent);
+        }
+        return earliestSeen.atOrBeyond(offset);
+    }
+
+    RecordValue value(int row) {
+        return evidence.value(row);
+    }
+
+    /** Returns the value with the given id. */
+    RecordValue text(long id) {
+        return new RecordValue(scope.history.values().text(id), scope.history.values().isInteger(id));
+    }
+
+    /** Describes an event, for example {@code event 40 at 3.204 s}. */
+    String at(long event) {
+        return scope.history.times().describe(event);
+    }
+
+    /** Describes how a reader skipped the offsets of a gap. */
+    String describeGap(int gap) {
+        Gaps gaps = index().gaps();
+        String reader = "process " + gaps.process(gap);
+        return switch (gaps.kind(gap)) {
+            case WITHIN_POLL -> reader + " read offset " + gaps.from(gap) + " and then " + gaps.to(gap) + " within one poll (" + at(gaps.completed(gap)) + ")";
+            case BETWEEN_POLLS, BETWEEN_POLLS_OF_GROUP -> reader + " read offset " + gaps.from(gap) + " (event " + gaps.before(gap) + ") and then " + gaps.to(gap) + " (" + at(gaps.completed(gap)) + ")";
+            case FROM_BEGINNING -> reader + " read from the beginning, and the first offset it received was " + gaps.to(gap) + " (" + at(gaps.completed(gap)) + ")";
+        };
+    }
+
+    /** For each position in a list of rows, the row from there on that was seen first. */
+    private static final class EarliestSeen {
+        private final RowsByOffset rows;
+        private final int[] firstFrom;
+
+        EarliestSeen(RowsByOffset rows, IntToLongFunction seenEvent) {
+            this.rows = rows;
+            this.firstFrom = new int[rows.size() + 1];
+            firstFrom[rows.size()] = Records.NONE;
+            for (int i = rows.size() - 1; i >= 0; i--) {
+                int next = firstFrom[i + 1];
+                boolean earlier = next == Records.NONE || seenEvent.applyAsLong(rows.row(i)) <= seenEvent.applyAsLong(next);
+                firstFrom[i] = earlier ? rows.row(i) : next;
+            }
+        }
+
+        int atOrBeyond(long offset) {
+            return firstFrom[rows.firstAtOrBeyond(offset)];
+        }
+    }
+}

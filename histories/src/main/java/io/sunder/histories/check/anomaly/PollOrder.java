@@ -1,0 +1,134 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.index.PartitionIndex;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.util.Optional;
+
+/**
+ * Checks the offsets that one reader receives, between polls and within a poll ({@code int-}). {@code poll-skip}: the
+ * reader skipped a record that another reader received; there is one finding per gap. {@code nonmonotonic-poll}: it
+ * read the same or a smaller offset without an assignment in between. For group members, {@link GroupOrder} checks the
+ * steps between polls.
+ */
+public final class PollOrder {
+    private final PartitionCheck partition;
+    private final Records records;
+    private final Gaps gaps;
+    private final PartitionFindings found;
+
+    private PollOrder(PartitionCheck partition) {
+        this.partition = partition;
+        this.records = partition.records();
+        this.gaps = partition.index().gaps();
+        this.found = new PartitionFindings(partition);
+    }
+
+    public static PartitionFindings check(PartitionCheck partition) {
+        PollOrder check = new PollOrder(partition);
+        for (int gap = 0; gap < check.gaps.size(); gap++) {
+            check.skippedIn(gap);
+            if (!partition.history().recordsSends()) {
+                check.unknownIn(gap);
+            }
+        }
+        for (PartitionIndex.PollRegression step : partition.index().pollRegressions()) {
+            boolean ofGroup = step.ofGroup() && !step.withinPoll();
+            if (!ofGroup && !partition.hasViolation(step.row())) {
+                check.regression(step);
+            }
+        }
+        return check.found;
+    }
+
+    /**
+     * Returns the reason why a skip within a poll is only a note: the group may be a share group, and another member
+     * received the record.
+     */
+    static Optional<String> shared(PartitionCheck partition, int gap, long offset) {
+        Gaps gaps = partition.index().gaps();
+        return partition.index().groups().stream()
+                .filter(progress -> gaps.kind(gap) == Gaps.Kind.WITHIN_POLL
+                        && progress.group().maybeShared(gaps.process(gap))
+                        && progress.received().has(offset))
+                .findFirst()
+                .map(progress -> "another member of " + progress.group().describe()
+                        + " received it, and the history does not rule out a share group");
+    }
+
+    private AnomalyKind skip(int gap) {
+        return gaps.kind(gap) == Gaps.Kind.WITHIN_POLL ? AnomalyKind.INT_POLL_SKIP : AnomalyKind.POLL_SKIP;
+    }
+
+    private void skippedIn(int gap) {
+        if (gaps.kind(gap) == Gaps.Kind.BETWEEN_POLLS_OF_GROUP) {
+            return;
+        }
+        long position = gaps.from(gap) + 1;
+        partition.strictest(position, gaps.to(gap), partition::isConsistent,
+                        row -> partition.skip(row, position, gaps.before(gap), gaps.to(gap), gaps.kind(gap), gaps.completed(gap)))
+                .ifPresent(skipped -> skipped(gap, skipped));
+    }
+
+    private void skipped(int gap, PartitionCheck.RuledRecord record) {
+        int row = record.row();
+        Optional<String> shared = shared(partition, gap, records.offset(row));
+        if (shared.isPresent()) {
+            found.note(skip(gap), shared, () -> skipped(gap, row, record.count(), records.firstRead(row)));
+        } else {
+            found.addAnomaly(skip(gap), record.ruling(), () -> skipped(gap, row, record.count(), records.firstRead(row)));
+        }
+    }
+
+    private AnomalyEvidence skipped(int gap, int row, int count, long read) {
+        String more = count == 1 ? "" : " and " + (count - 1) + " more";
+        String text =
+                partition.describeGap(gap) + " of " + partition.name() + ", skipping value " + partition.value(row)
+                        + " at offset " + records.offset(row) + more + ", which " + partition.at(read) + " read";
+        return found.evidence(records.offset(row), row, text, read, gaps.before(gap), gaps.completed(gap))
+                .withContext(gaps.before(gap), gaps.completed(gap));
+    }
+
+    /**
+     * Notes a gap in a history without sends. Its offsets may be transaction markers, compacted records or lost
+     * records.
+     */
+    private void unknownIn(int gap) {
+        if (records.firstBetween(gaps.from(gap) + 1, gaps.to(gap), row -> true) != Records.NONE) {
+            return;
+        }
+        found.note(
+                skip(gap),
+                Optional.of(
+                        "the history has no sends, so this may be a transaction marker, a deleted record or a lost record"),
+                () -> found.evidence(
+                        gaps.from(gap) + 1,
+                        Records.NONE,
+                        partition.describeGap(gap) + " of " + partition.name()
+                                + ", and the offsets in between are unknown",
+                        gaps.before(gap),
+                        gaps.completed(gap)));
+    }
+
+    private void regression(PartitionIndex.PollRegression step) {
+        if (step.withinPoll()) {
+            found.addAnomaly(
+                    AnomalyKind.INT_NONMONOTONIC_POLL, Ruling.FORBIDDEN,
+                    () -> regression(step, "", " within one poll"));
+            return;
+        }
+        found.addAnomaly(
+                AnomalyKind.NONMONOTONIC_POLL,
+                partition.losses().ofPosition(step.previousOffset() + 1, step.previousEvent(), step.event()),
+                () -> regression(step, " (" + partition.at(step.previousEvent()) + ")", ""));
+    }
+
+    private AnomalyEvidence regression(PartitionIndex.PollRegression step, String first, String then) {
+        String text = "process " + step.process() + " read offset " + step.previousOffset() + " of " + partition.name()
+                + first + " and then offset " + step.offset() + then + " (" + partition.at(step.event()) + ")";
+        return found.evidence(step.offset(), step.row(), text, step.previousEvent(), step.event());
+    }
+}

@@ -1,0 +1,258 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.index.GroupProgress;
+import io.sunder.histories.check.index.GroupProgress.Consumption;
+import io.sunder.histories.check.index.GroupProgress.Move;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.Contract.CleanupPolicy;
+import io.sunder.histories.history.Contract.Isolation;
+import io.sunder.histories.history.Contract.RecordRetention;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.verdict.AnomalyKind;
+import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/**
+ * Checks exactly-once processing: each input record is consumed by exactly one committed transaction of a group.
+ * {@code twice-processed}: two transactions consumed it. {@code lost-processing}: none did, although the group's
+ * transactions moved past it.
+ */
+public final class Processing {
+    /** The reported or inferred outcome of a transaction. */
+    private enum Outcome {
+        COMMITTED,
+        ABORTED,
+        UNKNOWN
+    }
+
+    private final HistoryIndex history;
+    /** The outcomes inferred from their output, for transactions whose outcome was not reported. */
+    private final Int2ObjectOpenHashMap<Outcome> outcomes = new Int2ObjectOpenHashMap<>();
+
+    private Processing(HistoryIndex history) {
+        this.history = history;
+    }
+
+    public static void check(HistoryIndex history, IntFunction<PartitionFindings> partitions) {
+        Processing processing = new Processing(history);
+        processing.collectOutputs();
+        for (int partition = 0; partition < history.partitionCount(); partition++) {
+            for (GroupProgress progress : history.partition(partition).groups()) {
+                if (!progress.consumptions().isEmpty()) {
+                    PartitionFindings found = partitions.apply(partition);
+                    processing.checkTwiceProcessed(found, progress);
+                    processing.lost(found, progress);
+                }
+            }
+        }
+    }
+
+    /** Returns whether the records from a member's start offset were processed twice. If so, only that is reported. */
+    static boolean processedTwiceFrom(Transactions transactions, GroupProgress progress, Move start) {
+        boolean before = false;
+        boolean after = false;
+        for (Consumption consumption : progress.consumptions()) {
+            boolean containsStart = consumption.from() <= start.to()
+                    && start.to() < consumption.to()
+                    && transactions.committed(consumption.transaction());
+            boolean later = transactions.completed(consumption.transaction()) >= start.event();
+            before |= containsStart && !later;
+            after |= containsStart && later;
+        }
+        return before && after;
+    }
+
+    /** Returns whether committed transactions declared ranges both before and after an offset as consumed. */
+    static boolean skipped(Transactions transactions, GroupProgress progress, long offset) {
+        boolean before = false;
+        boolean following = false;
+        for (Consumption consumption : progress.consumptions()) {
+            boolean declared = consumption.declared() && transactions.committed(consumption.transaction());
+            before |= declared && consumption.to() <= offset;
+            following |= declared && consumption.from() > offset;
+        }
+        return before && following && offset >= progress.maxNonTransactionalCommit();
+    }
+
+    /**
+     * Infers outcomes. One output record that was read proves a commit; no output, despite later records, proves an
+     * abort.
+     */
+    private void collectOutputs() {
+        for (int partition = 0; partition < history.partitionCount(); partition++) {
+            Records records = history.partition(partition).records();
+            if (records.hasOperations()) {
+                collectOutputs(records, latestSentRead(partition));
+            }
+        }
+    }
+
+    private void collectOutputs(Records records, long latestSentRead) {
+        Transactions transactions = history.transactions();
+        for (int row = 0; row < records.size(); row++) {
+            int transaction = records.operation(row);
+            if (transaction != Records.NONE && transactions.unknown(transaction)) {
+                long ended = transactions.completed(transaction);
+                boolean readPast = ended != Records.NONE && ended < latestSentRead;
+                Outcome inferred =
+                        records.wasRead(row) ? Outcome.COMMITTED : readPast ? Outcome.ABORTED : Outcome.UNKNOWN;
+                outcomes.merge(transaction, inferred, Processing::combine);
+            }
+        }
+    }
+
+    /**
+     * Returns the invocation index of the most recently sent record that a complete final read found. All transactions
+     * that ended before it have their markers in the log, or the read could not have reached it. Returns
+     * {@link Records#NONE} if records may be deleted, because a missing record then proves nothing.
+     */
+    private long latestSentRead(int partition) {
+        Contract contract = history.contract(history.partition(partition).name());
+        boolean conclusive = history.finalRead(partition)
+                        .filter(PartitionFinalRead::complete)
+                        .isPresent()
+                && contract.cleanupPolicy() == CleanupPolicy.DELETE
+                && contract.retention() == RecordRetention.UNLIMITED;
+        return conclusive ? history.partition(partition).records().latestSentRead(Long.MAX_VALUE) : Records.NONE;
+    }
+
+    private static Outcome combine(Outcome one, Outcome other) {
+        if (one == Outcome.COMMITTED || other == Outcome.COMMITTED) {
+            return Outcome.COMMITTED;
+        }
+        return one == other ? one : Outcome.UNKNOWN;
+    }
+
+    private Outcome outcome(PartitionCheck partition, Consumption consumption) {
+        Transactions transactions = history.transactions();
+        int transaction = consumption.transaction();
+        if (!transactions.unknown(transaction)) {
+            return transactions.committed(transaction) ? Outcome.COMMITTED : Outcome.ABORTED;
+        }
+        return partition.contract().isolation() == Isolation.READ_COMMITTED
+                ? outcomes.getOrDefault(transaction, Outcome.UNKNOWN)
+                : Outcome.UNKNOWN;
+    }
+
+    private List<Consumption> sorted(PartitionCheck partition, GroupProgress progress, Outcome outcome) {
+        return progress.consumptions().stream()
+                .filter(consumption -> outcome(partition, consumption) == outcome)
+                .sorted(Comparator.comparingLong(Consumption::from))
+                .toList();
+    }
+
+    private void checkTwiceProcessed(PartitionFindings found, GroupProgress progress) {
+        PartitionCheck partition = found.partition();
+        Consumption farthest = null;
+        for (Consumption consumption : sorted(partition, progress, Outcome.COMMITTED)) {
+            if (farthest != null && consumption.from() < farthest.to()) {
+                long to = Math.min(Math.min(consumption.to(), farthest.to()), progress.minNonTransactionalCommit());
+                int row = partition.records().firstBetween(consumption.from(), to, partition.records()::wasRead);
+                if (row != Records.NONE) {
+                    checkTwiceProcessed(found, progress, farthest, consumption, row);
+                }
+            }
+            farthest = farthest == null || consumption.to() > farthest.to() ? consumption : farthest;
+        }
+    }
+
+    private void checkTwiceProcessed(
+            PartitionFindings found, GroupProgress progress, Consumption one, Consumption other, int row) {
+        PartitionCheck partition = found.partition();
+        Transactions transactions = history.transactions();
+        long first = Math.min(transactions.completed(one.transaction()), transactions.completed(other.transaction()));
+        long second = Math.max(transactions.completed(one.transaction()), transactions.completed(other.transaction()));
+        found.addAnomaly(
+                AnomalyKind.TWICE_PROCESSED,
+                // The commit was lost, or the input was truncated and the group went back (KIP-320).
+partition.rules().commits().loss(first, second).or(() -> partition.losses().ofPosition((transactions.completed(one.transaction()) == first ? one : other).to(), first, second)),
+                () -> found.evidence(
+                        partition.records().offset(row),
+                        row,
+                        "value " + partition.value(row) + " at offset "
+                                + partition.records().offset(row) + " of " + partition.name()
+                                + " was consumed by two committed transactions of "
+                                + progress.group().describe() + ", of process "
+                                + transactions.process(one.transaction())
+                                + " and of process " + transactions.process(other.transaction()) + " ("
+                                + partition.at(first)
+                                + " and " + partition.at(second) + ")",
+                        first,
+                        second));
+    }
+
+    /** Detects lost processing. Only declared ranges show where the group continued; polls alone do not. */
+    private void lost(PartitionFindings found, GroupProgress progress) {
+        PartitionCheck partition = found.partition();
+        Records records = partition.records();
+        List<Consumption> uncertain = sorted(partition, progress, Outcome.UNKNOWN);
+        List<Consumption> committed = sorted(partition, progress, Outcome.COMMITTED);
+        long reached = committed.isEmpty() ? Event.UNKNOWN_OFFSET : start(partition, progress, committed.get(0));
+        for (Consumption consumption : committed) {
+            if (consumption.declared()) {
+                if (reached != Event.UNKNOWN_OFFSET && consumption.from() > reached) {
+                    long position = reached;
+long detectedEvent = history.transactions().completed(consumption.transaction());
+partition.strictest(position, consumption.from(), r -> partition.isConsistent(r)
+                                    && records.offset(r) >= progress.maxNonTransactionalCommit()
+                                    && !partition.reportedRecords().skipped(progress, records.offset(r))
+                                    && !consumedBy(uncertain, records.offset(r)),
+r -> partition.skip(r, position, detectedEvent, consumption.from(), Gaps.Kind.BETWEEN_POLLS, detectedEvent))
+.ifPresent(record -> lost(found, progress, consumption, record));
+                }
+                reached = Math.max(reached, consumption.to());
+            }
+        }
+    }
+
+    private static boolean consumedBy(List<Consumption> consumptions, long offset) {
+        return consumptions.stream().anyMatch(one -> one.from() <= offset && offset < one.to());
+    }
+
+    /**
+     * Returns the group's start offset, if an aborted transaction reveals it. Without a committed offset the group
+     * restarts there, unless the next transaction may have started at the log end offset after a reset to the latest
+     * offset.
+     */
+    private long start(PartitionCheck partition, GroupProgress progress, Consumption next) {
+        Optional<Consumption> first = sorted(partition, progress, Outcome.ABORTED).stream()
+                .filter(Consumption::declared)
+                .findFirst();
+        if (first.isEmpty()) {
+            return Event.UNKNOWN_OFFSET;
+        }
+        int row = partition.firstSeenAtOrBeyond(next.from());
+        boolean logContinued = row != Records.NONE
+                && partition.seenEvent(row) < history.transactions().completed(first.get().transaction());
+        return logContinued ? Math.min(first.get().from(), next.from()) : Event.UNKNOWN_OFFSET;
+    }
+
+    private void lost(PartitionFindings found, GroupProgress progress, Consumption following, PartitionCheck.RuledRecord record) {
+int row = record.row();
+        PartitionCheck partition = found.partition();
+        long detectedEvent = history.transactions().completed(following.transaction());
+        long read = partition.records().firstRead(row);
+        
+        found.addAnomaly(
+                AnomalyKind.LOST_PROCESSING, record.ruling(),
+                () -> found.evidence(
+                        partition.records().offset(row),
+                        row,
+                        "the transactions of " + progress.group().describe() + " advanced to offset " + following.to()
+                                + " of "
+                                + partition.name() + " (" + partition.at(detectedEvent)
+                                + "), but no committed transaction consumed value "
+                                + partition.value(row) + " at offset "
+                                + partition.records().offset(row),
+                        read,
+                        detectedEvent));
+    }
+}

@@ -1,0 +1,216 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.index.ReplicaIndex.LostRecords;
+import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.Contract.CleanupPolicy;
+import io.sunder.histories.history.Contract.RecordRetention;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Detects {@code replica-divergence}, where two replicas differ at an offset below both high watermarks, or a replica
+ * differs from what clients saw committed; and {@code epoch-fork}, where two replicas report different start offsets for
+ * one leader epoch. Replicas are compared with each other only in reads that started after the last heal. A replica that
+ * agrees with another is not compared with the rest, so one divergent replica produces one finding.
+ */
+public final class ReplicaAgreement {
+    private final PartitionCheck partition;
+    private final boolean compacts;
+    private final boolean deletes;
+    private boolean hasViolation;
+
+    private final PartitionFindings found;
+
+    private ReplicaAgreement(PartitionFindings found) {
+        this.found = found;
+        this.partition = found.partition();
+        Contract contract = partition.contract();
+        this.compacts = contract.cleanupPolicy() == CleanupPolicy.COMPACT;
+        this.deletes = compacts || contract.retention() == RecordRetention.LIMITED;
+    }
+
+    public static PartitionFindings check(PartitionCheck partition) {
+        PartitionFindings found = new PartitionFindings(partition);
+        long healedEvent = partition.history().faults().lastHealEvent();
+        ReplicaAgreement agreement = new ReplicaAgreement(found);
+        List<ObservedLog> distinctLogs = new ArrayList<>();
+        partition.index().replicas().logs().stream()
+                .filter(log -> log.invoked() > healedEvent)
+                .sorted(Comparator.comparingLong(ObservedLog::highWatermark).reversed())
+                .forEach(log -> agreement.compare(log, distinctLogs));
+partition.index().replicas().logs().stream().filter(log -> !agreement.hasViolation).forEach(agreement::compareWithClients);
+        return found;
+    }
+
+    private void compare(ObservedLog log, List<ObservedLog> distinctLogs) {
+        List<Difference> differences = new ArrayList<>();
+        for (ObservedLog distinctLog : distinctLogs) {
+            Optional<Difference> difference = fork(distinctLog, log).or(() -> divergence(distinctLog, log));
+            if (difference.isEmpty()) {
+                return;
+            }
+            differences.add(difference.get());
+        }
+        distinctLogs.add(log);
+        if (!differences.isEmpty() && truncated(differences.get(0))) {
+hasViolation = true;
+} else if (!differences.isEmpty()) {
+            report(differences.get(0));
+        }
+    }
+
+    /** The first difference between two logs; {@code value} is from the first log that has one at the offset. */
+    private record Difference(
+            AnomalyKind kind, ObservedLog a, ObservedLog b, long offset, OptionalLong value, String text) {}
+
+    private Optional<Difference> divergence(ObservedLog a, ObservedLog b) {
+        long from = Math.max(a.start(), b.start());
+        long to = Math.min(a.highWatermark(), b.highWatermark());
+        int i = a.atOrBeyond(from);
+        int j = b.atOrBeyond(from);
+        while (true) {
+            long atA = i < a.size() ? a.offset(i) : Long.MAX_VALUE;
+            long atB = j < b.size() ? b.offset(j) : Long.MAX_VALUE;
+            long at = Math.min(atA, atB);
+            if (at >= to) {
+                return Optional.empty();
+            }
+            boolean differs = atA == atB ? a.value(i) != b.value(j) : !deletes || survivesCompaction(at);
+            if (differs) {
+                return Optional.of(difference(a, atA == at ? i : Records.NONE, b, atB == at ? j : Records.NONE, at));
+            }
+            i += atA == at ? 1 : 0;
+            j += atB == at ? 1 : 0;
+        }
+    }
+
+    /** Returns whether the record at an offset is the newest for its key, and therefore survives compaction. */
+    private boolean survivesCompaction(long offset) {
+        int row = partition.records().at(offset);
+        return compacts
+                && partition.contract().retention() == RecordRetention.UNLIMITED
+                && row != Records.NONE
+                && !partition.rules().cleanup().mayCompact(row);
+    }
+
+    private Difference difference(ObservedLog a, int i, ObservedLog b, int j, long offset) {
+        String text = "offset " + offset + " of " + partition.name() + " holds " + describeContent(a, i) + " and "
+                + describeContent(b, j) + ", below both high watermarks (" + a.highWatermark() + " and "
+                + b.highWatermark() + ")";
+        long value = i == Records.NONE ? b.value(j) : a.value(i);
+        return new Difference(AnomalyKind.REPLICA_DIVERGENCE, a, b, offset, OptionalLong.of(value), text);
+    }
+
+    private String describeContent(ObservedLog log, int position) {
+        String content = position == Records.NONE ? "nothing" : "value " + partition.text(log.value(position));
+        return content + " on replica " + log.replica() + " (" + partition.at(log.event()) + ")";
+    }
+
+    /**
+     * Compares epoch start offsets. Retention can move the start of a log's first epoch, and compaction that of any
+     * epoch.
+     */
+    private Optional<Difference> fork(ObservedLog a, ObservedLog b) {
+        long to = Math.min(a.highWatermark(), b.highWatermark());
+        int j = 0;
+        for (int i = 0; i < a.epochs() && !compacts; i++) {
+            while (j < b.epochs() && b.epoch(j) < a.epoch(i)) {
+                j++;
+            }
+            if (j == b.epochs()) {
+                break;
+            }
+            boolean differs = a.epoch(i) == b.epoch(j)
+                    && a.epochStart(i) != b.epochStart(j)
+                    && Math.min(a.epochStart(i), b.epochStart(j)) < to
+                    && hasEpochStart(a, i)
+                    && hasEpochStart(b, j);
+            if (differs) {
+                String text = "leader epoch " + a.epoch(i) + " of " + partition.name() + " starts at offset "
+                        + a.epochStart(i) + " on replica " + a.replica() + " (" + partition.at(a.event()) + ") and at "
+                        + b.epochStart(j) + " on replica " + b.replica() + " (" + partition.at(b.event())
+                        + "), below both high watermarks (" + a.highWatermark() + " and " + b.highWatermark() + ")";
+                long offset = Math.min(a.epochStart(i), b.epochStart(j));
+                return Optional.of(new Difference(AnomalyKind.EPOCH_FORK, a, b, offset, OptionalLong.empty(), text));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean hasEpochStart(ObservedLog log, int epoch) {
+        return log.start() == 0 || log.epochStart(epoch) > log.start();
+    }
+
+    /** Returns whether a truncation that is reported as a violation already explains the difference. */
+    private boolean truncated(Difference difference) {
+        for (LostRecords truncation : partition.index().replicas().lostRecords()) {
+            boolean one =
+                    truncation.replica() == difference.a.replica() || truncation.replica() == difference.b.replica();
+            if (one
+                    && truncation.offset() <= difference.offset
+                    && ReplicaRegressions.ruling(partition, truncation).isForbidden()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void report(Difference one) {
+        long detectedEvent = Math.max(one.a.event(), one.b.event());
+        Ruling ruling = outdated(one.a, one.offset, detectedEvent).or(() -> outdated(one.b, one.offset, detectedEvent));
+hasViolation |= ruling.isForbidden();
+found.addAnomaly(one.kind, ruling,
+                () -> found.evidence(one.offset, Records.NONE, one.text, one.a.event(), one.b.event())
+                        .ofValue(one.value));
+    }
+
+    private Ruling outdated(ObservedLog log, long offset, long detectedEvent) {
+        return partition.losses().ofOutdatedReplica(log.replica(), offset, log.invoked(), detectedEvent);
+    }
+
+    /** Reports the first committed record of the clients that a replica lacks below its high watermark, if that is forbidden. */
+    private void compareWithClients(ObservedLog log) {
+        boolean truncated = partition.index().replicas().lostRecords().stream()
+                .anyMatch(lost -> lost.replica() == log.replica() && ReplicaRegressions.ruling(partition, lost).isForbidden());
+        int row = truncated ? Records.NONE : partition.records().firstBetween(log.start(), log.highWatermark(), candidate -> contradicts(log, candidate));
+        if (row == Records.NONE) {
+            return;
+        }
+        long offset = partition.records().offset(row);
+        long committedEvent = partition.evidence().committedEvent(row);
+        String text = "offset " + offset + " of " + partition.name() + " holds " + describeContent(log, position(log, offset)) + ", below its high watermark "
+                + log.highWatermark() + ", but clients saw value " + partition.value(row) + " committed there (" + partition.at(committedEvent) + ")";
+        found.addAnomaly(AnomalyKind.REPLICA_DIVERGENCE, Ruling.FORBIDDEN, () -> found.evidence(offset, row, text, committedEvent, log.event()));
+    }
+
+    private boolean contradicts(ObservedLog log, int row) {
+        Records records = partition.records();
+        long offset = records.offset(row);
+        int position = position(log, offset);
+        if (position != Records.NONE && log.value(position) == records.value(row)) {
+            return false;
+        }
+        long committedEvent = partition.evidence().committedEvent(row);
+        boolean removed = position == Records.NONE
+                && (partition.rules().cleanup().mayCompact(row) || partition.timeline().mayHaveLostLog(log.replica(), EventIndex.NONE, log.event()));
+        long detectedEvent = Math.max(committedEvent, log.event());
+        return committedEvent != EventIndex.NEVER
+                && !removed
+                && !partition.hasViolation(row)
+                && !partition.reportedRecords().lost(row)
+                && outdated(log, offset, detectedEvent).or(() -> partition.losses().ofRecord(row, detectedEvent)).isForbidden();
+    }
+
+    private static int position(ObservedLog log, long offset) {
+        int position = log.atOrBeyond(offset);
+        return position < log.size() && log.offset(position) == offset ? position : Records.NONE;
+    }
+}

@@ -1,0 +1,228 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.verdict.AnomalyKind;
+import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Checks that offsets follow the send order. There is one finding per decrease, and each record is reported once, by
+ * the first rule that applies. A send that timed out counts if its record was read. Lost records are skipped, because offset reuse has its own finding.
+ *
+ * <ul>
+ * <li>{@code nonmonotonic-send}: the acknowledged offsets of one process decrease. A process sends sequentially, so a
+ *     retry cannot explain this: reordering requires two sends in flight.
+ * <li>{@code realtime-reorder}: a send received a smaller offset than another process's send that was acknowledged
+ *     before its invocation.
+ * <li>{@code int-nonmonotonic-send}: the offsets of the records that one operation sent to one partition decrease.
+ *     {@code int-send-skip}: another operation's record lies between two records of one transaction. This is one note
+ *     per transaction, because Kafka allows transactions to write concurrently.
+ * <li>{@code nonmonotonic-send} for a producer with several sends in flight, possibly from several processes: its
+ *     records must reach the log in invocation order.
+ * </ul>
+ */
+public final class SendOrder {
+    private final PartitionCheck partition;
+    private final Records records;
+    private final PartitionFindings found;
+
+    private SendOrder(PartitionCheck partition) {
+        this.partition = partition;
+        this.records = partition.records();
+        this.found = new PartitionFindings(partition);
+    }
+
+    public static PartitionFindings check(PartitionCheck partition) {
+        SendOrder check = new SendOrder(partition);
+        if (partition.index().sendsOutOfOrder()) {
+            check.acrossOperations();
+        }
+        if (partition.index().sendsSeveralAtOnce()) {
+            check.withinOperations();
+        }
+        if (partition.index().sendAttributes().hasProducers()) {
+            check.withinProducers();
+        }
+        return check.found;
+    }
+
+    private static Long2IntOpenHashMap rows() {
+        Long2IntOpenHashMap rows = new Long2IntOpenHashMap();
+        rows.defaultReturnValue(Records.NONE);
+        return rows;
+    }
+
+    private boolean isReportable(int row) {
+        return partition.ordered(row) && !records.duplicated(row) && !found.reportedRecords().hasViolation(row);
+    }
+
+    private void acrossOperations() {
+        Long2IntOpenHashMap last = rows();
+        Long2IntOpenHashMap highest = rows();
+        for (int row = 0; row < records.size(); row++) {
+            if (partition.ordered(row) && (!records.acked(row) || records.duplicated(row))) {
+acrossProcesses(row);
+} else if (partition.ordered(row)) {
+int before = last.put(records.process(row), row);
+                int top = highest.get(records.process(row));
+                if (top == Records.NONE || records.offset(row) > records.offset(top)) {
+                    highest.put(records.process(row), row);
+                    acrossProcesses(row);
+                } else if (records.offset(row) < records.offset(before)
+                        && records.invoked(before) != records.invoked(row)) {
+                    String subject = "process " + records.process(row) + " had ";
+                    reordered(AnomalyKind.NONMONOTONIC_SEND, before, row, subject);
+                }
+            }
+        }
+    }
+
+    private void acrossProcesses(int row) {
+        int before = partition.firstSeenAtOrBeyond(records.offset(row) + 1);
+        if (before != Records.NONE && partition.seenEvent(before) < records.invoked(row)) {
+            reordered(AnomalyKind.REALTIME_REORDER, before, row, "");
+        }
+    }
+
+    private void reordered(AnomalyKind kind, int before, int row, String subject) {
+long seenEvent = partition.seenEvent(before);
+String seen = seenEvent == records.completed(before) ? " acknowledged" : " read";
+misplaced(row, kind, offsetReuse(before, row),
+                () -> found.evidence(
+                        records.offset(row),
+                        row,
+                        subject + "value " + partition.value(before) + seen + " at offset " + records.offset(before) + " of " + partition.name() + " (" + partition.at(seenEvent) + "), and value "
+                                + partition.value(row)
+                                + ", sent after that (" + partition.at(records.invoked(row))
+                                + "), received the smaller offset "
+                                + records.offset(row),
+                        seenEvent, records.invoked(row), records.completed(row), partition.seenEvent(row)));
+    }
+
+    private void misplaced(int row, AnomalyKind kind, Ruling ruling, Supplier<AnomalyEvidence> evidence) {
+        boolean repeated = found.reportedRecords().misplaced(row) && !ruling.isForbidden();
+        found.reportedRecords().addMisplaced(row);
+        found.reportedRecords().add(row, ruling.anomalyClass());
+        if (!repeated) {
+            found.addAnomaly(kind, ruling, evidence);
+        }
+    }
+
+    /** Two records that are out of order cannot be in one log, so a truncation must have removed one of them. */
+    private Ruling offsetReuse(int before, int row) {
+        long detectedEvent = Math.max(partition.seenEvent(before), partition.seenEvent(row));
+        return partition.losses().ofRecord(before, detectedEvent).or(() -> partition.losses().ofRecord(row, detectedEvent));
+    }
+
+    private void withinOperations() {
+        int before = Records.NONE;
+        long skipped = Records.NONE;
+        for (int row = 0; row < records.size(); row++) {
+            if (!isReportable(row)) {
+                continue;
+            }
+            if (before != Records.NONE && records.invoked(before) == records.invoked(row)) {
+                if (records.offset(row) < records.offset(before)) {
+                    reportDecrease(before, row);
+                } else if (records.inTransaction(row) && skipped != records.invoked(row)) {
+                    int between = between(before, row);
+                    if (between != Records.NONE) {
+                        skipped = records.invoked(row);
+                        skipped(before, between, row);
+                    }
+                }
+            }
+            before = row;
+        }
+    }
+
+    /** Returns a record between two others that another operation certainly wrote. */
+    private int between(int before, int row) {
+        return records.firstBetween(
+                records.offset(before) + 1,
+                records.offset(row),
+                other -> records.sent(other)
+                        && !records.failed(other)
+                        && !partition.reportedRecords().missing(other)
+                        && !found.reportedRecords().misplaced(other)
+                        && !records.conflicting(other)
+                        && !records.duplicated(other)
+                        && records.invoked(other) != records.invoked(row));
+    }
+
+    private void reportDecrease(int before, int row) {
+        misplaced(row, AnomalyKind.INT_NONMONOTONIC_SEND, offsetReuse(before, row),
+                () -> found.evidence(
+                        records.offset(row),
+                        row,
+                        operation(row) + " sent value " + partition.value(before) + " and then value "
+                                + partition.value(row)
+                                + " to "
+                                + partition.name() + ", and they received the decreasing offsets "
+                                + records.offset(before) + " and "
+                                + records.offset(row),
+                        records.invoked(row),
+                        records.completed(row)));
+    }
+
+    private void skipped(int before, int between, int row) {
+        found.note(
+                AnomalyKind.INT_SEND_SKIP,
+                Optional.of("writes of transactions are not isolated: their records may interleave in a log"),
+                () -> found.evidence(
+                        records.offset(between),
+                        between,
+                        "between value " + partition.value(before) + " at offset " + records.offset(before)
+                                + " and value "
+                                + partition.value(row) + " at offset " + records.offset(row) + " of " + partition.name()
+                                + ", which "
+                                + operation(row) + " sent, lies value " + partition.value(between) + " of process "
+                                + records.process(between) + " at offset " + records.offset(between),
+                        records.invoked(row),
+                        records.completed(row),
+                        records.invoked(between)));
+    }
+
+    private String operation(int row) {
+        return (records.inTransaction(row) ? "the transaction of process " : "process ") + records.process(row) + " ("
+                + partition.at(records.invoked(row)) + ")";
+    }
+
+    private void withinProducers() {
+        Long2IntOpenHashMap last = rows();
+        for (int row = 0; row < records.size(); row++) {
+            long producer = partition.index().sendAttributes().producer(row);
+            if (producer != Event.UNKNOWN_PRODUCER && isReportable(row)) {
+                int before = last.put(producer, row);
+                boolean decreases = before != Records.NONE
+                        && records.offset(row) < records.offset(before)
+                        && records.invoked(before) != records.invoked(row);
+                if (decreases) {
+                    reportProducerReorder(producer, before, row);
+                }
+            }
+        }
+    }
+
+    private void reportProducerReorder(long producer, int before, int row) {
+        Ruling ruling = partition.rules().retries().overtaken(before).or(() -> offsetReuse(before, row));
+misplaced(row, AnomalyKind.NONMONOTONIC_SEND, ruling,
+                () -> found.evidence(
+                        records.offset(row),
+                        row,
+                        "producer " + producer + " sent value " + partition.value(before) + " ("
+                                + partition.at(records.invoked(before)) + ") and then value " + partition.value(row)
+                                + " ("
+                                + partition.at(records.invoked(row)) + ") to " + partition.name()
+                                + ", and they received the decreasing offsets "
+                                + records.offset(before) + " and " + records.offset(row),
+                        records.invoked(before),
+                        records.invoked(row),
+                        records.completed(before),
+                        records.completed(row)));
+    }
+}

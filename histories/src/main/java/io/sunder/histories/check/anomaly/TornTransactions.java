@@ -1,0 +1,88 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionIndex;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Detects {@code torn-txn}: one record of a transaction was read, but another is missing, although readers passed its
+ * offset or the final read was complete. There is one finding per transaction, and its missing records are not also
+ * reported as lost writes. {@link LostWrites} and {@link UnknownOutcomes} find the missing records in each partition.
+ */
+public final class TornTransactions {
+
+
+    private final HistoryIndex history;
+    private final Transactions transactions;
+    private final VisibleTransactions visible;
+
+    private TornTransactions(PartitionCheck.Scope scope) {
+        this.history = scope.history();
+        this.transactions = history.transactions();
+        this.visible = scope.visible();
+    }
+
+    /** Reports the missing records of all partitions, in transaction order. The strictest ruling on a transaction counts. */
+    public static void check(PartitionCheck.Scope scope, List<MissingRecord> missing, Report report) {
+        Comparator<MissingRecord> order = Comparator.comparing((MissingRecord one) -> one.ruling().answer(), Comparator.reverseOrder())
+                .thenComparing(one -> one.partition().name())
+                .thenComparingInt(MissingRecord::row);
+        Map<Integer, MissingRecord> worst = new TreeMap<>();
+        for (MissingRecord one : missing) {
+            worst.merge(one.partition().records().operation(one.row()), one, (a, b) -> order.compare(a, b) <= 0 ? a : b);
+        }
+        TornTransactions torn = new TornTransactions(scope);
+        worst.forEach((transaction, one) -> {
+            PartitionFindings found = new PartitionFindings(one.partition(), report);
+            found.addAnomaly(AnomalyKind.TORN_TXN, one.ruling(), () -> torn.evidence(transaction, one, found));
+        });
+    }
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+    private AnomalyEvidence evidence(int transaction, MissingRecord missing, PartitionFindings found) {
+        PartitionCheck partition = missing.partition();
+        PartitionIndex seen = history.partition(visible.partition(transaction));
+        Records records = partition.records();
+        long offset =
+                records.offset(missing.row()) >= 0 ? records.offset(missing.row()) : records.claimedOffset(missing.row());
+        String outcome = transactions.committed(transaction)
+                ? "committed (" + partition.at(transactions.completed(transaction)) + ")"
+                : "must have committed, because one of its records was read";
+        String text = "the transaction of process " + transactions.process(transaction) + " (event "
+                + transactions.invoked(transaction) + ") " + outcome + ": its value "
+                + partition.text(seen.records().value(visible.row(transaction))) + " of " + seen.name() + " was read ("
+                + partition.at(visible.firstSeen(transaction)) + "), and its value " + partition.value(missing.row()) + " "
+                + (offset < 0 ? "" : "at offset " + offset + " ") + "of " + partition.name() + " was also sent"
+                + missing.detail();
+        return found.evidence(
+                offset,
+                missing.row(),
+                text,
+                transactions.invoked(transaction),
+                transactions.completed(transaction),
+                visible.firstSeen(transaction),
+                missing.detectedEvent());
+    }
+}

@@ -1,0 +1,60 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.index.RisingOffsets;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.Contract.Isolation;
+import io.sunder.histories.verdict.AnomalyKind;
+import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
+import java.util.Optional;
+
+/**
+ * Detects {@code unstable-end-offset}. Under read_committed, an end offset is the first offset of the oldest open
+ * transaction (Javadoc of {@code KafkaConsumer.endOffsets}). A transaction that later committed was certainly open until it
+ * requested the commit. There is one finding per response.
+ */
+public final class UnstableEndOffsets {
+    private UnstableEndOffsets() {}
+
+    public static PartitionFindings check(PartitionCheck partition) {
+        PartitionFindings found = new PartitionFindings(partition);
+        if (!partition.index().hasTransactions() || !partition.transactions().commitsTimed() || partition.contract().isolation() != Isolation.READ_COMMITTED) {
+            return found;
+        }
+        Records records = partition.records();
+        RisingOffsets endOffsets = partition.index().endOffsets().requestedSince(EventIndex.NONE);
+        LongOpenHashSet reportedEvents = new LongOpenHashSet();
+        for (int row = 0; row < records.size(); row++) {
+            if (records.inTransaction(row) && records.ackedWithOffset(row)) {
+                long commitEvent = partition.transactions().commitInvoked(records.operation(row));
+                Optional<RisingOffsets.Entry> early = endOffsets.firstAbove(records.offset(row)).filter(entry -> entry.event() < commitEvent);
+                if (early.isPresent() && isReportable(partition, row) && reportedEvents.add(early.get().event())) {
+                    report(found, row, early.get(), commitEvent);
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Returns whether the record has no other violation, and is the only one ever seen at its offset. */
+    private static boolean isReportable(PartitionCheck partition, int row) {
+        return !partition.hasViolation(row) && !partition.records().conflicting(row) && !partition.reportedRecords().readEarly(row);
+    }
+
+    private static void report(PartitionFindings found, int row, RisingOffsets.Entry response, long commitEvent) {
+        PartitionCheck partition = found.partition();
+        Records records = partition.records();
+        long offset = records.offset(row);
+        // The end offset may be that of a log that was truncated before the transaction wrote to it.
+        Ruling ruling = partition.losses().ofOffset(offset, response.event(), commitEvent);
+        found.addAnomaly(AnomalyKind.UNSTABLE_END_OFFSET, ruling, () -> found.evidence(
+                offset,
+                row,
+                "a consumer received end offset " + response.offset() + " of " + partition.name() + " under read_committed (" + partition.at(response.event())
+                        + "), although the transaction of value " + partition.value(row) + " at offset " + offset + " was open until event " + commitEvent,
+                records.invoked(row),
+                response.event(),
+                records.completed(row)));
+    }
+}

@@ -1,0 +1,136 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.verdict.AnomalyKind;
+import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Detects {@code vanished-read}: a record was read and is later missing or replaced. The proof is a reader that moved
+ * to the beginning after the record's last read, or two other readers that both skip it. A single continuing reader
+ * that skips it does not prove a loss; see {@link PollOrder}. There is one finding per record.
+ */
+public final class VanishedReads {
+    private final PartitionCheck partition;
+    private final Records records;
+    private final Gaps gaps;
+    private final PartitionFindings found;
+    /** For each row, the first process that skipped the record after its last read. */
+    private final Int2LongOpenHashMap skippedBy = new Int2LongOpenHashMap(0);
+
+    /** For each row, the first proof with the strictest ruling among the gaps. */
+    private final Map<Integer, Proof> skips = new LinkedHashMap<>();
+
+    private record Proof(Ruling deletion, Ruling ruling, long detectedEvent, Supplier<String> detail) {}
+
+    private VanishedReads(PartitionCheck partition) {
+        this.partition = partition;
+        this.records = partition.records();
+        this.gaps = partition.index().gaps();
+        this.found = new PartitionFindings(partition);
+        skippedBy.defaultReturnValue(Records.NONE);
+    }
+
+    /** Reports the records that were skipped, or that lie beyond the end of the final read. */
+    public static PartitionFindings check(PartitionCheck partition) {
+        VanishedReads check = new VanishedReads(partition);
+        for (int gap = 0; gap < check.gaps.size(); gap++) {
+            check.checkGap(gap);
+        }
+        check.skips.forEach(check::report);
+        partition.finalRead().ifPresent(check::checkBeyondLogEnd);
+        return check.found;
+    }
+
+    /** Reports the records that were acknowledged and read, and whose offset held another value in the final read. */
+    public static PartitionFindings checkReplaced(PartitionCheck partition) {
+        VanishedReads check = new VanishedReads(partition);
+        partition.finalRead().ifPresent(read -> check.records.conflicts().forEach(conflict -> check.replaced(conflict.offset(), read)));
+        return check.found;
+    }
+
+    private boolean isUnreported(int row) {
+        return partition.isConsistent(row) && !partition.reportedRecords().missing(row) && !found.reportedRecords().missing(row);
+    }
+
+    private void checkGap(int gap) {
+        if (gaps.kind(gap) == Gaps.Kind.BETWEEN_POLLS_OF_GROUP) {
+            return;
+        }
+        partition.forEachSkipped(gap, row -> {
+            if (isUnreported(row)
+                    && provesLoss(row, gap)
+                    && PollOrder.shared(partition, gap, records.offset(row)).isEmpty()) {
+                Ruling deletion = partition.rules().cleanup().deletion(row, gaps.kind(gap), gaps.completed(gap));
+Ruling ruling = deletion.or(() -> partition.losses().ofSkippedRecord(row, gap));
+skips.merge(row, new Proof(deletion, ruling, gaps.completed(gap), () -> partition.describeGap(gap)), (first, later) -> later.ruling.isStricterThan(first.ruling) ? later : first);
+            }
+        });
+    }
+
+    /**
+     * Returns whether a gap proves a loss: its reader restarted from the beginning, or a second reader skips the same
+     * record.
+     */
+    private boolean provesLoss(int row, int gap) {
+        if (gaps.seekEvent(gap) > records.lastRead(row)) {
+            return true;
+        }
+        if (gaps.before(gap) <= records.lastRead(row)) {
+            return false;
+        }
+        long other = skippedBy.putIfAbsent(row, gaps.process(gap));
+        return other != Records.NONE && other != gaps.process(gap);
+    }
+
+    private void checkBeyondLogEnd(PartitionFinalRead read) {
+        for (int row = 0; row < records.size(); row++) {
+            boolean beyond = records.offset(row) != Event.UNKNOWN_OFFSET && records.offset(row) >= read.targetOffset();
+            if (beyond && isUnreported(row) && records.lastRead(row) < read.requestEvent()) {
+                String detail = "the log ended at " + read.targetOffset()
+                        + " when the final read requested the end offset (" + partition.at(read.responseEvent()) + ")";
+                // The last stable offset falls if the marker of an earlier transaction is lost.
+Ruling ruling = partition.losses().ofVisibleRecord(row, read.responseEvent()).or(() -> partition.rules().endOffsets().heldBack(read));
+report(row, new Proof(Ruling.FORBIDDEN, ruling, read.responseEvent(), () -> detail));
+            }
+        }
+    }
+
+
+
+    private void replaced(long offset, PartitionFinalRead read) {
+        int last = records.at(offset);
+        long detectedEvent = records.lastRead(last);
+        for (int row : records.rowsAt(offset)) {
+            boolean before = records.acked(row) && records.wasRead(row) && records.lastRead(row) < read.requestEvent();
+            if (before && detectedEvent > read.requestEvent()) {
+                Ruling ruling = partition.losses().ofRecord(row, detectedEvent);
+                report(row, new Proof(Ruling.FORBIDDEN, ruling, detectedEvent, () -> "value " + partition.value(last) + " was later read at that offset (" + partition.at(detectedEvent) + ")"));
+            }
+        }
+    }
+
+    private void report(int row, Proof proof) {
+long detectedEvent = proof.detectedEvent;
+found.markMissing(row, proof.deletion, proof.ruling);
+        found.addAnomaly(
+                AnomalyKind.VANISHED_READ, proof.ruling,
+                () -> found.evidence(
+                                records.offset(row),
+                                row,
+                                "value " + partition.value(row) + " was "
+                                        + (records.acked(row) ? "acknowledged and " : "")
+                                        + "read at offset " + records.offset(row) + " of "
+                                        + partition.name() + " (" + partition.at(records.firstRead(row))
+                                        + ") and is now missing: " + proof.detail.get(),
+                                records.firstRead(row),
+                                detectedEvent)
+                        .withContext(records.lastRead(row), detectedEvent));
+    }
+}

@@ -1,0 +1,275 @@
+package io.sunder.histories.check.finding;
+
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.ReplicaTimeline;
+import io.sunder.histories.check.timeline.ReplicaTimeline.LogTruncation;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Extent;
+import io.sunder.histories.verdict.Extent.Cause;
+import io.sunder.histories.verdict.Extent.OffsetRange;
+import it.unimi.dsi.fastutil.longs.LongArrayList;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The offsets and events of all findings of one kind and class in one partition, including those that are not kept as
+ * examples. Groups the findings into extents by the election or truncation that made them final.
+ *
+ * <p>A loss becomes final with the first leader whose log ends at or before the offset, because all other replicas then
+ * truncate to that log (KIP-101). That leader is elected after the record was written, unless a deposed leader accepted
+ * the record.
+ */
+public final class AnomalyLocations {
+    private static final long NO_VALUE = Long.MAX_VALUE;
+
+
+
+    private final AnomalyKind kind;
+    private final AnomalyClass anomalyClass;
+    private final String partition;
+    private final LongArrayList offsets = new LongArrayList();
+    private final LongArrayList lastOffsets = new LongArrayList();
+    private final LongArrayList values = new LongArrayList();
+    private final LongArrayList firstEvents = new LongArrayList();
+    private final LongArrayList lastEvents = new LongArrayList();
+
+    AnomalyLocations(AnomalyKind kind, AnomalyClass anomalyClass, String partition) {
+        this.kind = kind;
+        this.anomalyClass = anomalyClass;
+        this.partition = partition;
+    }
+
+    void add(AnomalyEvidence evidence) {
+        List<Long> events = evidence.events();
+        offsets.add(evidence.offset());
+        lastOffsets.add(evidence.lastOffset());
+        values.add(evidence.value().orElse(NO_VALUE));
+        firstEvents.add(events.isEmpty() ? 0L : Collections.min(events).longValue());
+        lastEvents.add(events.isEmpty() ? 0L : Collections.max(events).longValue());
+    }
+
+    AnomalyLocations merge(AnomalyLocations more) {
+        offsets.addAll(more.offsets);
+        lastOffsets.addAll(more.lastOffsets);
+        values.addAll(more.values);
+        firstEvents.addAll(more.firstEvents);
+        lastEvents.addAll(more.lastEvents);
+        return this;
+    }
+
+    public AnomalyKind kind() {
+        return kind;
+    }
+
+    public AnomalyClass anomalyClass() {
+        return anomalyClass;
+    }
+
+    public String partition() {
+        return partition;
+    }
+
+    /** Returns the ids of the affected values, as assigned by the history's index. */
+    public LongStream values() {
+        return values.longStream().filter(value -> value != NO_VALUE);
+    }
+
+    /** Returns one extent for each cause, by time. */
+    List<Extent> extents(HistoryIndex history) {
+        Records records =
+                history.partition(history.partitionIds().id(partition)).records();
+        Causes causes =
+                new Causes(partition, kind.canResultFromTruncation() ? history.cluster().replicas() : new ReplicaTimeline());
+        Map<Optional<Cause>, ExtentBuilder> builders = new LinkedHashMap<>();
+        for (int i = 0; i < offsets.size(); i++) {
+            long writtenNanos = history.times().time(writtenEvent(i, records));
+            long detectedNanos = history.times().time(lastEvents.getLong(i));
+            builders.computeIfAbsent(
+                            causes.decisive(offsets.getLong(i), writtenNanos, detectedNanos),
+                            cause -> new ExtentBuilder())
+                    .add(offsets.getLong(i), lastOffsets.getLong(i), writtenNanos, detectedNanos);
+        }
+        return builders.entrySet().stream()
+                .map(each -> each.getValue().extent(causes, each.getKey()))
+                .sorted(Comparator.comparingLong(Extent::fromNanos))
+                .toList();
+    }
+
+    /**
+     * Returns the first event at which the record was certainly at its offset. A truncation during its send removed
+     * another record.
+     */
+    private long writtenEvent(int i, Records records) {
+        int row = values.getLong(i) == NO_VALUE ? Records.NONE : records.rowOf(values.getLong(i));
+        boolean fromItsSend = row != Records.NONE
+                && records.acked(row)
+                && (kind.isAcknowledgedLoss() || records.invoked(row) == firstEvents.getLong(i));
+        return fromItsSend ? records.completed(row) : firstEvents.getLong(i);
+    }
+
+    /** Accumulates the findings that have the same cause. */
+    private final class ExtentBuilder {
+        private final LongArrayList firsts = new LongArrayList();
+        private final LongArrayList lasts = new LongArrayList();
+        private long count;
+        private long from = Long.MAX_VALUE;
+        private long to = Long.MIN_VALUE;
+        private long detectedNanos = Long.MAX_VALUE;
+
+        void add(long first, long last, long writtenAtNanos, long detectedAtNanos) {
+            count++;
+            if (first >= 0) {
+                firsts.add(first);
+                lasts.add(last);
+            }
+            from = Math.min(from, writtenAtNanos);
+            to = Math.max(to, writtenAtNanos);
+            detectedNanos = Math.min(detectedNanos, detectedAtNanos);
+        }
+
+        Extent extent(Causes causes, Optional<Cause> decisive) {
+            long[] starts = firsts.longStream().sorted().toArray();
+            long[] ends = lasts.longStream().sorted().toArray();
+            List<OffsetRange> ranges = new ArrayList<>();
+            int first = 0;
+            for (int i = 1; i <= starts.length; i++) {
+                if (i == starts.length || starts[i] - ends[i - 1] > 1) {
+                    ranges.add(new OffsetRange(starts[first], ends[i - 1]));
+                    first = i;
+                }
+            }
+            // The last copy of a lost record may be truncated after the loss is detected, but a regression has no later
+            // cause.
+            boolean regression =
+                    kind == AnomalyKind.HIGH_WATERMARK_REGRESSION || kind == AnomalyKind.END_OFFSET_REGRESSION;
+            List<Cause> all = decisive.stream()
+                    .flatMap(cause -> causes.causesOf(cause, starts[0], ends[ends.length - 1], from).stream())
+                    .filter(cause -> !regression || cause.timeNanos() <= detectedNanos)
+                    .toList();
+            return new Extent(partition, count, ranges, from, to, detectedNanos, all);
+        }
+    }
+
+    /** Finds the elections and truncations of one partition that caused a finding. */
+    private static final class Causes {
+        private final List<ReplicaReport> roles;
+        private final List<LogTruncation> cuts;
+        private final Map<Integer, NavigableMap<Long, Boolean>> responsive = new HashMap<>();
+
+        private final Map<ReplicaReport, Cause> elections = new LinkedHashMap<>();
+
+        Causes(String partition, ReplicaTimeline timeline) {
+            this.roles = timeline.roles(partition);
+            this.cuts = timeline.truncations(partition);
+
+            timeline.of(partition)
+                    .forEach(report -> responsive
+                            .computeIfAbsent(report.broker(), broker -> new TreeMap<>())
+                            .put(report.time(), report.logEnd() >= 0 || report.truncatedTo() >= 0));
+            timeline.elections(partition)
+                    .forEach(start -> elections.put(start, ReplicaTimeline.election(partition, start)));
+        }
+
+        Optional<Cause> decisive(long offset, long writtenNanos, long detectedNanos) {
+            if (offset < 0) {
+                return Optional.empty();
+            }
+
+            List<Cause> truncations = cuts.stream()
+                    .filter(cut -> cut.cause().timeNanos() >= writtenNanos && cut.removes(offset, offset))
+                    .map(LogTruncation::cause)
+                    .toList();
+            return elections.keySet().stream()
+                    .filter(start -> start.logEnd() <= offset && start.time() <= detectedNanos)
+                    .filter(start -> start.time() >= writtenNanos
+                            || (!truncations.isEmpty()
+                                    && servedBefore(start, truncations.get(0).broker(), writtenNanos)))
+                    .filter(start -> !wasUndone(start, offset, truncations, detectedNanos))
+                    .findFirst()
+                    .map(elections::get)
+                    .or(() -> truncations.stream()
+                            .filter(cut -> cut.timeNanos() <= detectedNanos)
+                            .findFirst());
+        }
+
+        /** Returns whether a broker was up at the given time, and still in an epoch before the election. */
+        private boolean servedBefore(ReplicaReport start, int broker, long time) {
+            return wasResponsive(broker, time)
+                    && roles.stream()
+                            .filter(role -> role.broker() == broker && role.time() <= time)
+                            .reduce((earlier, later) -> later)
+                            .filter(role -> role.epoch() < start.epoch())
+                            .isPresent();
+        }
+
+        /** Returns whether the broker responded in the last report before a time, or in the first report after it. */
+        private boolean wasResponsive(int broker, long time) {
+            NavigableMap<Long, Boolean> reports = responsive.getOrDefault(broker, Collections.emptyNavigableMap());
+            return Stream.of(reports.floorEntry(time), reports.ceilingEntry(time))
+                    .anyMatch(report -> report != null && report.getValue());
+        }
+
+        /** Returns whether a later leader had kept the record, and so restored it. */
+        private boolean wasUndone(ReplicaReport start, long offset, List<Cause> truncations, long detectedNanos) {
+            return elections.keySet().stream()
+                    .filter(later -> later.time() > start.time()
+                            && later.time() <= detectedNanos
+                            && later.logEnd() > offset
+                            && later.broker() != start.broker())
+                    .anyMatch(later -> endAtFirstRoleSince(start, later.broker()) > offset
+                            && truncations.stream()
+                                    .noneMatch(
+                                            cut -> cut.broker() == later.broker() && cut.timeNanos() <= later.time()));
+        }
+
+        private long endAtFirstRoleSince(ReplicaReport start, int broker) {
+            return roles.stream()
+                    .filter(role -> role.broker() == broker && role.epoch() >= start.epoch())
+                    .mapToLong(ReplicaReport::logEnd)
+                    .findFirst()
+                    .orElse(ReplicaTimeline.ABSENT);
+        }
+
+        /**
+         * Returns the decisive cause and each broker's truncations of the offset range. Once a broker has lost the
+         * whole range, its later truncations concern other records.
+         */
+        List<Cause> causesOf(Cause decisive, long first, long last, long writtenNanos) {
+            Set<Cause> all = new LinkedHashSet<>();
+            Map<Integer, Long> left = new HashMap<>();
+            for (LogTruncation cut : cuts) {
+                Cause cause = cut.cause();
+                long highest = left.getOrDefault(cause.broker(), last);
+                boolean ofLaterEpoch = decisive.election()
+                        && cause.broker() == decisive.broker()
+                        && cause.timeNanos() > decisive.timeNanos();
+                if (cause.timeNanos() >= writtenNanos
+                        && !ofLaterEpoch
+                        && highest >= first
+                        && cut.removes(first, highest)) {
+                    all.add(cause);
+                    left.put(cause.broker(), cut.to() - 1);
+                }
+            }
+            all.add(decisive);
+            return all.stream()
+                    .sorted(Comparator.comparingLong(Cause::timeNanos))
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package io.sunder.histories.check.index;
+
+import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
+import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.function.IntToLongFunction;
+
+/**
+ * Finds the final read in a history. After the last heal, it consists of an assignment that seeks to the beginning, an
+ * end offsets request before or after it, and the polls of that process up to those offsets. Each further such
+ * assignment is another attempt, and a later injection or heal discards all attempts. For each partition, attempts
+ * whose reader requested the end offsets itself take precedence, then complete attempts, then the latest.
+ */
+public final class FinalReads {
+    /**
+     * The final read of one partition.
+     *
+     * @param process the reading process
+     * @param targetOffset the end offset returned after the last heal
+     * @param requestEvent index of the end offsets request
+     * @param responseEvent index of the response
+     * @param reached the highest offset read, plus one
+     * @param complete whether the read covers all offsets below {@code targetOffset}
+     */
+    public record PartitionFinalRead(
+            long process, long targetOffset, long requestEvent, long responseEvent, long reached, boolean complete) {}
+
+    /** Maximum number of unread trailing offsets that can be assumed to be transaction markers. */
+    private static final long MAX_TRAILING_MARKERS = 1_000;
+
+    /** Maximum number of attempts to keep. The oldest is dropped first. */
+    private static final int MAX_ATTEMPTS = 1_000;
+
+    /**
+     * A read from the beginning until polls returned no more records, with or without known end offsets.
+     *
+     * @param process the reading process
+     * @param startedAt index of the assignment that moved to the beginning
+     * @param emptySince index of the first empty poll after the last record
+     * @param highestOffset the highest offset read, by partition; -1 if none
+     */
+    public record Reread(long process, long startedAt, long emptySince, IntToLongFunction highestOffset) {}
+
+    private record EndOffsetResponse(long endOffset, long requestEvent, long responseEvent) {}
+
+    private static final class Requester {
+        private final Int2ObjectOpenHashMap<EndOffsetResponse> responses = new Int2ObjectOpenHashMap<>();
+    }
+
+    /** One attempt at a final read; {@code highestOffset} gives the highest offset read, by partition. */
+    private record Attempt(
+            long process, Int2ObjectOpenHashMap<EndOffsetResponse> endOffsets, IntToLongFunction highestOffset) {
+        Optional<PartitionFinalRead> of(int partition, PartitionIndex index, boolean transactions) {
+            EndOffsetResponse response = endOffsets.get(partition);
+            if (response == null) {
+                return Optional.empty();
+            }
+            long reached = highestOffset.applyAsLong(partition) + 1;
+            boolean complete = reached >= response.endOffset
+                    || (transactions && hasNoKnownRecords(index, reached, response.endOffset));
+            return Optional.of(new PartitionFinalRead(
+                    process, response.endOffset, response.requestEvent, response.responseEvent, reached, complete));
+        }
+    }
+
+    private final Int2ObjectOpenHashMap<EndOffsetResponse> latest = new Int2ObjectOpenHashMap<>();
+    private final Long2ObjectOpenHashMap<Requester> requesters = new Long2ObjectOpenHashMap<>();
+    private long healedAt = -1;
+    private boolean readerRequestedEndOffsets;
+    private final ArrayDeque<Attempt> attempts = new ArrayDeque<>();
+
+    void faultChanged(long event) {
+        healedAt = event;
+        latest.clear();
+        requesters.clear();
+        attempts.clear();
+        readerRequestedEndOffsets = false;
+    }
+
+    void onEndOffset(long requester, int partition, long endOffset, long requestEvent, long responseEvent) {
+        if (requestEvent < healedAt) {
+            return;
+        }
+        EndOffsetResponse response = new EndOffsetResponse(endOffset, requestEvent, responseEvent);
+        latest.put(partition, response);
+        requesters.computeIfAbsent(requester, a -> new Requester()).responses.put(partition, response);
+        Attempt last = attempts.peekLast();
+        if (last != null && last.process == requester) {
+            if (!readerRequestedEndOffsets) {
+                discardOtherAttempts();
+                attempts.add(last);
+            }
+            last.endOffsets.put(partition, response);
+        } else if (!readerRequestedEndOffsets) {
+            attempts.forEach(other -> other.endOffsets.putIfAbsent(partition, response));
+        }
+    }
+
+    /** Discards all attempts so far: a reader that requests its own end offsets takes precedence. */
+    private void discardOtherAttempts() {
+        attempts.clear();
+        readerRequestedEndOffsets = true;
+    }
+
+    void onSeekToBeginning(long byProcess, IntToLongFunction highestOffset) {
+        Requester requester = requesters.get(byProcess);
+        Int2ObjectOpenHashMap<EndOffsetResponse> responses = requester == null ? latest : requester.responses;
+        if (requester == null && readerRequestedEndOffsets) {
+            return;
+        }
+        if (requester != null && !readerRequestedEndOffsets) {
+            discardOtherAttempts();
+        }
+        if (attempts.size() == MAX_ATTEMPTS) {
+            attempts.removeFirst();
+        }
+        attempts.addLast(new Attempt(byProcess, responses.clone(), highestOffset));
+    }
+
+    /** Returns whether a final read was attempted. */
+    public boolean attempted() {
+        return attempts.stream().anyMatch(one -> !one.endOffsets.isEmpty());
+    }
+
+    /**
+     * Returns the final read of a partition, if there was one.
+     *
+     * @param transactions whether the history has transactions, whose markers occupy offsets that consumers do not see
+     */
+    public Optional<PartitionFinalRead> of(int partition, PartitionIndex index, boolean transactions) {
+        Optional<PartitionFinalRead> incomplete = Optional.empty();
+        for (Iterator<Attempt> newestFirst = attempts.descendingIterator(); newestFirst.hasNext(); ) {
+            Optional<PartitionFinalRead> read = newestFirst.next().of(partition, index, transactions);
+            if (read.filter(PartitionFinalRead::complete).isPresent()) {
+                return read;
+            }
+            incomplete = incomplete.or(() -> read);
+        }
+        return incomplete;
+    }
+
+    private static boolean hasNoKnownRecords(PartitionIndex index, long from, long to) {
+        if (to - from > MAX_TRAILING_MARKERS) {
+            return false;
+        }
+        for (long offset = from; offset < to; offset++) {
+            if (index.records().at(offset) != Records.NONE) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,101 @@
+package io.sunder.histories.check.index;
+
+import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.verdict.Verdict.CompletionCounts;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Counts completions by operation and error message. An operation that never completed counts as {@code info}. */
+public final class OperationTally {
+    private static final String NEVER_COMPLETED = "never completed";
+
+    private static final class Counts {
+        private long ok;
+        private long fail;
+        private long info;
+        private final Reasons failReasons = new Reasons();
+        private final Reasons infoReasons = new Reasons();
+
+        private void add(EventType type, Optional<String> reason) {
+            switch (type) {
+                case OK -> ok++;
+                case FAIL -> {
+                    fail++;
+                    reason.ifPresent(failReasons::add);
+                }
+                case INFO -> {
+                    info++;
+                    reason.ifPresent(infoReasons::add);
+                }
+                case INVOKE -> throw new IllegalArgumentException("an invocation is not a completion");
+            }
+        }
+
+        private CompletionCounts counts() {
+            return new CompletionCounts(ok, fail, info, failReasons.counts(), infoReasons.counts());
+        }
+    }
+
+    /** Counts error messages. Messages that differ only in numbers are counted together. */
+    private static final class Reasons {
+        private static final int MAX_REASONS = 50;
+        private static final int MAX_REASON_LENGTH = 160;
+        private static final String OTHERS = "other reasons";
+
+        private final Map<String, Long> counts = new HashMap<>(0);
+
+        private void add(String text) {
+            String first = text.lines().findFirst().orElse("");
+            String reason = (first.length() > MAX_REASON_LENGTH ? first.substring(0, MAX_REASON_LENGTH) + "..." : first)
+                    .replaceAll("\\d+", "N");
+            boolean room = counts.size() < MAX_REASONS || counts.containsKey(reason);
+            counts.merge(room ? reason : OTHERS, 1L, Long::sum);
+        }
+
+        private Map<String, Long> counts() {
+            Map<String, Long> sorted = new LinkedHashMap<>();
+            counts.entrySet().stream()
+                    .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
+                            .thenComparing(Map.Entry.comparingByKey()))
+                    .forEach(entry -> sorted.put(entry.getKey(), entry.getValue()));
+            return sorted;
+        }
+    }
+
+    private final Map<OperationKind, Counts> known = new EnumMap<>(OperationKind.class);
+    private final Map<String, Counts> others = new TreeMap<>();
+
+    /** Counts a completion; {@code reason} is the event's error message for a failure or an unknown outcome. */
+    void add(OperationKind kind, String f, EventType type, Optional<String> reason) {
+        cell(kind, f).add(type, reason);
+    }
+
+    void neverCompleted(OperationKind kind, String f) {
+        add(kind, f, EventType.INFO, Optional.of(NEVER_COMPLETED));
+    }
+
+    private Counts cell(OperationKind kind, String f) {
+        return kind == OperationKind.OTHER
+                ? others.computeIfAbsent(f, k -> new Counts())
+                : known.computeIfAbsent(kind, k -> new Counts());
+    }
+
+    /** Returns the {@code f} values that no checker supports, sorted. */
+    public List<String> unknownOperations() {
+        return List.copyOf(others.keySet());
+    }
+
+    public Map<String, CompletionCounts> counts() {
+        Map<String, CompletionCounts> counts = new LinkedHashMap<>();
+        known.forEach((kind, cell) -> counts.put(kind.json(), cell.counts()));
+        others.forEach((f, cell) -> counts.put(f, cell.counts()));
+        return counts;
+    }
+}

@@ -1,0 +1,313 @@
+package io.sunder.histories.check.index;
+
+import io.sunder.histories.history.Event;
+import io.sunder.histories.history.EventType;
+import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The data that one pass over a history collects for one partition. */
+public final class PartitionIndex {
+    private final String name;
+    private final Records records = new Records();
+    private final Gaps gaps = new Gaps();
+    private final List<PollRegression> pollRegressions = new ArrayList<>();
+
+
+    private final ReplicaIndex replicas = new ReplicaIndex();
+    private final SendWindows windows = new SendWindows();
+    private final EndOffsets endOffsets = new EndOffsets();
+    private final List<EpochStart> epochStarts = new ArrayList<>(0);
+    private final Int2LongOpenHashMap knownEndAtUnacknowledgedSend = new Int2LongOpenHashMap(0);
+    private final List<Beginning> beginnings = new ArrayList<>();
+    private final List<ReadTwice> readTwice = new ArrayList<>();
+    private int latestSentRead = Records.NONE;
+    private long latestSentReadEvent = Records.NONE;
+    private final List<GroupProgress> groups = new ArrayList<>(0);
+    private final SendAttributes sendAttributes = new SendAttributes();
+    private long knownEndOffset;
+    private boolean hasTransactions;
+    private boolean sendsOutOfOrder;
+    private boolean sendsSeveralAtOnce;
+    private long highestUnassignedRead = -1;
+    private long highestUnassignedReadEvent = Records.NONE;
+
+    /** A reader's position moved backwards; {@code row} is the record read at {@code offset}. */
+    public record PollRegression(
+            long process,
+            long previousOffset,
+            long previousEvent,
+            long offset,
+            long event,
+            int row,
+            boolean withinPoll,
+            boolean ofGroup) {}
+
+    /** A reader received a record twice within one assignment, in a history without offsets. */
+    public record ReadTwice(long process, int row, long event, boolean ofGroup) {}
+
+    /** The first record of a leader epoch that a reader received. */
+    public record EpochStart(long process, long event, int epoch, long offset) {}
+
+    /** The first offset that a reader received after a seek to the beginning. */
+    private record Beginning(long assignedAt, long firstOffset) {}
+
+
+
+
+
+    PartitionIndex(String name) {
+        this.name = name;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public Records records() {
+        return records;
+    }
+
+    public Gaps gaps() {
+        return gaps;
+    }
+
+    public List<PollRegression> pollRegressions() {
+        return pollRegressions;
+    }
+
+
+
+
+
+    /** Returns the data from direct reads of the replicas. */
+    public ReplicaIndex replicas() {
+        return replicas;
+    }
+
+    public SendWindows windows() {
+        return windows;
+    }
+
+    public EndOffsets endOffsets() {
+        return endOffsets;
+    }
+
+    /** Returns the leader epochs that readers recorded, in event order. */
+    public List<EpochStart> epochStarts() {
+        return epochStarts;
+    }
+
+    /** Returns whether any transaction sent to this partition. Its markers and aborted records are invisible. */
+    public boolean hasTransactions() {
+        return hasTransactions;
+    }
+
+
+
+    /** Records the first offset that a reader received after a seek to the beginning. */
+    void logStartObserved(long assignedAt, long firstOffset) {
+        beginnings.add(new Beginning(assignedAt, firstOffset));
+    }
+
+    /** Returns whether a reader that moved to the beginning after an event found a record below the offset. */
+    public boolean logStartedBelow(long offset, long after) {
+        return beginnings.stream().anyMatch(found -> found.assignedAt > after && found.firstOffset < offset);
+    }
+
+    /** Returns the progress of each group in this partition. */
+    public List<GroupProgress> groups() {
+        return groups;
+    }
+
+    /** Returns a group's progress in this partition, if any. */
+    public Optional<GroupProgress> progress(ObservedGroup group) {
+        for (GroupProgress progress : groups) {
+            if (progress.group().equals(group)) {
+                return Optional.of(progress);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the producers and record keys of the sends. */
+    public SendAttributes sendAttributes() {
+        return sendAttributes;
+    }
+
+    /** Returns the end of all offsets that events have shown so far: acknowledged, read, or below an end offset. */
+    long knownEndOffset() {
+        return knownEndOffset;
+    }
+
+    /** Records that an event showed the offsets below {@code endOffset}. */
+    void sawEndOffset(long endOffset) {
+        knownEndOffset = Math.max(knownEndOffset, endOffset);
+    }
+
+    /**
+     * Records the invocation of the event's i-th send. Returns its row, or {@link Records#NONE} if the value was sent
+     * before.
+     *
+     * @param transaction the transaction's id in {@link Transactions}, or {@link Records#NONE}
+     * @param useEventAcks whether to use the acks setting in the event
+     */
+    int invoked(Event event, int i, int transaction, boolean useEventAcks) {
+        boolean txn = transaction != Records.NONE;
+        int row = records.invoked(event.sendValue(i), event.process(), event.index(), txn);
+        if (row == Records.NONE) {
+            return row;
+        }
+        if (txn) {
+            records.setOperation(row, transaction);
+            hasTransactions = true;
+        }
+        if (event.hasSendDetails()) {
+            sendAttributes.sent(row, event, i);
+        }
+        if (useEventAcks) {
+            event.acks().ifPresent(acks -> records.setAcks(row, acks));
+        }
+        sendsSeveralAtOnce |= row > 0 && records.invoked(row - 1) == event.index();
+        windows.attempt(event.time());
+        return row;
+    }
+
+    /**
+     * Records the acknowledgement of a send.
+     *
+     * @param offset the offset, or {@link Event#UNKNOWN_OFFSET}, in which case a read may supply it
+     * @param knownEndBefore the {@link #knownEndOffset} when the send was invoked
+     */
+    void acknowledged(int row, long offset, long knownEndBefore, Event event) {
+        records.completed(row, EventType.OK, offset, event.index());
+        windows.acknowledged(event.time());
+        sawEndOffset(offset + 1);
+        sendsOutOfOrder |= offset == Event.UNKNOWN_OFFSET || offset < knownEndBefore;
+    }
+
+    /** Remembers the {@link #knownEndOffset} at the invocation of a send that was not acknowledged, in case it is read. */
+    void mayBeWritten(int row, long knownEndBefore) {
+        knownEndAtUnacknowledgedSend.put(row, knownEndBefore);
+    }
+
+    /** Records a send that failed or has an unknown outcome. */
+    void notAcknowledged(int row, Event event) {
+        records.completed(row, event.type(), Event.UNKNOWN_OFFSET, event.index());
+        windows.failed(event.time());
+    }
+
+    /** Returns whether any record may have a smaller offset than one that was shown before its send was invoked. */
+    public boolean sendsOutOfOrder() {
+        return sendsOutOfOrder
+                || !records.secondOffsets().isEmpty()
+                || knownEndAtUnacknowledgedSend.int2LongEntrySet().stream()
+                        .anyMatch(send -> records.wasRead(send.getIntKey()) && records.offset(send.getIntKey()) < send.getLongValue());
+    }
+
+    /** Returns whether any operation sent several records to this partition. */
+    public boolean sendsSeveralAtOnce() {
+        return sendsSeveralAtOnce;
+    }
+
+    public List<ReadTwice> readTwice() {
+        return readTwice;
+    }
+
+    /** Records a read without an offset, by a reader that started at the beginning. */
+    void readWithoutOffset(int row, long event) {
+        if (latestSentRead == Records.NONE || records.invoked(row) > records.invoked(latestSentRead)) {
+            latestSentRead = row;
+            latestSentReadEvent = event;
+        }
+    }
+
+    /**
+     * Returns the most recently sent record among those read without offsets, or {@link Records#NONE}. Its reader has
+     * passed all records that were acknowledged before it was sent.
+     */
+    public int latestSentRead() {
+        return latestSentRead;
+    }
+
+    /** Returns the index of the event that read {@link #latestSentRead}. */
+    public long latestSentReadEvent() {
+        return latestSentReadEvent;
+    }
+
+    /** Records a read by a reader that has no recorded assignment. */
+    void readUnassigned(long offset, long event) {
+        if (offset > highestUnassignedRead) {
+            highestUnassignedRead = offset;
+            highestUnassignedReadEvent = event;
+        }
+    }
+
+    /**
+     * Returns the highest offset read by readers without a recorded assignment, or -1. The history does not show where
+     * they started; the strictest contract assumes the beginning.
+     */
+    public long highestUnassignedRead() {
+        return highestUnassignedRead;
+    }
+
+    /** Returns the index of the event that read {@link #highestUnassignedRead}. */
+    public long highestUnassignedReadEvent() {
+        return highestUnassignedReadEvent;
+    }
+
+    /** Optional attributes of each send: its producer and its record key. */
+    public static final class SendAttributes {
+        private final SparseColumn producers = new SparseColumn();
+        private final SparseColumn recordKeys = new SparseColumn();
+
+        /** A column that stays empty until a value is set. */
+        private static final class SparseColumn {
+            private LongColumn column = new LongColumn();
+            private int size;
+
+            void set(int row, long number) {
+                for (; size <= row; size++) {
+                    column.add(LongColumn.ABSENT);
+                }
+                column.set(row, number);
+            }
+
+            long get(int row, long otherwise) {
+                long number = row < size ? column.get(row) : LongColumn.ABSENT;
+                return number == LongColumn.ABSENT ? otherwise : number;
+            }
+        }
+
+        /** Stores the attributes of the event's i-th send. */
+        void sent(int row, Event event, int i) {
+            if (event.producer() != Event.UNKNOWN_PRODUCER) {
+                producers.set(row, event.producer());
+            }
+            if (event.recordKey(i) != Event.NO_RECORD_KEY) {
+                recordKeys.set(row, event.recordKey(i));
+            }
+        }
+
+        /** Returns whether any record has a producer id. */
+        public boolean hasProducers() {
+            return producers.size > 0;
+        }
+
+        /** Returns whether any record has a record key. */
+        public boolean hasRecordKeys() {
+            return recordKeys.size > 0;
+        }
+
+        /** Returns the producer of a record, or {@link Event#UNKNOWN_PRODUCER}. */
+        public long producer(int row) {
+            return producers.get(row, Event.UNKNOWN_PRODUCER);
+        }
+
+        /** Returns the value id of a record's key, or {@link Event#NO_RECORD_KEY}. */
+        public long recordKey(int row) {
+            return recordKeys.get(row, Event.NO_RECORD_KEY);
+        }
+    }
+}

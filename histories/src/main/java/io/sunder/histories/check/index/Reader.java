@@ -1,0 +1,220 @@
+package io.sunder.histories.check.index;
+
+import io.sunder.histories.history.Event;
+import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
+import it.unimi.dsi.fastutil.ints.IntOpenHashSet;
+import java.util.Optional;
+import java.util.function.IntToLongFunction;
+
+/**
+ * Tracks the position of one reading process in each partition since its last assignment. A seek, a subscription, or an
+ * operation that leaves the position unknown resets it. An assignment without a seek keeps the position of partitions
+ * that stay assigned (Javadoc of {@code KafkaConsumer.assign}). The client may rewind the polls of an aborted
+ * transaction.
+ */
+final class Reader {
+    /** The position from which a reader starts a partition. */
+    private enum Start {
+        /** No assignment is recorded. */
+        UNASSIGNED,
+        /** The reader moved to the beginning. */
+        BEGINNING,
+        /** The group's committed offset or the reset policy determines the position. */
+        ANYWHERE
+    }
+
+    private final long process;
+    private Int2ObjectOpenHashMap<Position> positions = new Int2ObjectOpenHashMap<>();
+    private Start start = Start.UNASSIGNED;
+    private boolean inGroup;
+    private long startedAt = Records.NONE;
+    private int lastPartition = Records.NONE;
+    private Position lastPosition = new Position(Start.UNASSIGNED, Records.NONE);
+    private long emptySince = Records.NONE;
+    /** The rows already received, for partitions whose records have no offsets. */
+    private final Int2ObjectOpenHashMap<IntOpenHashSet> withoutOffsets = new Int2ObjectOpenHashMap<>(0);
+
+    /** The reader's position in one partition. */
+    private static final class Position {
+        private static final long NO_OFFSET = -1;
+        private long last = NO_OFFSET;
+        private long highestOffset = NO_OFFSET;
+        private long highestInPoll = NO_OFFSET;
+        private long event = Records.NONE;
+        private int row = Records.NONE;
+        /** The offset to which the client may have rewound. Rereading offsets above it is not a regression. */
+        private long rewindOffset = Long.MAX_VALUE;
+
+        private final Start start;
+        /** Index of the assignment that set this position, or {@link Records#NONE}. */
+        private final long startedAt;
+
+        private Position(Start start, long startedAt) {
+            this.start = start;
+            this.startedAt = startedAt;
+        }
+    }
+
+    Reader(long process, boolean inGroup) {
+        this.process = process;
+        this.inGroup = inGroup;
+    }
+
+    void assigned(Event event, boolean group) {
+        start = event.seekToBeginning() ? Start.BEGINNING : Start.ANYWHERE;
+        inGroup = group;
+        startedAt = event.index();
+        Int2ObjectOpenHashMap<Position> before = positions;
+        reset();
+        for (int i = 0; i < event.partitionCount() && !group; i++) {
+            Position kept = event.seekToBeginning() ? null : before.get(event.partition(i));
+            positions.put(event.partition(i), kept == null ? new Position(start, startedAt) : kept);
+        }
+    }
+
+    /** Marks the reader's position as unknown. */
+    void onUnknownPosition(long event) {
+        start = Start.ANYWHERE;
+        startedAt = event;
+        reset();
+    }
+
+    private void reset() {
+        positions = new Int2ObjectOpenHashMap<>(); // a final read may still refer to the old map
+        lastPartition = Records.NONE;
+        emptySince = Records.NONE;
+        withoutOffsets.clear();
+    }
+
+    /** Records a poll that returned no records. */
+    void onEmptyPoll(long event) {
+        emptySince = emptySince == Records.NONE ? event : emptySince;
+    }
+
+    /** Returns the current read if it started at the beginning and its latest polls were empty. */
+    Optional<FinalReads.Reread> reread() {
+        return start == Start.BEGINNING && emptySince != Records.NONE
+                ? Optional.of(new FinalReads.Reread(process, startedAt, emptySince, highestOffset()))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns a view of the highest offset read in the current assignment, by partition; -1 if none. The view is
+     * updated until the next assignment, and is constant afterwards.
+     */
+    IntToLongFunction highestOffset() {
+        Int2ObjectOpenHashMap<Position> ofThisAssignment = positions;
+        return partition -> {
+            Position position = ofThisAssignment.get(partition);
+            return position == null ? Position.NO_OFFSET : position.highestOffset;
+        };
+    }
+
+    /**
+     * Processes the records that a poll returned for one partition.
+     *
+     * @param transaction the id of the committed transaction that contains the poll, or {@link Records#NONE}
+     * @param kept true if the reader continues after these records, false if it may rewind
+     */
+    void polled(
+            PartitionIndex index,
+            int partition,
+            Event event,
+            int group,
+            Transactions transactions,
+            int transaction,
+            boolean kept) {
+        emptySince = Records.NONE;
+        Position position = position(partition);
+        long before = Math.min(position.rewindOffset, position.last);
+        int first = event.groupStart(group);
+        int end = event.groupEnd(group);
+        position.highestInPoll = Position.NO_OFFSET;
+        for (int i = first; i < end; i++) {
+            long offset = event.recordOffset(i);
+            if (offset == Event.UNKNOWN_OFFSET) {
+                withoutOffset(index, partition, event, i);
+                continue;
+            }
+            int row = index.records().read(offset, event.recordValue(i), event.index(), position.row + 1);
+            if (i > first && offset < position.highestOffset) {
+                index.gaps().split(process, event.index(), offset);
+            }
+            if (offset != position.last + 1 || i == first) {
+                step(index, position, offset, row, event, i > first);
+            }
+            if (transaction != Records.NONE) {
+                transactions.read(transaction, partition, index.records(), row);
+            }
+            position.row = row;
+            position.last = offset;
+            position.highestOffset = Math.max(position.highestOffset, offset);
+            position.highestInPoll = Math.max(position.highestInPoll, offset);
+            position.event = event.index();
+        }
+        index.sawEndOffset(position.highestInPoll + 1);
+        position.rewindOffset = kept ? Long.MAX_VALUE : before;
+        if (position.start == Start.UNASSIGNED && !inGroup) {
+            index.readUnassigned(position.highestOffset, event.index());
+        }
+    }
+
+    /** Processes a record without an offset. It must follow all records that were acknowledged before it was sent. */
+    private void withoutOffset(PartitionIndex index, int partition, Event event, int i) {
+        int row = index.records().readWithoutOffset(event.recordValue(i), event.index());
+        IntOpenHashSet seen = withoutOffsets.computeIfAbsent(partition, k -> new IntOpenHashSet());
+        if (!seen.add(row)) {
+            index.readTwice().add(new PartitionIndex.ReadTwice(process, row, event.index(), inGroup));
+        }
+        if (start != Start.ANYWHERE && !inGroup) {
+            index.readWithoutOffset(row, event.index());
+        }
+    }
+
+    private Position position(int partition) {
+        if (partition != lastPartition) {
+            lastPosition = positions.computeIfAbsent(partition, k -> new Position(start, startedAt));
+            lastPartition = partition;
+        }
+        return lastPosition;
+    }
+
+    private void step(PartitionIndex index, Position at, long offset, int row, Event event, boolean withinPoll) {
+        boolean fresh = at.last == Position.NO_OFFSET;
+        // a rebalance may have rewound the member
+        long highestOffset = inGroup && withinPoll ? at.highestInPoll : at.highestOffset;
+        boolean fromBeginning = at.start == Start.BEGINNING;
+        if (fresh && fromBeginning) {
+            index.logStartObserved(at.startedAt, offset);
+        }
+        if (!fresh && offset <= at.last) {
+            if (offset > at.rewindOffset && !withinPoll) {
+                return;
+            }
+            index.pollRegressions()
+                    .add(new PartitionIndex.PollRegression(
+                            process, at.last, at.event, offset, event.index(), row, withinPoll, inGroup));
+        } else if (offset > highestOffset + 1 && (!fresh || fromBeginning)) {
+            long before = fresh ? at.startedAt : at.event;
+            index.gaps()
+                    .add(
+                            gapKind(fresh, withinPoll),
+                            process,
+                            highestOffset,
+                            offset,
+                            before,
+                            fromBeginning ? at.startedAt : Records.NONE,
+                            event.index());
+        }
+    }
+
+    private Gaps.Kind gapKind(boolean fresh, boolean withinPoll) {
+        if (withinPoll) {
+            return Gaps.Kind.WITHIN_POLL;
+        }
+        if (fresh) {
+            return Gaps.Kind.FROM_BEGINNING;
+        }
+        return inGroup ? Gaps.Kind.BETWEEN_POLLS_OF_GROUP : Gaps.Kind.BETWEEN_POLLS;
+    }
+}

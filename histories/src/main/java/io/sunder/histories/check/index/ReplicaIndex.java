@@ -1,0 +1,323 @@
+package io.sunder.histories.check.index;
+
+import io.sunder.histories.history.Event;
+import io.sunder.histories.history.ReplicaLogs;
+import it.unimi.dsi.fastutil.ints.Int2ObjectRBTreeMap;
+import it.unimi.dsi.fastutil.longs.LongArrayList;
+import it.unimi.dsi.fastutil.longs.LongList;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The direct reads of one partition's replicas, and the regressions between consecutive reads. Two overlapping reads of
+ * a replica have no known order, so a read that started before the previous one completed is ignored.
+ */
+public final class ReplicaIndex {
+    private final Int2ObjectRBTreeMap<ObservedLog> logs = new Int2ObjectRBTreeMap<>();
+    private final List<HighWatermarkDrop> highWatermarkDrops = new ArrayList<>();
+    private final List<LostRecords> lostRecords = new ArrayList<>();
+    private final List<EpochDrop> epochDrops = new ArrayList<>();
+    private final Set<EpochStart> droppedAt = new HashSet<>();
+    private final RisingOffsets highWatermarks = new RisingOffsets();
+    private final List<LogEnd> logEnds = new ArrayList<>(0);
+    private final Map<Integer, LongList> fullReadEvents = new HashMap<>(0);
+
+    /** A replica's log end offset at some moment between two events. */
+    public record LogEnd(int replica, long endOffset, long requestEvent, long event) {}
+
+    /** The start offset of an epoch in a replica's log. */
+    private record EpochStart(int replica, long start) {}
+
+    /** A replica reported a smaller high watermark than before. */
+    public record HighWatermarkDrop(int replica, long previous, long previousRequestEvent, long previousEvent, long highWatermark, long event) {}
+
+    /**
+     * A replica no longer has records that were below its high watermark.
+     *
+     * @param offset the offset of the first such record
+     * @param value the value of that record
+     * @param observedAt index of the read that contained that record
+     * @param committed the highest high watermark that the replica had reported
+     * @param event index of the read that lacks the records
+     * @param firstReplaced the position of the first offset that now holds another value, or -1 if the records are only
+     *     missing
+     * @param offsets the offsets of all such records, ascending
+     * @param values the values of all such records
+     */
+    public record LostRecords(
+            int replica,
+            long offset,
+            long value,
+            long observedAt,
+            long committed,
+            long event,
+            int firstReplaced, LongList offsets,
+            LongList values) {
+        /** Returns whether any of the offsets now holds another value. */
+public boolean replaced() {
+return firstReplaced >= 0;
+}
+
+        /** Returns the number of affected records. */
+        public long count() {
+            return offsets.size();
+        }
+    }
+
+    /** The leader epochs in a log, or their start offsets, decrease. */
+    public record EpochDrop(int replica, long previousEpoch, long previousStart, long epoch, long start, long event) {}
+
+    void read(Event event, int log, long invoked) {
+        int replica = event.replicaLogs().replica();
+        highWatermarks.addLater(event.replicaLogs().highWatermark(log), event.index());
+        if (event.replicaLogs().start(log) == 0) {
+            fullReadEvents.computeIfAbsent(replica, unused -> new LongArrayList()).add(event.index());
+        }
+        if (event.replicaLogs().hasEnd(log)) {
+            logEnds.add(new LogEnd(replica, event.replicaLogs().end(log), invoked, event.index()));
+        }
+        ObservedLog previousLog = logs.get(replica);
+        if (previousLog == null) {
+            previousLog = new ObservedLog(replica);
+            logs.put(replica, previousLog);
+        }
+        if (invoked < previousLog.event()) {
+            return;
+        }
+        if (previousLog.event() != Records.NONE) {
+            findRegressions(previousLog, event, log);
+        }
+        epochs(event, log);
+        previousLog.replace(event, log, invoked);
+    }
+
+    private void findRegressions(ObservedLog previousLog, Event event, int log) {
+        long highWatermark = event.replicaLogs().highWatermark(log);
+        if (highWatermark < previousLog.highWatermark()) {
+            highWatermarkDrops.add(new HighWatermarkDrop(
+                    previousLog.replica(),
+                    previousLog.highWatermark(), previousLog.invoked(), previousLog.event(), highWatermark,
+                    event.index()));
+        }
+        findLostRecords(previousLog, event, log);
+    }
+
+    /** Finds the records of the previous read that the new read lacks, in one merge pass over both. */
+    private void findLostRecords(ObservedLog previousLog, Event event, int log) {
+        ReplicaLogs read = event.replicaLogs();
+        long limit = Math.min(previousLog.committed(), read.end(log));
+        int next = read.recordStart(log);
+        int first = Records.NONE;
+        LongArrayList offsets = new LongArrayList(0);
+        LongArrayList values = new LongArrayList(0);
+        int firstReplaced = -1;
+        for (int i = previousLog.atOrBeyond(read.start(log));
+                i < previousLog.size() && previousLog.offset(i) < limit;
+                i++) {
+            while (next < read.recordEnd(log) && event.recordOffset(next) < previousLog.offset(i)) {
+                next++;
+            }
+            boolean present = next < read.recordEnd(log) && event.recordOffset(next) == previousLog.offset(i);
+            if (!present || event.recordValue(next) != previousLog.value(i)) {
+                first = first == Records.NONE ? i : first;
+                offsets.add(previousLog.offset(i));
+                values.add(previousLog.value(i));
+                firstReplaced = present && firstReplaced < 0 ? offsets.size() - 1 : firstReplaced;
+            }
+        }
+        if (first != Records.NONE) {
+            lostRecords.add(new LostRecords(
+                    previousLog.replica(),
+                    previousLog.offset(first),
+                    previousLog.value(first),
+                    previousLog.observedAt(first),
+                    previousLog.committed(),
+                    event.index(), firstReplaced,
+                    offsets,
+                    values));
+        }
+    }
+
+    /** Finds epoch regressions. Each is counted once, although repeated reads report it again. */
+    private void epochs(Event event, int log) {
+        ReplicaLogs read = event.replicaLogs();
+        for (int i = read.epochFirst(log) + 1; i < read.epochEnd(log); i++) {
+            boolean back = read.epoch(i) < read.epoch(i - 1) || read.epochStart(i) < read.epochStart(i - 1);
+            if (back && droppedAt.add(new EpochStart(read.replica(), read.epochStart(i)))) {
+                epochDrops.add(new EpochDrop(
+                        read.replica(),
+                        read.epoch(i - 1),
+                        read.epochStart(i - 1),
+                        read.epoch(i),
+                        read.epochStart(i),
+                        event.index()));
+            }
+        }
+    }
+
+    /** Returns the replicas' logs, ordered by node id. */
+    public List<ObservedLog> logs() {
+        return List.copyOf(logs.values());
+    }
+
+    /** Returns the rising high watermarks of all replicas. */
+    public RisingOffsets highWatermarks() {
+        return highWatermarks;
+    }
+
+    /** Returns whether a replica's log was read from offset 0 between two events. */
+    boolean wasReadFully(int replica, long fromEvent, long toEvent) {
+        return fullReadEvents.getOrDefault(replica, LongList.of()).longStream().anyMatch(event -> fromEvent < event && event < toEvent);
+    }
+
+    /** Returns the log end offsets of the reads that have one, in event order. */
+    public List<LogEnd> logEnds() {
+        return logEnds;
+    }
+
+    public List<HighWatermarkDrop> highWatermarkDrops() {
+        return highWatermarkDrops;
+    }
+
+    public List<LostRecords> lostRecords() {
+        return lostRecords;
+    }
+
+    public List<EpochDrop> epochDrops() {
+        return epochDrops;
+    }
+
+    /**
+     * One replica's log of a partition: the records of the latest read, followed by those of earlier reads beyond its
+     * range. Memory grows with the size of the log, not with the number of reads.
+     */
+    public static final class ObservedLog {
+        private final int replica;
+        private long[] offsets = {};
+        private long[] values = {};
+        private long[] observedAt = {};
+        private int size;
+        private long[] epochs = {};
+        private long[] epochStarts = {};
+        private long start;
+        private long highWatermark;
+        private long committed;
+        private long invoked = Records.NONE;
+        private long event = Records.NONE;
+
+        ObservedLog(int replica) {
+            this.replica = replica;
+        }
+
+        /** Replaces the contents with those of a read, and keeps the records beyond the read's range. */
+        void replace(Event read, int log, long invokedAt) {
+            ReplicaLogs logs = read.replicaLogs();
+            int first = logs.recordStart(log);
+            int count = logs.recordEnd(log) - first;
+            int tail = atOrBeyond(logs.end(log));
+            int kept = size - tail;
+            long[] newOffsets = new long[count + kept];
+            long[] newValues = new long[count + kept];
+            long[] newObservedAt = new long[count + kept];
+            for (int i = 0; i < count; i++) {
+                newOffsets[i] = read.recordOffset(first + i);
+                newValues[i] = read.recordValue(first + i);
+            }
+            Arrays.fill(newObservedAt, 0, count, read.index());
+            System.arraycopy(offsets, tail, newOffsets, count, kept);
+            System.arraycopy(values, tail, newValues, count, kept);
+            System.arraycopy(observedAt, tail, newObservedAt, count, kept);
+            offsets = newOffsets;
+            values = newValues;
+            observedAt = newObservedAt;
+            size = count + kept;
+            replaceEpochs(logs, log);
+            start = logs.start(log);
+            highWatermark = logs.highWatermark(log);
+            committed = Math.max(committed, highWatermark);
+            invoked = invokedAt;
+            event = read.index();
+        }
+
+        private void replaceEpochs(ReplicaLogs logs, int log) {
+            int first = logs.epochFirst(log);
+            int count = logs.epochEnd(log) - first;
+            epochs = new long[count];
+            epochStarts = new long[count];
+            for (int i = 0; i < count; i++) {
+                epochs[i] = logs.epoch(first + i);
+                epochStarts[i] = logs.epochStart(first + i);
+            }
+        }
+
+        /** Returns the position of the first record at or beyond an offset. */
+        public int atOrBeyond(long offset) {
+            int found = Arrays.binarySearch(offsets, 0, size, offset);
+            return found >= 0 ? found : -found - 1;
+        }
+
+        /** Returns the replica's node id. */
+        public int replica() {
+            return replica;
+        }
+
+        public int size() {
+            return size;
+        }
+
+        public long offset(int position) {
+            return offsets[position];
+        }
+
+        public long value(int position) {
+            return values[position];
+        }
+
+        /** Returns the index of the latest read that contained the record. */
+        public long observedAt(int position) {
+            return observedAt[position];
+        }
+
+        /** Returns the number of leader epochs in the latest read. */
+        public int epochs() {
+            return epochs.length;
+        }
+
+        public long epoch(int position) {
+            return epochs[position];
+        }
+
+        public long epochStart(int position) {
+            return epochStarts[position];
+        }
+
+        /** Returns the log start offset. */
+        public long start() {
+            return start;
+        }
+
+        public long highWatermark() {
+            return highWatermark;
+        }
+
+        /** Returns the highest high watermark that the replica ever reported. All offsets below it were committed. */
+        long committed() {
+            return committed;
+        }
+
+        /** Returns the index of the latest read's invocation, or {@link Records#NONE}. */
+        public long invoked() {
+            return invoked;
+        }
+
+        /** Returns the index of the latest read's completion, or {@link Records#NONE}. */
+        public long event() {
+            return event;
+        }
+    }
+}

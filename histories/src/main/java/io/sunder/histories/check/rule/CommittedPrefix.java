@@ -1,0 +1,141 @@
+package io.sunder.histories.check.rule;
+
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.index.RisingOffsets;
+import io.sunder.histories.check.index.RowsByOffset;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.Event;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The committed prefix of a partition's log over time. A record is committed once the high watermark has passed it; all
+ * in-sync replicas then have it (Kafka's design documentation, "Replication"). The evidence is acknowledgements with
+ * acks=all, reads, end offsets, and the high watermarks of replicas. It is indexed on first use.
+ */
+public final class CommittedPrefix {
+    /** How far a prefix has advanced. */
+    public enum Level {
+        /** The prefix is below the high watermark. */
+        REPLICATED,
+        /** Consumers could read the prefix. Under read_committed, it is below the last stable offset. */
+        VISIBLE
+    }
+
+    /** Evidence that the offsets below {@code endOffset} were committed by the time of an event. */
+    public record Commitment(long endOffset, long event) {}
+
+    /**
+     * The evidence that still counts after a truncation of committed records.
+     *
+     * @param sinceEvent only sends and requests from this event on count, or all if it is {@link EventIndex#NONE}
+     * @param withSurvivors whether earlier records count if they survived
+     */
+    record Scope(Level level, long sinceEvent, boolean withSurvivors) {
+        static Scope all(Level level) {
+            return new Scope(level, EventIndex.NONE, true);
+        }
+    }
+
+    private final PartitionEvidence partition;
+    private final Records records;
+    private final Map<Scope, List<RisingOffsets>> sources = new HashMap<>();
+    private @Nullable RowsByOffset committedRows;
+    private @Nullable RisingOffsets survivors;
+    private long @Nullable [] firstCommitFromRow;
+
+    CommittedPrefix(PartitionEvidence partition) {
+        this.partition = partition;
+        this.records = partition.records();
+    }
+
+    /** Returns the first evidence that an offset was committed. */
+    Optional<Commitment> first(long offset, Scope scope) {
+        return sources.computeIfAbsent(scope, this::index).stream()
+                .flatMap(source -> source.firstAbove(offset).stream())
+                .min(Comparator.comparingLong(RisingOffsets.Entry::event))
+                .map(entry -> new Commitment(entry.offset(), entry.event()));
+    }
+
+    /** Returns the index of the event of {@link #first}, or {@link EventIndex#NEVER}. */
+    long firstEvent(long offset, Scope scope) {
+        return first(offset, scope).map(Commitment::event).orElse(EventIndex.NEVER);
+    }
+
+    private List<RisingOffsets> index(Scope scope) {
+        RisingOffsets ofRecords = new RisingOffsets();
+        RowsByOffset rows = committedRows();
+        for (int i = 0; i < rows.size(); i++) {
+            int row = rows.row(i);
+            boolean counts = records.invoked(row) >= scope.sinceEvent || (scope.withSurvivors && partition.survived(row));
+            if (counts && scope.level == Level.REPLICATED) {
+                ofRecords.addHigher(records.offset(row) + 1, partition.committedEvent(row));
+            } else if (counts && records.wasRead(row)) {
+                ofRecords.addHigher(records.offset(row) + 1, records.firstRead(row));
+            }
+        }
+        RisingOffsets endOffsets = partition.index().endOffsets().requestedSince(scope.sinceEvent);
+        // A follower can keep the high watermark of a truncated log for any length of time.
+        return scope.level == Level.REPLICATED && scope.sinceEvent == EventIndex.NONE
+                ? List.of(ofRecords, endOffsets, partition.index().replicas().highWatermarks())
+                : List.of(ofRecords, endOffsets);
+    }
+
+    private RowsByOffset committedRows() {
+        if (committedRows == null) {
+            committedRows = new RowsByOffset(
+                    records, row -> records.offset(row) != Event.UNKNOWN_OFFSET && partition.committedEvent(row) != EventIndex.NEVER);
+        }
+        return committedRows;
+    }
+
+    /** Returns the end of the records that were committed before an event and survived until the final read. */
+    long survivingEndOffset(long beforeEvent) {
+        if (survivors == null) {
+            survivors = new RisingOffsets();
+            RowsByOffset rows = committedRows();
+            for (int i = 0; i < rows.size(); i++) {
+                if (partition.survived(rows.row(i))) {
+                    survivors.addHigher(records.offset(rows.row(i)) + 1, partition.committedEvent(rows.row(i)));
+                }
+            }
+        }
+        return survivors.highestBefore(beforeEvent);
+    }
+
+    /** Returns the first event that shows a record committed whose send was invoked after the given event. */
+    long firstCommitOfSendAfter(long event) {
+        if (firstCommitFromRow == null) {
+            firstCommitFromRow = new long[records.size() + 1];
+            firstCommitFromRow[records.size()] = EventIndex.NEVER;
+            for (int row = records.size() - 1; row >= 0; row--) {
+                long committed = isInSendOrder(row) ? partition.committedEvent(row) : EventIndex.NEVER;
+                firstCommitFromRow[row] = Math.min(committed, firstCommitFromRow[row + 1]);
+            }
+        }
+        int low = 0;
+        int high = records.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            int row = middle;
+            while (row < high && !isInSendOrder(row)) {
+                row++;
+            }
+            if (row < high && records.invoked(row) <= event) {
+                low = row + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return firstCommitFromRow[low];
+    }
+
+    /** Returns whether the row was added by its send. Such rows are in order of invocation. */
+    private boolean isInSendOrder(int row) {
+        return records.sent(row) && !records.isCopy(row) && !records.readTooEarly(row);
+    }
+}

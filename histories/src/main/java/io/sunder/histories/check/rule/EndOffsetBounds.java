@@ -1,0 +1,97 @@
+package io.sunder.histories.check.rule;
+
+import io.sunder.histories.check.index.EndOffsets;
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
+import io.sunder.histories.check.rule.CommittedPrefix.Level;
+import io.sunder.histories.check.rule.CommittedPrefix.Scope;
+import io.sunder.histories.history.Contract.Isolation;
+import io.sunder.histories.history.Event;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rules on end offsets. An end offset is the leader's high watermark or, under read_committed, its last stable offset
+ * (Javadoc of {@code KafkaConsumer.endOffsets}). It must reach the prefix that was committed before the request.
+ */
+public final class EndOffsetBounds {
+    /** Evidence that an end offset should have been higher, and the ruling on that. */
+    public record Shortfall(Commitment commitment, Ruling ruling) {}
+
+    private final PartitionEvidence partition;
+    private final CommittedPrefix prefix;
+    private final DeposedLeaders deposed;
+    private final Losses losses;
+    private @Nullable StableOffsets stable;
+
+    EndOffsetBounds(PartitionEvidence partition, CommittedPrefix prefix, DeposedLeaders deposed, Losses losses) {
+        this.partition = partition;
+        this.prefix = prefix;
+        this.deposed = deposed;
+        this.losses = losses;
+    }
+
+    /** Returns the shortfall of a response, or empty if it reaches all that was committed before its request. */
+    public Optional<Shortfall> shortfall(EndOffsets.Response response) {
+        long endOffset = response.endOffset();
+        Optional<Commitment> replicated = before(response, Scope.all(Level.REPLICATED));
+        if (replicated.isEmpty()) {
+            return Optional.empty();
+        }
+        Ruling held = mayHoldBack(endOffset, Math.min(response.event(), replicated.get().event()));
+        Level level = held.isPermitted() ? Level.VISIBLE : Level.REPLICATED;
+        Optional<Commitment> first = before(response, Scope.all(level));
+        if (first.isEmpty()) {
+            return Optional.of(new Shortfall(replicated.get(), held));
+        }
+        // The last stable offset also falls if a truncation further on removes a marker.
+        long removedOffset = held.isPermitted() ? Event.UNKNOWN_OFFSET : endOffset;
+        Ruling revoked = losses.ofOffset(removedOffset, held.isPermitted() ? response.requestEvent() : first.get().event(), response.event());
+        Optional<Commitment> binding = revoked.isForbidden() ? first : before(response, losses.scope(level, removedOffset, response.event()));
+        return Optional.of(binding.map(commitment -> new Shortfall(commitment, deposed.staleEndOffset(commitment.event(), response)))
+                .orElseGet(() -> new Shortfall(first.get(), revoked.or(() -> deposed.staleEndOffset(first.get().event(), response)))));
+    }
+
+    private Optional<Commitment> before(EndOffsets.Response response, Scope scope) {
+        return prefix.first(response.endOffset(), scope).filter(commitment -> commitment.event() < response.requestEvent());
+    }
+
+    /**
+     * Rules on one process that received a smaller end offset than before. A consumer sends the latest leader epoch that it
+     * knows (KIP-320), so it does not return to a deposed leader, unless the responses show that it did not fence them.
+     */
+    public Ruling regression(EndOffsets.Regression regression) {
+        EndOffsets.Response previous = regression.previous();
+        EndOffsets.Response response = regression.response();
+        boolean held = mayHoldBack(response.endOffset(), previous.event()).isPermitted();
+        boolean unfenced = response.leaderEpoch() != EndOffsets.UNKNOWN_EPOCH && response.leaderEpoch() < previous.leaderEpoch();
+        return losses.ofOffset(held ? Event.UNKNOWN_OFFSET : response.endOffset(), previous.requestEvent(), previous.event(), response.event())
+                .or(() -> unfenced ? deposed.staleEndOffset(previous.event(), response) : Ruling.FORBIDDEN);
+    }
+
+    /** Rules on a final read that ended before an acknowledged record: an open transaction may have held it back. */
+    public Ruling heldBack(PartitionFinalRead read) {
+        Scope scope = losses.scope(Level.VISIBLE, Event.UNKNOWN_OFFSET, read.responseEvent());
+        return partition.index().hasTransactions() && prefix.firstEvent(read.targetOffset(), scope) > read.requestEvent()
+                ? mayHoldBack(read.targetOffset(), read.responseEvent())
+                : Ruling.FORBIDDEN;
+    }
+
+    /** Returns the first evidence, before an event, that an offset of the current log was committed. */
+    public Optional<Commitment> committedBefore(long offset, long requestEvent, long responseEvent) {
+        return prefix.first(offset, losses.scope(Level.REPLICATED, offset, responseEvent))
+                .filter(commitment -> commitment.event() < requestEvent);
+    }
+
+    private Ruling mayHoldBack(long endOffset, long sentByEvent) {
+        boolean possible = partition.contract().isolation() == Isolation.READ_COMMITTED
+                && (partition.index().hasTransactions() || (!partition.history().expectations().complete() && partition.history().transactions().any()));
+        if (!possible) {
+            return Ruling.FORBIDDEN;
+        }
+        if (stable == null) {
+            stable = new StableOffsets(partition);
+        }
+        return stable.mayHoldBack(endOffset, sentByEvent);
+    }
+}

@@ -1,0 +1,226 @@
+package io.sunder.histories.check.rule;
+
+import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.CommittedPrefix.Level;
+import io.sunder.histories.check.rule.CommittedPrefix.Scope;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.Contract.Acks;
+import io.sunder.histories.history.Contract.CleanupPolicy;
+import io.sunder.histories.history.Contract.RecordRetention;
+import io.sunder.histories.history.Event;
+import java.util.Arrays;
+
+/**
+ * Rules on data that has disappeared from a log, and on the consequences for readers. A truncation excuses only what lay
+ * in the range that it removed, was written before it, and was found missing after it.
+ *
+ * <p>The event of a poll does not show when a record was in the log, because a consumer may have fetched it long
+ * before. Records are therefore dated by the invocation of their send.
+ */
+public final class Losses {
+    private final PartitionEvidence partition;
+    private final Records records;
+    private final CommittedPrefix prefix;
+    private final Truncations truncations;
+
+    Losses(PartitionEvidence partition, CommittedPrefix prefix, Truncations truncations) {
+        this.partition = partition;
+        this.records = partition.records();
+        this.prefix = prefix;
+        this.truncations = truncations;
+    }
+
+    /** Rules on a record that is no longer at its offset; {@code detectedEvent} shows that. */
+    public Ruling ofRecord(int row, long detectedEvent) {
+        if (partition.acks(row) == Acks.NONE && records.sent(row) && !records.wasRead(row)) {
+            return Ruling.permitted("acks=0: delivery is not guaranteed");
+        }
+        boolean committed = partition.committedEvent(row) != EventIndex.NEVER || records.inTransaction(row);
+        return Ruling.anyOf((committed ? truncations.lossy() : truncations.all()).stream()
+                .filter(truncation -> truncation.covers(offset(row), records.invoked(row), detectedEvent))
+                .filter(truncation -> truncation.reversible() || !partition.survived(row))
+                .map(truncation -> truncation.removalOf(committedEvent(row, truncation.election().earliestEvent()))));
+    }
+
+    /** Rules on a record that a replica had below its high watermark at {@code observedEvent}, and has lost since. */
+    public Ruling ofReplicaRecord(int row, long observedEvent, long detectedEvent) {
+        return Ruling.anyOf(truncations.lossy().stream()
+                .filter(truncation -> truncation.covers(offset(row), records.invoked(row), detectedEvent))
+                .filter(truncation -> truncation.reversible() || !partition.survived(row))
+                .map(truncation -> truncation.removalOf(Math.min(observedEvent, partition.committedEvent(row)))));
+    }
+
+    /** Rules on a record that consumers do not receive. For a transaction, the loss of its commit marker suffices. */
+    public Ruling ofVisibleRecord(int row, long detectedEvent) {
+        return ofRecord(row, detectedEvent)
+                .or(() -> records.inTransaction(row) && !partition.survived(row) ? ofMarker(row, detectedEvent) : Ruling.FORBIDDEN);
+    }
+
+    /**
+     * Rules on a record that a reader skipped. The next record takes the offset of a truncated one (KIP-101), so a
+     * truncation leaves no hole in a log. The gap must have been filled with something invisible, or the reader must have
+     * lost its position.
+     */
+    public Ruling ofSkippedRecord(int row, int gap) {
+        Gaps gaps = partition.index().gaps();
+        Contract contract = partition.contract();
+        boolean hole = partition.acks(row) != Acks.NONE
+                && !partition.mayHaveInvisibleOffsets()
+                && contract.cleanupPolicy() == CleanupPolicy.DELETE
+                && (contract.retention() == RecordRetention.UNLIMITED || gaps.kind(gap) == Gaps.Kind.WITHIN_POLL)
+                && ofPosition(gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap)).isForbidden();
+        return hole ? Ruling.FORBIDDEN : ofVisibleRecord(row, gaps.completed(gap));
+    }
+
+    /**
+     * Rules on the loss of the marker that ended a record's transaction. The transaction then ends with its producer's
+     * next marker. A marker has no deadline; it is known to exist only once consumers could read past the record.
+     */
+    public Ruling ofMarker(int row, long detectedEvent) {
+        long closedEvent = offset(row) == Event.UNKNOWN_OFFSET ? detectedEvent : Math.min(detectedEvent, prefix.firstEvent(offset(row), Scope.all(Level.VISIBLE)));
+        return Ruling.anyOf(truncations.lossy().stream()
+                .filter(truncation -> truncation.covers(Event.UNKNOWN_OFFSET, records.invoked(row), detectedEvent))
+                .filter(truncation -> sentBelow(truncation.fromOffset(), truncation.election().earliestEvent()) < closedEvent)
+                .map(truncation -> truncation.removalOf(closedEvent)));
+    }
+
+    /**
+     * Rules on a position that has become invalid. A consumer whose position was truncated goes back to where the logs
+     * diverge (KIP-320), or follows {@code auto.offset.reset} to either end of the log.
+     *
+     * @param position the offset after the last record that the consumer received or committed
+     * @param positionEvent index of the event that shows the position
+     * @param detectedEvent index of the event that shows the consumer elsewhere
+     */
+    public Ruling ofPosition(long position, long positionEvent, long detectedEvent) {
+        if (position <= 0 || truncations.lossy().isEmpty()) {
+            return Ruling.FORBIDDEN;
+        }
+        int[] rows = records.rowsAt(position - 1).intStream()
+                .filter(row -> records.wasRead(row) && records.firstRead(row) <= positionEvent)
+                .toArray();
+        Ruling ofRecords = Ruling.anyOf(Arrays.stream(rows).mapToObj(row -> ofRecord(row, detectedEvent)));
+        // The consumer may also have passed markers and aborted records.
+        return ofRecords.or(() -> rows.length == 0 || partition.index().hasTransactions()
+                ? ofOffset(rows.length == 0 ? position - 1 : nextVisibleOffset(position) - 1, sentBelow(position, positionEvent), positionEvent, detectedEvent)
+                : Ruling.FORBIDDEN);
+    }
+
+    /** Returns a bound for the position of a consumer that passed invisible offsets from the given one on. */
+    private long nextVisibleOffset(long position) {
+        int next = records.firstBetween(position, Long.MAX_VALUE, row -> partition.survived(row) && !records.conflicting(row));
+        return next == Records.NONE ? Long.MAX_VALUE : Math.max(position + 1, records.offset(next));
+    }
+
+    /** Rules on the removal of unknown content that {@code committedEvent} showed committed at an offset. */
+    public Ruling ofOffset(long offset, long committedEvent, long detectedEvent) {
+        return ofOffset(offset, EventIndex.NONE, committedEvent, detectedEvent);
+    }
+
+    Ruling ofOffset(long offset, long writtenAfterEvent, long committedEvent, long detectedEvent) {
+        return Ruling.anyOf(truncations.lossy().stream()
+                .filter(truncation -> truncation.covers(offset, writtenAfterEvent, detectedEvent))
+                .map(truncation -> truncation.removalOf(committedEvent)));
+    }
+
+    /**
+     * Rules on a replica whose committed data differs from the current log at an offset. It may keep what a lossy election
+     * removed, but only until it is in the ISR again (KIP-279).
+     *
+     * @param requestEvent index of the request that returned the replica's data
+     * @param detectedEvent index of the event that shows the difference
+     */
+    public Ruling ofOutdatedReplica(int replica, long offset, long requestEvent, long detectedEvent) {
+        return Ruling.anyOf(truncations.lossy().stream()
+                .filter(truncation -> truncation.covers(offset, EventIndex.NONE, detectedEvent))
+                .filter(truncation -> partition.timeline().since(truncation.election())
+                        .noneMatch(phase -> phase.observedEvent() < requestEvent && phase.hasInIsr(replica)))
+                .map(Truncation::committed));
+    }
+
+    /**
+     * Rules on a follower whose high watermark fell. A follower adopts the high watermark of its leader, and that of a new
+     * leader may lag behind its predecessor's. The higher value must then be the predecessor's.
+     */
+    public Ruling ofLaggingHighWatermark(int replica, long previousHighWatermark, long previousEvent, long detectedEvent) {
+        long writtenAfterEvent = sentBelow(previousHighWatermark, previousEvent);
+        return Ruling.anyOf(truncations.all().stream()
+                .filter(truncation -> truncation.covers(Event.UNKNOWN_OFFSET, writtenAfterEvent, detectedEvent))
+                .map(Truncation::election)
+                .filter(election -> election.to() != replica || election.afterMissedEpochs())
+                .map(election -> election.wasObserved()
+                        ? Ruling.permitted("a follower adopts the new leader's high watermark, which may lag: " + election.describe())
+                        : unobservedLeader()));
+    }
+
+    private Ruling unobservedLeader() {
+        return partition.contract().replicationFactor() == 1
+                ? Ruling.FORBIDDEN
+                : Ruling.undecided("a new leader's high watermark may lag, and the history does not record who led " + partition.timeline().name());
+    }
+
+    /** Returns whether any event shows that an acknowledged record was committed, given that it is missing at an event. */
+    public boolean wasCommitted(int row, long detectedEvent) {
+        return committedEvent(row, EventIndex.NONE) < detectedEvent;
+    }
+
+    /**
+     * Returns the first event that shows a record committed, or {@link EventIndex#NEVER}. Evidence for its offset counts
+     * if it can only refer to this record: it precedes the election, or the send of the record that took the offset.
+     */
+    private long committedEvent(int row, long electionEvent) {
+        long ownEvent = partition.committedEvent(row);
+        if (ownEvent != EventIndex.NEVER || records.inTransaction(row)) {
+            // The records of a transaction are replicated before it can commit, at some unknown event.
+            return Math.min(ownEvent, EventIndex.NEVER - 1);
+        }
+        long offset = records.offset(row);
+        if (offset == Event.UNKNOWN_OFFSET) {
+            return EventIndex.NEVER;
+        }
+        long event = prefix.firstEvent(offset, scope(Level.REPLICATED, offset, records.completed(row)));
+        return records.invoked(row) < event && event < Math.max(electionEvent, offsetReusedAfter(row)) ? event : EventIndex.NEVER;
+    }
+
+    /** Returns an event before which no other log than the record's had data at its offset. */
+    private long offsetReusedAfter(int row) {
+        long offset = records.offset(row);
+        if (partition.finalRead().filter(read -> read.targetOffset() <= offset && !partition.index().hasTransactions()).isPresent()) {
+            return partition.finalRead().get().responseEvent();
+        }
+        return records.rowsAt(offset).intStream().filter(records::wasRead).mapToLong(records::invoked).min().orElse(EventIndex.NONE);
+    }
+
+    /** Returns the evidence for an offset that no truncation before an event can have revoked. */
+    Scope scope(Level level, long offset, long event) {
+        long sinceEvent = EventIndex.NONE;
+        boolean withSurvivors = level == Level.REPLICATED; // a record can survive without the marker that made it visible
+        for (Truncation truncation : truncations.lossy()) {
+            if (truncation.covers(offset, EventIndex.NONE, event)) {
+                sinceEvent = Math.max(sinceEvent, truncation.latestEvent());
+                withSurvivors &= !truncation.reversible();
+            }
+        }
+        return sinceEvent == EventIndex.NONE ? Scope.all(level) : new Scope(level, sinceEvent, withSurvivors);
+    }
+
+    /**
+     * Returns an event that preceded the write of the offset before the given one, in the log that {@code seenEvent}
+     * showed. Only records that had been seen by then count, because a later one may belong to another log.
+     */
+    private long sentBelow(long offset, long seenEvent) {
+        return records.rowsBelow(offset).intStream()
+                .filter(row -> records.firstSeen(row) != Records.NONE && records.firstSeen(row) <= seenEvent)
+                .mapToLong(records::invoked)
+                .min()
+                .orElse(EventIndex.NONE);
+    }
+
+
+
+    private long offset(int row) {
+        return records.offset(row) == Event.UNKNOWN_OFFSET ? records.claimedOffset(row) : records.offset(row);
+    }
+}

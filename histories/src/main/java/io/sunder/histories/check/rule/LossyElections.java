@@ -1,0 +1,206 @@
+package io.sunder.histories.check.rule;
+
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.Election;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.check.timeline.NodeTimeline;
+import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.FaultEffects.Effect;
+import io.sunder.histories.history.HistoryHeader;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether an elected leader may lack committed records, and whether the contract permits its election.
+ *
+ * <p>A committed record is not lost "as long as at least one in-sync replica remains alive" (Kafka's design
+ * documentation, "Replication"). So a leader may lack one in two cases only. It was elected from outside the ISR, which
+ * the topic's settings or an administrator must allow. Or it lost data on its disk, and no other replica could be
+ * elected. With eligible leader replicas (KIP-966), the second case needs the failure of {@code min.insync.replicas}
+ * brokers; the controller then elects the last known leader.
+ */
+final class LossyElections {
+    /**
+     * What an election may lose.
+     *
+     * @param ruling the ruling on the loss of committed records
+     * @param inSyncUntilEvent the leader has all records that were committed before this event
+     */
+    record Loss(Ruling ruling, long inSyncUntilEvent) {}
+
+    private final HistoryIndex history;
+    private final PartitionTimeline timeline;
+    private final NodeTimeline nodes;
+    private final Contract contract;
+
+    LossyElections(HistoryIndex history, PartitionTimeline timeline) {
+        this.history = history;
+        this.timeline = timeline;
+        this.nodes = history.cluster().nodes();
+        this.contract = history.contract(timeline.name());
+    }
+
+    /** Returns what an election may lose, or empty if the new leader has all committed records. */
+    Optional<Loss> of(Election election) {
+        if (!election.wasObserved()) {
+            return Optional.of(new Loss(unobserved(election), election.earliestEvent())).filter(loss -> !loss.ruling.isForbidden());
+        }
+        if (lostData(election.to(), election).isPresent()) {
+            Ruling ruling = allCopiesLost(election.to(), election).or(() -> unclean(election));
+            return Optional.of(new Loss(ruling, EventIndex.NONE));
+        }
+        Ruling missedLeader = missedLeader(election);
+        if (!missedLeader.isForbidden()) {
+            return Optional.of(new Loss(unclean(election).or(() -> missedLeader), EventIndex.NONE));
+        }
+        return mayBeUnclean(election) ? Optional.of(new Loss(unclean(election), inSyncUntil(election))) : Optional.empty();
+    }
+
+    private long inSyncUntil(Election election) {
+        return (election.afterMissedEpochs() ? timeline.replicas().stream() : Stream.of(election.to()))
+                .mapToLong(node -> timeline.inSyncUntil(node, election))
+                .min()
+                .orElse(EventIndex.NONE);
+    }
+
+    /** An unclean leader starts with an ISR of its own. The observer may have missed that it had left the old ISR. */
+    private boolean mayBeUnclean(Election election) {
+        return election.unclean()
+                || election.afterMissedEpochs()
+                || (!timeline.isComplete() && election.changesLeader() && (!timeline.isCurrent() || election.after().isr().size() <= 1));
+    }
+
+    private Ruling unclean(Election election) {
+        boolean requested = requests().anyMatch(request -> isResultOf(request, election));
+        if (!mayBeUnclean(election) || !(contract.uncleanLeaderElection() || requested)) {
+            return Ruling.FORBIDDEN;
+        }
+        String clause = contract.uncleanLeaderElection() ? "unclean-leader-election=true: " : "an unclean election was requested: ";
+        return election.unclean()
+                ? Ruling.permitted(clause + election.describe())
+                : Ruling.undecided(clause + election.describe() + ", and the history does not show the ISR at that moment");
+    }
+
+    /** Returns the faults that requested an unclean election. They justify nothing if the history claims a stricter contract. */
+    private Stream<RecordedFault> requests() {
+        boolean claimed = history.header().flatMap(HistoryHeader::claim).isPresent();
+        return nodes.faults().stream().filter(fault -> !claimed && fault.effects().on(timeline.name(), Effect.UNCLEAN_ELECTION));
+    }
+
+    /** A request is not a setting: after its fault has ended, it accounts only for the first unclean election. */
+    private boolean isResultOf(RecordedFault request, Election election) {
+        return request.beginIndex() < election.observedEvent()
+                && (election.observedEvent() < request.endEventOrNever()
+                        || timeline.elections().stream()
+                                .noneMatch(earlier -> earlier.unclean()
+                                        && earlier.observedEvent() > request.beginIndex()
+                                        && earlier.observedEvent() < election.observedEvent()));
+    }
+
+    private Ruling allCopiesLost(int leader, Election election) {
+        long returnedEvent = lostData(leader, election).orElseThrow().endEventOrNever();
+        Set<Integer> lost = new TreeSet<>();
+        Set<Integer> failed = new TreeSet<>();
+        for (int node : timeline.replicas()) {
+            lostData(node, election).ifPresent(fault -> lost.add(node));
+            if (lost.contains(node) || crashed(node, election, returnedEvent)) {
+                failed.add(node);
+            }
+        }
+        List<Integer> isr = election.isrBefore();
+        boolean shrankUnobserved = !timeline.isComplete() && (election.afterOffline() || election.afterMissedEpochs());
+        boolean noOtherCandidate = failed.containsAll(election.elrBefore())
+                && (lost.containsAll(isr) || (isr.contains(leader) && (failed.containsAll(isr) || shrankUnobserved)));
+        if (!noOtherCandidate || failed.size() < failuresNeeded()) {
+            return Ruling.FORBIDDEN;
+        }
+        String data = "the data on " + lost.stream().map(node -> "broker-" + node).collect(Collectors.joining(", ")) + " was deleted or corrupted";
+        if (lost.size() >= minInsyncReplicas()) {
+            return Ruling.permitted("min-insync-replicas=" + minInsyncReplicas() + ": " + data);
+        }
+        return Ruling.permitted((contract.eligibleLeaderReplicas()
+                        ? "all eligible replicas crashed, so the last known leader was elected (KIP-966): "
+                        : "eligible-leader-replicas=false, so the last ISR member holds the only guaranteed copy (KIP-966): ")
+                + data);
+    }
+
+    /** Rules on the possibility that a replica with a lost disk led in an epoch that was not observed. */
+    private Ruling missedLeader(Election election) {
+        boolean possible = election.afterMissedEpochs()
+                && timeline.replicas().stream()
+                        .anyMatch(node -> lostData(node, election).filter(fault -> fault.endEventOrNever() < election.observedEvent()).isPresent()
+                                && allCopiesLost(node, election).isPermitted());
+        return possible
+                ? Ruling.undecided("a replica that lost data may have led in an epoch that was not observed: " + election.describe())
+                : Ruling.FORBIDDEN;
+    }
+
+    private Ruling unobserved(Election election) {
+        boolean unclean = contract.replicationFactor() > 1 && (contract.uncleanLeaderElection() || requests().findAny().isPresent());
+        Set<Integer> lost = affectedNodes(election, Effect.DATA_LOSS, Effect.CORRUPTION);
+        Set<Integer> failed = affectedNodes(election, Effect.DATA_LOSS, Effect.CORRUPTION, Effect.CRASH);
+        boolean disks = !lost.isEmpty() && failed.size() >= failuresNeeded();
+        if (!unclean && !disks) {
+            return Ruling.FORBIDDEN;
+        }
+        return Ruling.undecided((unclean ? "an unclean election" : "the election of a replica that lost data")
+                + " would explain it, and the history does not record who led " + timeline.name());
+    }
+
+    private Set<Integer> affectedNodes(Election unobserved, Effect... effects) {
+        return nodes.faults().stream()
+                .flatMap(fault -> Arrays.stream(effects).flatMap(effect -> fault.effects().nodes(effect).stream())
+                        .filter(node -> timeline.replicas().isEmpty()
+                                || (timeline.replicas().contains(node) && !recovered(node, fault, unobserved))))
+                .collect(Collectors.toSet());
+    }
+
+    private int minInsyncReplicas() {
+        return Math.min(contract.minInsyncReplicas(), contract.replicationFactor());
+    }
+
+    private int failuresNeeded() {
+        return contract.eligibleLeaderReplicas() ? minInsyncReplicas() : 1;
+    }
+
+    /** Returns the last fault that removed data from a node, unless the node had recovered from it before the election. */
+    Optional<RecordedFault> lostData(int node, Election election) {
+        return nodes.faultsOn(node, Effect.DATA_LOSS, Effect.CORRUPTION, Effect.CRASH).stream()
+                .filter(fault -> fault.beginIndex() < election.observedEvent())
+                .filter(fault -> fault.effects().on(node, Effect.DATA_LOSS, Effect.CORRUPTION) || mayStillBeCorrupt(node, fault))
+                .reduce((earlier, later) -> later)
+                .filter(fault -> !recovered(node, fault, election));
+    }
+
+    /**
+     * A broker may restart with a corrupt segment unnoticed, and cut it off only in the log recovery after a later crash
+     * ({@code LogSegment.recover}). A successful read of the replica rules that out.
+     */
+    private boolean mayStillBeCorrupt(int node, RecordedFault crash) {
+        return nodes.faultsOn(node, Effect.CORRUPTION).stream()
+                .anyMatch(corruption -> corruption.beginIndex() < crash.beginIndex()
+                        && !history.wasReplicaReadFully(timeline.name(), node, corruption.endEventOrNever(), crash.beginIndex()));
+    }
+
+    private boolean crashed(int node, Election election, long beforeEvent) {
+        return nodes.faultsOn(node, Effect.CRASH).stream()
+                .anyMatch(fault -> fault.beginIndex() < Math.min(beforeEvent, election.observedEvent()) && !recovered(node, fault, election));
+    }
+
+    /** A node has recovered from a fault once it has rejoined the ISR, or once its own log has become the leader's. */
+    private boolean recovered(int node, RecordedFault fault, Election election) {
+        long endEvent = fault.endEventOrNever();
+        return timeline.rejoinedAfter(node, endEvent) < election.observedEvent()
+                || timeline.elections().stream()
+                        .anyMatch(earlier -> earlier.to() == node
+                                && earlier.observedEvent() >= endEvent
+                                && earlier.observedEvent() < election.observedEvent());
+    }
+}

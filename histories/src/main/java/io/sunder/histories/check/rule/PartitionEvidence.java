@@ -1,0 +1,86 @@
+package io.sunder.histories.check.rule;
+
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionIndex;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.NodeTimeline;
+import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.Contract.Acks;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.verdict.Findings.RecordValue;
+import java.util.Optional;
+
+/**
+ * Everything that a history shows about one partition.
+ *
+ * @param finalRead the final read, if it was complete
+ */
+public record PartitionEvidence(
+        HistoryIndex history, PartitionIndex index, Contract contract, PartitionTimeline timeline, Optional<PartitionFinalRead> finalRead) {
+    /** Returns the evidence for the partition with the given id. */
+    public static PartitionEvidence of(HistoryIndex history, int partition) {
+        PartitionIndex index = history.partition(partition);
+        return new PartitionEvidence(
+                history,
+                index,
+                history.contract(index.name()),
+                history.cluster().partition(index.name()),
+                history.finalRead(partition).filter(PartitionFinalRead::complete));
+    }
+
+    public Records records() {
+        return index.records();
+    }
+
+    public NodeTimeline nodes() {
+        return history.cluster().nodes();
+    }
+
+    /** Returns the acks setting of a record's send. Transactions require idempotence, and therefore acks=all. */
+    public Acks acks(int row) {
+        return records().inTransaction(row) ? Acks.ALL : records().acks(row, contract.acks());
+    }
+
+    /**
+     * Returns the index of the first event that shows this very record committed: its first read, or its acknowledgement
+     * with acks=all. Returns {@link EventIndex#NEVER} if there is none.
+     */
+    public long committedEvent(int row) {
+        Records records = records();
+        long read = records.wasRead(row) ? records.firstRead(row) : EventIndex.NEVER;
+        return records.isAcknowledgedOccurrence(row) && acks(row) == Acks.ALL ? Math.min(read, records.completed(row)) : read;
+    }
+
+    /** Returns whether the complete final read found the record at its offset. */
+    public boolean survived(int row) {
+        Records records = records();
+        long offset = records.offset(row);
+        if (finalRead.isEmpty() || offset == Event.UNKNOWN_OFFSET || offset >= finalRead.get().targetOffset()) {
+            return false;
+        }
+        // Another consumer may still return a truncated record that it had fetched long before.
+        long startEvent = finalRead.get().requestEvent();
+        return records.lastRead(row) > startEvent
+                && (!records.conflicting(row)
+                        || records.rowsAt(offset).intStream().allMatch(other -> other == row || records.lastRead(other) < startEvent));
+    }
+
+    /** Returns whether the log can have offsets that no consumer sees, or that belong to unrecorded sends. */
+    public boolean mayHaveInvisibleOffsets() {
+        return index.hasTransactions() || !history.recordsSends();
+    }
+
+    /** Returns {@code min.insync.replicas} as the leader applies it ({@code Partition.effectiveMinIsr}). */
+    public int minInsyncReplicas() {
+        return Math.min(contract.minInsyncReplicas(), contract.replicationFactor());
+    }
+
+    /** Returns a record's value for a message. */
+    public RecordValue value(int row) {
+        long id = records().value(row);
+        return new RecordValue(history.values().text(id), history.values().isInteger(id));
+    }
+}

@@ -1,0 +1,19 @@
+package io.sunder.histories.check.rule;
+
+/** The rules for one partition. They share one committed prefix and one list of truncations. Not thread-safe. */
+public record PartitionRules(
+        Losses losses, EndOffsetBounds endOffsets, Cleanup cleanup, Retries retries, CommittedOffsets commits, ReplicaCopies copies) {
+    /** Creates the rules. They derive what they need on first use. */
+    public static PartitionRules of(PartitionEvidence partition) {
+        CommittedPrefix prefix = new CommittedPrefix(partition);
+        DeposedLeaders deposed = new DeposedLeaders(partition, prefix);
+        Losses losses = new Losses(partition, prefix, new Truncations(partition, prefix, deposed));
+        return new PartitionRules(
+                losses,
+                new EndOffsetBounds(partition, prefix, deposed, losses),
+                new Cleanup(partition),
+                new Retries(partition),
+                new CommittedOffsets(partition),
+                new ReplicaCopies(partition));
+    }
+}

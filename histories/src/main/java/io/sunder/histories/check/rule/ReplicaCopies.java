@@ -1,0 +1,68 @@
+package io.sunder.histories.check.rule;
+
+import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.check.timeline.Precision;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the replicas that can have had a record when it was committed. */
+public final class ReplicaCopies {
+    private final PartitionEvidence partition;
+    private final PartitionTimeline timeline;
+    private @Nullable Map<Integer, NavigableMap<Long, ReplicaReport>> polls;
+
+    ReplicaCopies(PartitionEvidence partition) {
+        this.partition = partition;
+        this.timeline = partition.timeline();
+    }
+
+    /** Returns the replicas that the history does not rule out as in-sync holders of a record at the given event. */
+    public List<Integer> possibleHolders(int row, long committedEvent) {
+        long sentEvent = partition.records().invoked(row);
+        long offset = partition.records().offset(row);
+        return timeline.replicas().stream()
+                .filter(node -> !partition.nodes().wasStopped(node, sentEvent, committedEvent))
+                .filter(node -> !wasPolledWithout(node, offset, sentEvent, committedEvent))
+                .filter(node -> !wasOutsideIsr(node, sentEvent, committedEvent))
+                .toList();
+    }
+
+    /** A replica that had a committed record keeps it, unless it loses its log or follows a lossy leader. */
+    private boolean wasPolledWithout(int node, long offset, long sentEvent, long committedEvent) {
+        if (polls == null) {
+            polls = new HashMap<>();
+            for (ReplicaReport report : timeline.replicaReports()) {
+                if (report.isPolled()) {
+                    polls.computeIfAbsent(report.broker(), unused -> new TreeMap<>()).putIfAbsent(report.asOfEvent(), report);
+                }
+            }
+        }
+        Map.Entry<Long, ReplicaReport> next = polls.getOrDefault(node, Collections.emptyNavigableMap()).higherEntry(committedEvent);
+        if (next == null || next.getValue().logEnd() > offset) {
+            return false;
+        }
+        long polledEvent = next.getValue().event();
+        return !timeline.mayHaveLostLog(node, sentEvent, polledEvent)
+                && timeline.elections().stream()
+                        .noneMatch(election -> election.earliestEvent() <= polledEvent && election.observedEvent() > sentEvent);
+    }
+
+    /**
+     * A leader learns of a smaller ISR after the controller, and of a larger one before its own metadata. So only an exact
+     * history proves by its ISR alone whom the leader counted.
+     */
+    private boolean wasOutsideIsr(int node, long sentEvent, long committedEvent) {
+        return partition.history().cluster().precision() == Precision.EXACT
+                && timeline.phases().stream()
+                        .anyMatch(phase -> phase.observedEvent() < sentEvent
+                                && committedEvent < phase.confirmedEvent()
+                                && !phase.state().isr().isEmpty()
+                                && !phase.hasInIsr(node));
+    }
+}

@@ -1,0 +1,79 @@
+package io.sunder.histories.check.rule;
+
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.Event;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Rules on the duplicates and reorderings that a producer's retries can cause. */
+public final class Retries {
+    private final PartitionEvidence partition;
+    private final Records records;
+    private @Nullable Map<Long, NavigableSet<Integer>> abandonedSends;
+
+    Retries(PartitionEvidence partition) {
+        this.partition = partition;
+        this.records = partition.records();
+    }
+
+    /**
+     * Rules on a value that was written twice. Idempotence no longer holds once a producer gives up on a record (Javadoc of
+     * {@code KafkaProducer}): it bumps its epoch, and resends the later in-flight records as new ones (KAFKA-14034).
+     *
+     * @param row the value's original row
+     * @param detectedEvent index of the event that reveals the second copy
+     */
+    public Ruling duplicate(int row, long detectedEvent) {
+        return retried("a retry may write a record twice").or(() -> earlierAbandonedSend(row, detectedEvent)
+                .map(earlier -> Ruling.permitted("its producer gave up on value " + partition.value(earlier) + " ("
+                        + partition.history().times().describe(records.completed(earlier))
+                        + "), and may resend the records that were in flight after it (KAFKA-14034)"))
+                .orElse(Ruling.FORBIDDEN));
+    }
+
+    /** Rules on a record that was written after a record that its producer sent later. */
+    public Ruling overtaken(int row) {
+        return retried("a retry may be written after later sends").or(() -> Ruling.permittedIf(
+                !records.acked(row) && !partition.contract().idempotence(),
+                "idempotence=false: a request that timed out may arrive after later ones"));
+    }
+
+    private Ruling retried(String effect) {
+        Contract contract = partition.contract();
+        return Ruling.permittedIf(!contract.idempotence() && contract.retries(), "idempotence=false: " + effect);
+    }
+
+    /** Returns an earlier record of the same producer that completed with an error while this record was in flight. */
+    private Optional<Integer> earlierAbandonedSend(int row, long detectedEvent) {
+        long untilEvent = records.completed(row) == Records.NONE ? detectedEvent : Math.min(detectedEvent, records.completed(row));
+        // A producer completes the sends to one partition in order, so the search can stop at the first that is too old.
+        return abandonedSends()
+                .getOrDefault(partition.index().sendAttributes().producer(row), Collections.emptyNavigableSet())
+                .headSet(row, false)
+                .descendingSet()
+                .stream()
+                .takeWhile(earlier -> records.completed(earlier) > records.invoked(row))
+                .filter(earlier -> records.completed(earlier) < untilEvent)
+                .findFirst();
+    }
+
+    /** Returns the rows of the sends that completed with an error, by producer. Computed lazily: duplicates are rare. */
+    private Map<Long, NavigableSet<Integer>> abandonedSends() {
+        if (abandonedSends == null) {
+            abandonedSends = new HashMap<>();
+            for (int row = 0; row < records.size(); row++) {
+                long producer = partition.index().sendAttributes().producer(row);
+                if (producer != Event.UNKNOWN_PRODUCER && !records.acked(row) && records.completed(row) != Records.NONE) {
+                    abandonedSends.computeIfAbsent(producer, none -> new TreeSet<>()).add(row);
+                }
+            }
+        }
+        return abandonedSends;
+    }
+}

@@ -1,0 +1,115 @@
+package io.sunder.histories.check.rule;
+
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.Event;
+import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
+import it.unimi.dsi.fastutil.ints.IntArrayList;
+import it.unimi.dsi.fastutil.ints.IntList;
+import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
+
+/**
+ * Decides whether an open transaction may have held back an end offset. Under read_committed, the end offset is the
+ * last stable offset: the first offset of the oldest open transaction in the partition (Javadoc of
+ * {@code KafkaConsumer.endOffsets}). A transaction stays open until its marker is written, and there is no deadline for
+ * that: the coordinator acknowledges a commit before it sends the markers, and an abort that never reached the
+ * coordinator takes {@code transaction.timeout.ms} or longer. A transaction is known to be closed only once an offset
+ * beyond its first record was read or was below an end offset.
+ */
+final class StableOffsets {
+
+
+    private final PartitionEvidence partition;
+    private final Records records;
+    private final Transactions transactions;
+    /** Transactional records with unknown offsets, in send order. */
+    private final IntArrayList withoutOffset = new IntArrayList();
+    /** For each position in {@link #withoutOffset}, the record up to that position whose transaction ended last. */
+    private final IntArrayList openLongest = new IntArrayList();
+    /**
+     * Transactional records by offset, including offsets returned to transactions that aborted or have an unknown
+     * outcome.
+     */
+    private final Long2IntOpenHashMap rowByOffset = new Long2IntOpenHashMap();
+
+    /** The smallest offset of each transaction in this partition. */
+    private final Int2LongOpenHashMap firstOffsets = new Int2LongOpenHashMap(0);
+
+    StableOffsets(PartitionEvidence partition) {
+        this.partition = partition;
+        this.records = partition.records();
+        this.transactions = partition.history().transactions();
+        rowByOffset.defaultReturnValue(Records.NONE);
+        firstOffsets.defaultReturnValue(Event.UNKNOWN_OFFSET);
+        for (int row = 0; records.hasOperations() && row < records.size(); row++) {
+            if (records.inTransaction(row)) {
+                long offset = records.offset(row);
+                place(row, offset == Event.UNKNOWN_OFFSET ? records.claimedOffset(row) : offset);
+            }
+        }
+    }
+
+    private void place(int row, long offset) {
+        if (offset != Event.UNKNOWN_OFFSET) {
+            rowByOffset.put(offset, row);
+            long first = firstOffsets.get(records.operation(row));
+            if (first == Event.UNKNOWN_OFFSET || offset < first) {
+                firstOffsets.put(records.operation(row), offset);
+            }
+            return;
+        }
+        withoutOffset.add(row);
+        int before = openLongest.isEmpty() ? row : openLongest.getInt(openLongest.size() - 1);
+        openLongest.add(end(row) > end(before) ? row : before);
+    }
+
+    private long end(int row) {
+        int transaction = records.operation(row);
+        return transactions.unknown(transaction) ? Long.MAX_VALUE : transactions.completed(transaction);
+    }
+
+    /** Rules on whether a transaction may have started at an offset, with a record that was sent by the given event. */
+    Ruling mayHoldBack(long endOffset, long sentByEvent) {
+        IntList rowsAtEnd = records.rowsAt(endOffset);
+        if (rowByOffset.containsKey(endOffset)) {
+            int row = rowByOffset.get(endOffset);
+            boolean first = firstOffsets.get(records.operation(row)) == endOffset && records.invoked(row) <= sentByEvent;
+            return first ? clause(row) : Ruling.FORBIDDEN;
+        }
+        if (rowsAtEnd.intStream().anyMatch(row -> partition.committedEvent(row) != EventIndex.NEVER)) {
+            return Ruling.FORBIDDEN;
+        }
+        if (!partition.history().expectations().complete()) {
+            return Ruling.permitted("isolation=read_committed: a transaction omitted from the slice may have held back the end offset");
+        }
+        int sent = sentBy(sentByEvent);
+        int candidate = sent == 0 ? Records.NONE : openLongest.getInt(sent - 1);
+        return sent > 0 && end(candidate) > sentBefore(endOffset) ? clause(candidate) : Ruling.FORBIDDEN;
+    }
+
+    /** Returns the invocation index of the last record below an offset. A transaction that ended earlier wrote nothing after it. */
+    private long sentBefore(long endOffset) {
+        return records.rowsBelow(endOffset).intStream().mapToLong(records::invoked).min().orElse(EventIndex.NONE);
+    }
+
+    /** Returns the number of records with unknown offsets that were sent by the given event. */
+    private int sentBy(long event) {
+        int low = 0;
+        int high = withoutOffset.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (records.invoked(withoutOffset.getInt(middle)) <= event) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    private Ruling clause(int row) {
+        return Ruling.permitted("isolation=read_committed: the transaction of value " + partition.value(row) + " of process "
+                + records.process(row) + " may have held back the end offset");
+    }
+}

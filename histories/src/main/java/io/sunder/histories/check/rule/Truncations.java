@@ -1,0 +1,133 @@
+package io.sunder.histories.check.rule;
+
+import io.sunder.histories.check.index.PartitionIndex;
+import io.sunder.histories.check.rule.LossyElections.Loss;
+import io.sunder.histories.check.timeline.Election;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.PartitionTimeline;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the truncations of a partition from its elections. Each is bounded and justified once, on first use. */
+final class Truncations {
+    private final PartitionEvidence partition;
+    private final PartitionTimeline timeline;
+    private final CommittedPrefix prefix;
+    private final DeposedLeaders deposed;
+    private final LossyElections lossy;
+    private @Nullable List<Optional<Loss>> losses;
+    private @Nullable List<Truncation> all;
+    private @Nullable List<Truncation> lossyOnly;
+
+    Truncations(PartitionEvidence partition, CommittedPrefix prefix, DeposedLeaders deposed) {
+        this.partition = partition;
+        this.timeline = partition.timeline();
+        this.prefix = prefix;
+        this.deposed = deposed;
+        this.lossy = new LossyElections(partition.history(), timeline);
+    }
+
+    /** Returns one truncation for each election, in order. */
+    List<Truncation> all() {
+        if (all == null) {
+            all = IntStream.range(0, timeline.elections().size()).mapToObj(this::derive).toList();
+        }
+        return all;
+    }
+
+    /** Returns the truncations that may legally have removed committed data. Most histories have none. */
+    List<Truncation> lossy() {
+        if (lossyOnly == null) {
+            boolean any = IntStream.range(0, timeline.elections().size()).anyMatch(this::isLossy);
+            lossyOnly = any ? all().stream().filter(Truncation::isLossy).toList() : List.of();
+        }
+        return lossyOnly;
+    }
+
+    private Optional<Loss> loss(int position) {
+        if (losses == null) {
+            losses = timeline.elections().stream().map(lossy::of).toList();
+        }
+        return losses.get(position);
+    }
+
+    private boolean isLossy(int position) {
+        return loss(position).filter(loss -> !loss.ruling().isForbidden()).isPresent();
+    }
+
+    private Truncation derive(int position) {
+        Election election = timeline.elections().get(position);
+        int count = timeline.elections().size();
+        boolean reversible = IntStream.range(position + 1, count).anyMatch(later -> mayRestore(later, position));
+        boolean restores = IntStream.range(0, position).anyMatch(earlier -> mayRestore(position, earlier));
+        long fromOffset = reversible || restores ? 0 : prefix.survivingEndOffset(election.earliestEvent());
+        if (!reversible && !restores && followedPreviousLeader(position)) {
+            fromOffset = Math.max(fromOffset, endOfEarlierEpochs(election));
+        }
+        return new Truncation(
+                election,
+                deposed.steppedDownBy(election),
+                fromOffset,
+                uncommitted(election),
+                loss(position).map(Loss::ruling).orElse(Ruling.FORBIDDEN),
+                loss(position).map(Loss::inSyncUntilEvent).orElse(EventIndex.NEVER),
+                reversible);
+    }
+
+    /** Returns whether the leader of a lossy election may still have had the log that an earlier one discarded. */
+    private boolean mayRestore(int position, int earlierPosition) {
+        Election election = timeline.elections().get(position);
+        Election earlier = timeline.elections().get(earlierPosition);
+        return isLossy(position)
+                && isLossy(earlierPosition)
+                && (election.afterMissedEpochs()
+                        || timeline.since(earlier)
+                                .noneMatch(phase -> phase.observedEvent() < election.observedEvent() && phase.hasInIsr(election.to())));
+    }
+
+    /** Returns whether the new leader's log was a prefix of the previous leader's, and not a branch of an older one. */
+    private boolean followedPreviousLeader(int position) {
+        Election election = timeline.elections().get(position);
+        return !election.afterMissedEpochs()
+                && (position == 0 || deposed.fetchedBy(election.to(), timeline.elections().get(position - 1)) < election.earliestEvent());
+    }
+
+    /** Returns the end of the records of earlier epochs in the final read, or 0 if it records no epochs. */
+    private long endOfEarlierEpochs(Election election) {
+        int epoch = election.after().epoch();
+        List<PartitionIndex.EpochStart> starts = partition.finalRead().stream()
+                .flatMap(read -> partition.index().epochStarts().stream()
+                        .filter(start -> start.process() == read.process() && start.event() > read.requestEvent()))
+                .toList();
+        if (starts.isEmpty() || starts.get(0).epoch() >= epoch) {
+            return 0;
+        }
+        long nextOffset = starts.stream()
+                .filter(start -> start.epoch() >= epoch)
+                .mapToLong(PartitionIndex.EpochStart::offset)
+                .min()
+                .orElse(partition.finalRead().orElseThrow().reached());
+        return partition.records().rowsBelow(nextOffset).intStream()
+                .filter(partition::survived)
+                .mapToLong(row -> partition.records().offset(row) + 1)
+                .findAny()
+                .orElse(0);
+    }
+
+    /** With acks=1, a record is safe only while its leader stays leader and keeps its disk ({@code ProducerConfig}). */
+    private Ruling uncommitted(Election election) {
+        if (!election.wasObserved()) {
+            boolean possible = partition.contract().replicationFactor() > 1 || lossy.of(election).isPresent();
+            return possible
+                    ? Ruling.undecided("acks=1: an election would explain it, and the history does not record who led " + timeline.name())
+                    : Ruling.FORBIDDEN;
+        }
+        return election.changesLeader()
+                ? Ruling.permitted("acks=1: " + election.describe())
+                : lossy.lostData(election.to(), election)
+                        .map(fault -> Ruling.permitted("acks=1: fault " + fault.describe() + " destroyed data on the leader's disk"))
+                        .orElse(Ruling.FORBIDDEN);
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The model of what Kafka guarantees. For each partition it derives the committed prefix and the possible truncations
+ * from the index and the timeline. Each rule returns a {@code Ruling}: forbidden, permitted or undecided.
+ *
+ * <p>Rules compare event indexes and offsets. They use time only where a Kafka setting is a time.
+ */
+@org.jspecify.annotations.NullMarked
+package io.sunder.histories.check.rule;

@@ -1,0 +1,142 @@
+package io.sunder.histories.check.timeline;
+
+import io.sunder.histories.history.Event;
+import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.LegacyNames;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Collects the events of the nemesis and the observer, and builds the timelines of the nodes and partitions from them.
+ * The events are specified in {@code docs/reference/history-format.md}. Timelines are available once all events have
+ * been added; they can then be read from several threads.
+ */
+public final class ClusterTimeline {
+    /**
+     * Recorders that did not write {@code as-of} yet built each row from responses to requests that were sent up to
+     * this many rows earlier.
+     */
+    private static final int LEGACY_LAG_ROWS = 8;
+
+    private final Faults faults = new Faults();
+    private final NodeIncarnations incarnations = new NodeIncarnations();
+    private final ReplicaTimeline replicas = new ReplicaTimeline();
+    private final Map<String, ObservedPartition> observed = new TreeMap<>();
+    private final Map<String, PartitionTimeline> partitions = new ConcurrentHashMap<>();
+    private final ArrayDeque<Long> recentRows = new ArrayDeque<>();
+    private Precision precision = Precision.EXACT;
+    private @Nullable NodeTimeline nodes;
+
+    public void onHeader(HistoryHeader header) {
+        precision = Precision.of(header);
+    }
+
+    /** Adds an event of the observer. */
+    public void onObserved(Event event) {
+        if (event.f().equals("node")) {
+            incarnations.onEvent(event);
+            return;
+        }
+        replicas.onEvent(event, precision);
+        boolean ofController = event.isFromController();
+        boolean hasStates = false;
+        for (Map.Entry<String, JsonNode> field : event.partitions().properties()) {
+            JsonNode entry = field.getValue();
+            if (entry.path("exists").isBoolean() && !entry.path("exists").asBoolean()) {
+                observedPartition(field.getKey()).deleted(event.index());
+            } else if (entry.has("leader")) {
+                observedPartition(field.getKey()).add(observation(entry, event, ofController), ofController);
+                hasStates = true;
+            }
+        }
+        if (hasStates && !ofController) {
+            recentRows.addLast(event.index());
+            if (recentRows.size() > LEGACY_LAG_ROWS) {
+                recentRows.removeFirst();
+            }
+        }
+    }
+
+    private ObservedPartition observedPartition(String name) {
+        return observed.computeIfAbsent(name, unused -> new ObservedPartition());
+    }
+
+    private Observation observation(JsonNode entry, Event event, boolean ofController) {
+        long defaultAsOf = event.index();
+        if (precision == Precision.LAGGING) {
+            defaultAsOf = ofController || recentRows.size() < LEGACY_LAG_ROWS ? EventIndex.NONE : recentRows.getFirst();
+        }
+        return new Observation(
+                new PartitionState(
+                        Math.max(PartitionState.NO_LEADER, integer(entry.path("leader"))),
+                        integer(entry.path("epoch")),
+                        integers(entry.path("isr")),
+                        integers(entry.path("elr"))),
+                integers(LegacyNames.HISTORY.field(entry, "reported-by")),
+                entry.path("topic-id").asString(""),
+                event.index(),
+                event.time(),
+                Math.min(event.index(), entry.path("as-of").asLong(defaultAsOf)), entry.path("gap").asBoolean(false));
+    }
+
+    private static int integer(JsonNode node) {
+        return node.isIntegralNumber() && node.canConvertToInt() ? node.asInt() : -1;
+    }
+
+    private static List<Integer> integers(JsonNode node) {
+        return node.isArray() ? node.valueStream().map(ClusterTimeline::integer).filter(id -> id >= 0).toList() : List.of();
+    }
+
+    public Precision precision() {
+        return precision;
+    }
+
+    public Faults faults() {
+        return faults;
+    }
+
+    public NodeIncarnations incarnations() {
+        return incarnations;
+    }
+
+    public ReplicaTimeline replicas() {
+        return replicas;
+    }
+
+    public synchronized NodeTimeline nodes() {
+        if (nodes == null) {
+            nodes = new NodeTimeline(faults.all(), incarnations, precision);
+        }
+        return nodes;
+    }
+
+    /** Returns the timeline of a partition. If it was not observed, its only election is an unobserved one. */
+    public PartitionTimeline partition(String name) {
+        return partitions.computeIfAbsent(
+                name,
+                unused -> new PartitionTimeline(
+                        name,
+                        observed.getOrDefault(name, new ObservedPartition()),
+                        replicas.inEventOrder(name),
+                        nodes(),
+                        precision));
+    }
+
+    /** Returns the observed partitions of a topic, sorted by name. */
+    public List<String> partitionsOf(String topic) {
+        return observed.keySet().stream().filter(name -> name.startsWith(topic + "-")).toList();
+    }
+
+    /** Returns the partitions that were deleted or have a forked epoch. They must be checked even if no client used them. */
+    public List<String> anomalousPartitions() {
+        return observed.entrySet().stream()
+                .filter(entry -> !entry.getValue().forks().isEmpty() || entry.getValue().deletedEvent().isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

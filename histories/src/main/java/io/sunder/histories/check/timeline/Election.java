@@ -1,0 +1,60 @@
+package io.sunder.histories.check.timeline;
+
+import java.util.List;
+
+/**
+ * A replica becomes the leader of a partition. All other replicas then truncate their logs to match it (KIP-101).
+ *
+ * @param from the previous leader, or {@link PartitionState#NO_LEADER} if it is unknown
+ * @param to the new leader, which may be the previous one, or {@link PartitionState#NO_LEADER} if it is unknown
+ * @param earliestEvent all events below this index preceded the new leader's first action
+ * @param observedEvent index of the event that reported the election, or {@link EventIndex#NEVER} if the history
+ *     only leaves room for one
+ * @param observedNanos time of that event
+ * @param isrBefore the last ISR before the election that was not empty
+ * @param elrBefore the eligible leader replicas before the election, if they were observed
+ * @param after the first state after the election
+ * @param afterOffline whether the partition was observed without a leader before the election
+ * @param afterMissedEpochs whether epochs were not observed, so that there may have been other leaders in between
+ */
+public record Election(
+        int from,
+        int to,
+        long earliestEvent,
+        long observedEvent,
+        long observedNanos,
+        List<Integer> isrBefore,
+        List<Integer> elrBefore,
+        PartitionState after,
+        boolean afterOffline,
+        boolean afterMissedEpochs) {
+    /** Returns any number of elections that may have taken place from an event on, without being observed. */
+    static Election unobserved(long earliestEvent) {
+        int unknown = PartitionState.NO_LEADER;
+        PartitionState after = new PartitionState(unknown, -1, List.of(), List.of());
+        return new Election(unknown, unknown, earliestEvent, EventIndex.NEVER, 0, List.of(), List.of(), after, false, true);
+    }
+
+    public boolean wasObserved() {
+        return observedEvent != EventIndex.NEVER;
+    }
+
+    /** Returns whether another replica than the previous leader may have led. */
+    public boolean changesLeader() {
+        return from != to || afterMissedEpochs;
+    }
+
+    /** Returns whether the new leader was observed to be neither in the ISR nor an eligible leader replica. */
+    public boolean unclean() {
+        return !isrBefore.isEmpty() && !isrBefore.contains(to) && !elrBefore.contains(to);
+    }
+
+    /** Describes an observed election, for example {@code leader 1 changed to 2 at 12.400 s}. */
+    public String describe() {
+        String leaders = "leader " + from + " changed to " + to;
+        if (from == to) {
+            leaders = afterMissedEpochs ? "leader " + to + " was elected again after unobserved epochs" : "leader " + to + " was elected again";
+        }
+        return leaders + (unclean() ? " (outside the ISR " + isrBefore + ")" : "") + " at " + EventTimes.seconds(observedNanos);
+    }
+}

@@ -1,0 +1,80 @@
+package io.sunder.histories.check.timeline;
+
+import it.unimi.dsi.fastutil.longs.LongArrayList;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+
+/**
+ * Maps event indexes to times without storing every time. All times of a small history are stored. For a large one,
+ * every 64th event and one event in every 20 ms are stored, and the others are interpolated. The result is accurate to
+ * 20 ms, and is used only for explanations, for progress, and for settings that are times.
+ */
+public final class EventTimes {
+    private static final int EXACT_EVENTS = 4096;
+    private static final int STEP = 64;
+    private static final long MAX_SAMPLE_INTERVAL_NANOS = 20_000_000;
+
+    private final LongArrayList indexes = new LongArrayList();
+    private final LongArrayList times = new LongArrayList();
+    private long events;
+    private long lastTime;
+
+    public void add(long index, long time) {
+        if (events < EXACT_EVENTS
+                || events % STEP == 0
+                || time - times.getLong(times.size() - 1) > MAX_SAMPLE_INTERVAL_NANOS) {
+            indexes.add(index);
+            times.add(time);
+        }
+        events++;
+        lastTime = time;
+    }
+
+    /** Returns the time of the last event in nanoseconds since start, or 0 for an empty history. */
+    public long lastTime() {
+        return lastTime;
+    }
+
+    /** Returns the approximate time of an event, in nanoseconds since start. */
+    public long time(long index) {
+        if (indexes.isEmpty()) {
+            return 0;
+        }
+        int found = floor(index);
+        if (found < 0) {
+            return times.getLong(0);
+        }
+        long base = times.getLong(found);
+        if (found + 1 == indexes.size() || indexes.getLong(found) == index) {
+            return indexes.getLong(found) == index ? base : lastTime;
+        }
+        double share =
+                (double) (index - indexes.getLong(found)) / (indexes.getLong(found + 1) - indexes.getLong(found));
+        return base + (long) (share * Math.min(MAX_SAMPLE_INTERVAL_NANOS, times.getLong(found + 1) - base));
+    }
+
+    /** Returns the position of the last sample at or before an event index, or -1 if there is none. */
+    private int floor(long index) {
+        int low = 0;
+        int high = indexes.size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            if (indexes.getLong(middle) <= index) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return high;
+    }
+
+    /** Formats nanoseconds as seconds with three decimals, for example {@code 12.400 s}. */
+    public static String seconds(long nanos) {
+        return BigDecimal.valueOf(nanos, 9).setScale(3, RoundingMode.HALF_UP).toPlainString() + " s";
+    }
+
+    /** Describes an event, for example {@code event 40 at 3.204 s}. */
+    public String describe(long event) {
+        return "event " + event + " at " + seconds(time(event));
+    }
+}

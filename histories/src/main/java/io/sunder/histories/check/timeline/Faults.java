@@ -1,0 +1,347 @@
+package io.sunder.histories.check.timeline;
+
+import io.sunder.histories.history.Event;
+import io.sunder.histories.history.FaultEffects;
+import io.sunder.histories.history.FaultEffects.Effect;
+import io.sunder.histories.history.LegacyNames;
+import io.sunder.histories.verdict.Verdict.FaultSummary;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Collects the faults of a run from nemesis events of the form
+ * {@code {"id":"f1","targets":["2>1"],"phase":"begin|witness|end", "witness":"81234 bytes swallowed"}}. A witness
+ * counts if it is recorded no later than the fault's end, and the last one wins. An id that begins again after its end
+ * denotes a new fault. An {@code error} on a begin or end event means that injection or healing failed. Events without
+ * an id and a phase, as written by other tools, cannot be paired: they are only counted, and neither prove nor allow
+ * anything.
+ *
+ * <p>Some nemesis events are not faults. {@code recovery}, with {@code {"phase":"note","problems":["..."]}}, lists the
+ * problems that remained before the final read. In the same form, {@code stopped} means that the run was stopped early,
+ * and {@code never-ready} that the cluster did not become ready. {@code harness}, with {@code from} and {@code to},
+ * means that the harness itself was paused.
+ */
+public final class Faults {
+    /**
+     * A fault as recorded by the nemesis.
+     *
+     * @param beginIndex index of the begin event
+     * @param beginTime nanoseconds since start
+     * @param endIndex index of the end event, if the fault was healed
+     * @param endTime nanoseconds since start, if the fault was healed
+     * @param optional whether the run can be valid even if this fault had no effect
+     * @param witness evidence that the fault took effect
+     * @param witnessTime time of the first witness event before the end, in nanoseconds since start
+     * @param effects the fault's effects on nodes and partitions
+     * @param problem why injection or healing failed, if it did
+     * @param witnessEvent index of the first witness event before the end
+     * @param healInvokedEvent all events below this index preceded the heal, if the end event records it
+     */
+    public record RecordedFault(
+            String id,
+            String kind,
+            List<String> targets,
+            long beginIndex,
+            long beginTime,
+            OptionalLong endIndex,
+            OptionalLong endTime,
+            boolean optional,
+            Optional<String> witness,
+            OptionalLong witnessTime,
+            FaultEffects effects,
+            Optional<String> problem,
+OptionalLong witnessEvent,
+OptionalLong healInvokedEvent) {
+        public RecordedFault {
+            targets = List.copyOf(targets);
+        }
+
+        /** Returns the id, kind and targets, for example {@code f1 (kill broker-2)}. */
+        public String describe() {
+            return id + " (" + FaultSummary.describe(kind, targets) + ")";
+        }
+
+        RecordedFault withWitness(String proof, Event event) {
+            return new RecordedFault(
+                    id,
+                    kind,
+                    targets,
+                    beginIndex,
+                    beginTime,
+                    endIndex,
+                    endTime,
+                    optional,
+                    Optional.of(proof),
+                    witnessTime.isPresent() ? witnessTime : OptionalLong.of(event.time()), effects, problem, witnessEvent.isPresent() ? witnessEvent : OptionalLong.of(event.index()), healInvokedEvent);
+        }
+
+        /** Returns the index of the end event, or {@link EventIndex#NEVER} if the fault was not healed. */
+        public long endEventOrNever() {
+            return endIndex.orElse(EventIndex.NEVER);
+        }
+
+        /** Returns whether the fault was active at any point between two events. */
+        public boolean overlaps(long fromEvent, long toEvent) {
+            return beginIndex < toEvent && endEventOrNever() > fromEvent;
+        }
+
+        public FaultSummary summary() {
+            return new FaultSummary(id, kind, targets, beginTime, endTime, optional, witness);
+        }
+
+        /** Returns whether the fault counts as effective. An optional fault does so only if it has a witness. */
+        public boolean tookEffect() {
+            return witness.isPresent() || !optional;
+        }
+
+        /** Returns whether the fault was active at any point between two times, in nanoseconds since start. */
+        public boolean activeBetween(long from, long to) {
+            return beginTime <= to && endTime.orElse(Long.MAX_VALUE) >= from;
+        }
+    }
+
+    /** The {@code f} of the event that reports how the cluster recovered. */
+    private static final String RECOVERY = "recovery";
+
+    private static final String STOPPED = "stopped";
+    private static final String CLIENT = "client";
+
+    private static final String NEVER_READY = "never-ready";
+    /** The {@code f} of the event that reports a pause of the harness. */
+    private static final String HARNESS = "harness";
+
+
+    private final List<RecordedFault> ended = new ArrayList<>();
+    private final Map<String, RecordedFault> active = new LinkedHashMap<>();
+    private final List<String> unmatchedEndErrors = new ArrayList<>();
+    private final Set<Long> failedInCluster = new HashSet<>();
+    private final Map<String, Integer> unpaired = new LinkedHashMap<>();
+    private final List<String> recoveryProblems = new ArrayList<>();
+    private final List<String> stopped = new ArrayList<>();
+    private final List<String> clientProblems = new ArrayList<>();
+    private final List<String> neverReady = new ArrayList<>();
+    private final List<HarnessPause> harnessPauses = new ArrayList<>();
+    private long lastDisruptionEvent = EventIndex.NONE;
+
+    /** A pause of the harness, in nanoseconds since start. The cluster is not responsible for inactivity during it. */
+    public record HarnessPause(long from, long to, String cause) {}
+
+    /** Processes a nemesis event, and returns whether it begins or ends a fault. */
+    public boolean onEvent(Event event) {
+        JsonNode value = event.value().orElse(null);
+        if (value == null || !value.isObject()) {
+            return unpaired(event);
+        }
+        if (event.f().equals(RECOVERY) || event.f().equals(STOPPED)) {
+            strings(value.path("problems")).stream()
+                    .filter(problem -> !problem.isBlank())
+                    .forEach((event.f().equals(STOPPED) ? stopped : recoveryProblems)::add);
+            return false;
+        }
+        if (event.f().equals(CLIENT) && value.has("problems")) {
+            clientProblems.addAll(strings(value.path("problems")));
+            return false;
+        }
+        if (event.f().equals(NEVER_READY)) {
+            neverReady.addAll(strings(value.path("problems")));
+            return false;
+        }
+        if (event.f().equals(HARNESS) && value.path("from").isIntegralNumber()) {
+            harnessPauses.add(new HarnessPause(
+                    value.path("from").asLong(0),
+                    value.path("to").asLong(event.time()),
+                    value.path("by").asString("the harness was paused")));
+            lastDisruptionEvent = event.index();
+            return false;
+        }
+        if (!value.hasNonNull("id") || !value.hasNonNull("phase")) {
+            return unpaired(event);
+        }
+        String id = value.get("id").asString("");
+        switch (value.path("phase").asString("")) {
+            case "begin" -> begin(id, event, value);
+            case "witness" -> {
+                active.computeIfPresent(id, (i, fault) -> fault.withWitness(proof(value), event));
+                return false;
+            }
+            case "end" -> end(id, event, value);
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean unpaired(Event event) {
+        unpaired.merge(event.f(), 1, Integer::sum);
+        return false;
+    }
+
+    private void begin(String id, Event event, JsonNode value) {
+        RecordedFault before = active.remove(id);
+        if (before != null) {
+            ended.add(before); // keep it as a fault that was never healed
+        }
+        RecordedFault started = new RecordedFault(
+                id,
+                event.f(),
+                strings(value.path("targets")),
+                event.index(),
+                event.time(),
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                value.path("optional").asBoolean(false),
+                optionalText(value.path("witness")),
+                OptionalLong.empty(),
+                FaultEffects.of(event.f(), strings(value.path("targets")), LegacyNames.HISTORY.field(value, "effects")),
+                optionalText(value.path("error")), OptionalLong.empty(), OptionalLong.empty());
+        active.put(id, started);
+    }
+
+    private void end(String id, Event event, JsonNode value) {
+        RecordedFault started = active.remove(id);
+        Optional<String> error = optionalText(value.path("error"));
+        if (started == null) {
+            error.ifPresent(text ->
+                    unmatchedEndErrors.add(id + " (" + event.f() + ") failed without having been injected: " + text));
+            return;
+        }
+        if (value.path("error-source").asString("").equals("cluster")) {
+            failedInCluster.add(started.beginIndex());
+        }
+        ended.add(new RecordedFault(
+                id,
+                started.kind(),
+                started.targets().isEmpty() ? strings(value.path("targets")) : started.targets(),
+                started.beginIndex(),
+                started.beginTime(),
+                OptionalLong.of(event.index()),
+                OptionalLong.of(event.time()),
+                started.optional(),
+                optionalText(value.path("witness")).or(started::witness),
+                started.witnessTime(),
+                started.effects(),
+                joinErrors(started.problem(), error), started.witnessEvent(), value.path("heal-invoked").asLongOpt()));
+        if (disruptsClients(started)) {
+lastDisruptionEvent = event.index();
+}
+    }
+
+    /** Returns whether a fault could not be healed because the cluster failed an administrative request. */
+    public boolean healFailedInCluster(RecordedFault fault) {
+        return failedInCluster.contains(fault.beginIndex());
+    }
+    /** Joins the errors of a fault's begin and end events, without repeating identical text. */
+    private static Optional<String> joinErrors(Optional<String> first, Optional<String> second) {
+        if (first.isEmpty() || second.isEmpty() || first.equals(second)) {
+            return first.or(() -> second);
+        }
+        return Optional.of(first.get() + "; " + second.get());
+    }
+
+    /** Returns the text of an optional field, or empty if it is missing or blank. */
+    private static Optional<String> optionalText(JsonNode field) {
+        boolean blank = field.isString() && field.asString().isBlank();
+        if (field.isMissingNode() || field.isNull() || blank) {
+            return Optional.empty();
+        }
+        return Optional.of(field.isString() ? field.asString() : field.toString());
+    }
+
+    /** Returns the {@code witness} field of a witness event, or else all fields other than id, phase and targets. */
+    private static String proof(JsonNode value) {
+        Optional<String> optionalText = optionalText(value.path("witness"));
+        if (optionalText.isPresent()) {
+            return optionalText.get();
+        }
+        List<String> rest = new ArrayList<>();
+        value.properties().forEach(field -> {
+            if (!List.of("id", "phase", "targets", "witness").contains(field.getKey())) {
+                JsonNode content = field.getValue();
+                rest.add(field.getKey() + " " + (content.isString() ? content.asString() : content.toString()));
+            }
+        });
+        return rest.isEmpty() ? "seen" : String.join(", ", rest);
+    }
+
+    /** Reads a list of strings. A single value is accepted as a list of one. */
+    private static List<String> strings(JsonNode found) {
+        List<String> strings = new ArrayList<>();
+        if (found.isArray()) {
+            found.forEach(item -> strings.add(item.isString() ? item.asString() : item.toString()));
+        } else if (found.isValueNode() && !found.isNull()) {
+            strings.add(found.asString());
+        }
+        return strings;
+    }
+
+    /**
+     * Returns the errors of end events that have no matching begin event, each prefixed with the fault's id and kind.
+     */
+    public List<String> unmatchedEndErrors() {
+        return List.copyOf(unmatchedEndErrors);
+    }
+
+    /** Returns the number of nemesis events without an id and a phase, by their {@code f}. */
+    public Map<String, Integer> unpaired() {
+        return Collections.unmodifiableMap(unpaired);
+    }
+
+    /** Returns the problems that the cluster still had before the final read. */
+    public List<String> recoveryProblems() {
+        return List.copyOf(recoveryProblems);
+    }
+
+    /** Returns the failures of external client programs, from {@code client} events in the form of {@code recovery}. */
+    public List<String> clientProblems() {
+        return List.copyOf(clientProblems);
+    }
+
+    /** Returns the reasons why the cluster never became ready. */
+    public List<String> neverReady() {
+        return List.copyOf(neverReady);
+    }
+
+    /** Returns the periods in which the harness was paused. */
+    public List<HarnessPause> harnessPauses() {
+        return List.copyOf(harnessPauses);
+    }
+
+    /** Returns the messages that the run was stopped early, including the faults that had not been injected. */
+    public List<String> stopped() {
+        return List.copyOf(stopped);
+    }
+
+    /**
+     * Returns whether a client may have been disconnected from its group coordinator, or paused, since an event. A group
+     * evicts such members and revokes their partitions. Even a sole member then resumes from the committed offsets.
+     */
+    public boolean clientsDisruptedSince(long event) {
+        return lastDisruptionEvent > event || active.values().stream().anyMatch(Faults::disruptsClients);
+    }
+
+    private static boolean disruptsClients(RecordedFault fault) {
+        return fault.effects().any(Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE) || fault.effects().partitionsClients();
+    }
+
+    /** Returns the index of the last heal: {@link EventIndex#NONE} without faults, {@link EventIndex#NEVER} if one is active. */
+    public long lastHealEvent() {
+        return all().stream().mapToLong(RecordedFault::endEventOrNever).max().orElse(EventIndex.NONE);
+    }
+
+    /** Returns all faults in order of injection. */
+    public List<RecordedFault> all() {
+        List<RecordedFault> all = new ArrayList<>(ended);
+        all.addAll(active.values());
+        all.sort((a, b) -> Long.compare(a.beginIndex(), b.beginIndex()));
+        return all;
+    }
+}

@@ -1,0 +1,24 @@
+package io.sunder.histories.check.timeline;
+
+import java.util.List;
+
+/**
+ * Consecutive reports of one partition state from the same source.
+ *
+ * @param reporters the brokers that reported the state; empty if the history does not name them
+ * @param topicId the topic id, or an empty string
+ * @param event index of the first report
+ * @param timeNanos time of the first report
+ * @param asOfEvent the source still had this state after all events below this index
+ * @param afterGap whether the source may have had other states since its previous report
+ */
+record Observation(
+        PartitionState state, List<Integer> reporters, String topicId, long event, long timeNanos, long asOfEvent, boolean afterGap) {
+    boolean isRepeatedBy(Observation next) {
+        return !next.afterGap && state.equals(next.state) && reporters.equals(next.reporters) && topicId.equals(next.topicId);
+    }
+
+    Observation confirmedAsOf(long laterEvent) {
+        return new Observation(state, reporters, topicId, event, timeNanos, Math.max(asOfEvent, laterEvent), afterGap);
+    }
+}

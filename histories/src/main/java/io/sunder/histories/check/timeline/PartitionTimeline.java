@@ -1,0 +1,177 @@
+package io.sunder.histories.check.timeline;
+
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.history.FaultEffects.Effect;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The leader epochs of one partition, with their leaders, in-sync replicas and eligible leader replicas. */
+public final class PartitionTimeline {
+    private final String name;
+    private final ObservedPartition observed;
+    private final List<ReplicaReport> reports;
+    private final NodeTimeline nodes;
+    private final Precision precision;
+    private final Set<Integer> replicas = new TreeSet<>();
+    private final ReplicaEpochs epochs;
+    private final List<Phase> phases;
+    private final List<Election> elections;
+
+    PartitionTimeline(String name, ObservedPartition observed, List<ReplicaReport> reports, NodeTimeline nodes, Precision precision) {
+        this.name = name;
+        this.observed = observed;
+        this.reports = reports;
+        this.nodes = nodes;
+        this.precision = precision;
+        Stream.concat(observed.fromBrokers().stream(), observed.fromController().stream())
+                .map(Observation::state)
+                .flatMap(state -> Stream.concat(state.isr().stream(), Stream.of(state.leader())))
+                .filter(node -> node >= 0)
+                .forEach(replicas::add);
+        this.epochs = new ReplicaEpochs(observed, reports);
+        this.phases = List.copyOf(Phases.of(observed, epochs, replicas, precision));
+        this.elections = List.copyOf(Elections.of(name, observed, phases, nodes));
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public List<Phase> phases() {
+        return phases;
+    }
+
+    /** Returns the elections in order. The last one may be unobserved. */
+    public List<Election> elections() {
+        return elections;
+    }
+
+    /** Returns the observed elections after which another replica may have led. */
+    public List<Election> leaderChanges() {
+        return elections.stream().filter(election -> election.wasObserved() && election.changesLeader()).toList();
+    }
+
+    /** Returns the nodes that were ever observed as leader or in the ISR. */
+    public Set<Integer> replicas() {
+        return Collections.unmodifiableSet(replicas);
+    }
+
+    /** Returns the observer's reports on the replicas' logs, in event order. */
+    public List<ReplicaReport> replicaReports() {
+        return reports;
+    }
+
+    /** Returns whether the phases come from the controller, so that none is missing. */
+    public boolean isComplete() {
+        return !observed.fromController().isEmpty() && observed.fromController().stream().noneMatch(Observation::afterGap);
+    }
+
+    /** Returns whether a report of a state proves that the state was current at that event. */
+    public boolean isCurrent() {
+        return isComplete() || precision == Precision.EXACT;
+    }
+
+    public List<EpochFork> forks() {
+        return observed.forks();
+    }
+
+    /** Returns the index of the event that reported the topic as deleted, unless it has had a leader since. */
+    public OptionalLong deletedEvent() {
+        return observed.deletedEvent();
+    }
+
+    /** Returns whether the topic may have been deleted and recreated between two events. */
+    public boolean mayHaveBeenRecreated(long fromEvent, long toEvent) {
+        return phases.stream()
+                .anyMatch(phase -> observed.recreatedEvents().contains(phase.observedEvent())
+                        && phase.observedEvent() > fromEvent
+                        && phase.earliestEvent() <= toEvent);
+    }
+
+    /** Returns whether a replica may have lost or deleted its log between two events, because of a fault. */
+    public boolean mayHaveLostLog(int node, long fromEvent, long toEvent) {
+        return nodes.diskFault(node, fromEvent, toEvent).isPresent()
+                || mayHaveBeenRecreated(fromEvent, toEvent)
+                || nodes.faults().stream()
+                        .anyMatch(fault -> fault.effects().on(name, Effect.REASSIGNMENT) && fault.overlaps(fromEvent, toEvent));
+    }
+
+    /** Returns whether a node was certainly in the ISR from one event through another. */
+    public boolean wasInIsr(int node, long fromEvent, long toEvent) {
+        if (phases.isEmpty() || !isCurrent() || phases.get(0).observedEvent() > fromEvent) {
+            return false;
+        }
+        for (int i = 0; i < phases.size(); i++) {
+            Phase phase = phases.get(i);
+            boolean last = i + 1 == phases.size();
+            if (last || phases.get(i + 1).observedEvent() > fromEvent) {
+                if (!phase.hasInIsr(node) || (phase.afterMissedEpochs() && phase.observedEvent() > fromEvent)) {
+                    return false;
+                }
+                if (toEvent < phase.confirmedEvent() || (last && isUndisturbedSinceLastReport(toEvent))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** The last state of an exact history holds until the next fault. */
+    private boolean isUndisturbedSinceLastReport(long event) {
+        return precision == Precision.EXACT
+                && nodes.faults().stream()
+                        .noneMatch(fault -> fault.effects().any(Effect.values()) && fault.overlaps(observed.lastEvent(), event));
+    }
+
+    /** Returns whether a leader may have committed records without a node, between an election and an event. */
+    public boolean mayHaveLeftIsr(int node, Election election, long untilEvent) {
+        return since(election)
+                .filter(phase -> phase.earliestEvent() <= untilEvent)
+                .anyMatch(phase -> (phase.state().hasLeader() && !phase.hasInIsr(node))
+                        || (phase.afterMissedEpochs() && phase.observedEvent() > election.observedEvent()));
+    }
+
+    /** Returns the phases from an election on. */
+    public Stream<Phase> since(Election election) {
+        return phases.stream().filter(phase -> phase.observedEvent() >= election.observedEvent());
+    }
+
+    /**
+     * Returns an event index such that a node had all records that were committed before it, when an election took
+     * place; or {@link EventIndex#NONE}. The node was then in the ISR or an eligible leader replica.
+     */
+    public long inSyncUntil(int node, Election election) {
+        long untilEvent = EventIndex.NONE;
+        for (int i = 0; i + 1 < phases.size() && phases.get(i).observedEvent() < election.observedEvent(); i++) {
+            Phase phase = phases.get(i);
+            if (phase.hasInIsr(node) || phase.state().elr().contains(node)) {
+                untilEvent = Math.max(phase.earliestEvent(), phase.confirmedEvent());
+            }
+        }
+        return untilEvent;
+    }
+
+    /**
+     * Returns the first event after the given one that shows a node rejoining the ISR of another leader, or
+     * {@link EventIndex#NEVER}. The node has then fetched all committed records from that leader.
+     */
+    public long rejoinedAfter(int node, long event) {
+        for (int i = 1; i < phases.size(); i++) {
+            Phase phase = phases.get(i);
+            boolean follows = phase.state().hasLeader() && phase.state().leader() != node;
+            if (phase.observedEvent() > event && follows && phase.hasInIsr(node) && !phases.get(i - 1).hasInIsr(node)) {
+                return phase.observedEvent();
+            }
+        }
+        return EventIndex.NEVER;
+    }
+
+    /** Returns the first event at which a node reported the epoch of an election or a later one, or {@link EventIndex#NEVER}. */
+    public long reportedBy(int node, Election election) {
+        return epochs.enteredBy(node, observed.generation(election.observedEvent()), election.after().epoch());
+    }
+}

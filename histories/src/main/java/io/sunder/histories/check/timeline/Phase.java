@@ -1,0 +1,26 @@
+package io.sunder.histories.check.timeline;
+
+/**
+ * A period in which a partition had one state. It began between {@code earliestEvent} and {@code observedEvent}.
+ *
+ * @param earliestEvent all events below this index preceded the phase
+ * @param observedEvent index of the first event that reported the state
+ * @param observedNanos time of that event
+ * @param confirmedEvent the phase lasted beyond all events below this index
+ * @param afterMissedEpochs whether leader epochs before this phase were not observed
+ */
+public record Phase(
+        PartitionState state,
+        long earliestEvent,
+        long observedEvent,
+        long observedNanos,
+        long confirmedEvent,
+        boolean afterMissedEpochs) {
+    public boolean hasInIsr(int node) {
+        return state.isr().contains(node);
+    }
+
+    Phase confirmedUntil(long event) {
+        return new Phase(state, earliestEvent, observedEvent, observedNanos, Math.max(confirmedEvent, event), afterMissedEpochs);
+    }
+}

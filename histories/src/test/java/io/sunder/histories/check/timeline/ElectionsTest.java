@@ -1,0 +1,94 @@
+package io.sunder.histories.check.timeline;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.notation.HistoryText;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ElectionsTest {
+    @TempDir
+    Path directory;
+
+    private List<Election> changes(String history) {
+        return HistoryIndex.of(HistoryText.write(directory, history)).cluster().partition("a").leaderChanges();
+    }
+
+    @Test
+    void aNewLeaderFromTheIsrIsClean() {
+        List<Election> changes = changes("""
+                observer: a 1 epoch=3 isr=1,2,3
+                observer: a 2 epoch=4 isr=2,3
+                """);
+        assertEquals(1, changes.size());
+        assertEquals(1, changes.get(0).from());
+        assertEquals(2, changes.get(0).to());
+        assertFalse(changes.get(0).unclean());
+    }
+
+    @Test
+    void aNewLeaderOutsideTheLastIsrIsUnclean() {
+        List<Election> changes = changes("""
+                observer: a 1 epoch=3 isr=1,2,3
+                observer: a 1 epoch=3 isr=1
+                observer: a null epoch=4 isr=1
+                observer: a 2 epoch=5 isr=2
+                """);
+        assertEquals(1, changes.size());
+        assertTrue(changes.get(0).unclean());
+        assertEquals(List.of(1), changes.get(0).isrBefore());
+    }
+
+    @Test
+    void theSameLeaderAgainIsNoChange() {
+        assertTrue(changes("""
+                observer: a 1 epoch=3 isr=1
+                observer: a -1 epoch=4 isr=1
+                observer: a 1 epoch=5 isr=1
+                """).isEmpty());
+    }
+
+    @Test
+    void anUnobservedEpochMayHaveHadAnotherLeader() {
+        assertEquals(1, changes("""
+                observer: a 1 epoch=3 isr=1,2
+                observer: a 1 epoch=5 isr=1,2
+                """).size());
+    }
+
+    @Test
+    void anUnobservedEpochBeforeALeaderlessPeriodMayHaveHadAnotherLeader() {
+        assertEquals(1, changes("""
+                observer: a 1 epoch=3 isr=1,2
+                observer: a -1 epoch=5 isr=1
+                observer: a 1 epoch=6 isr=1
+                observer: a 1 epoch=6 isr=1,2
+                """).size());
+    }
+
+    @Test
+    void ignoresAnOlderEpochFromAStaleBroker() {
+        assertEquals(1, changes("""
+                observer: a 1 epoch=3 isr=1,2
+                observer: a 2 epoch=4 isr=2
+                observer: a 1 epoch=3 isr=1,2
+                observer: a 2 epoch=4 isr=2
+                """).size());
+    }
+
+    @Test
+    void readsANestedPartitionsObject() throws Exception {
+        Path file = directory.resolve("nested.jsonl");
+        Files.writeString(file, """
+                {"index":0,"time":0,"process":"observer","type":"info","f":"cluster","value":{"reported-by":1,"partitions":{"a":{"leader":1,"epoch":3,"isr":[1,2]}}}}
+                {"index":1,"time":0,"process":"observer","type":"info","f":"cluster","value":{"reported-by":2,"partitions":{"a":{"leader":2,"epoch":4,"isr":[2]}}}}
+                """);
+        assertEquals(1, HistoryIndex.of(file).cluster().partition("a").leaderChanges().size());
+    }
+}
