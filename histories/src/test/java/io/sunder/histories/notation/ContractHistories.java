@@ -10,15 +10,18 @@ import java.util.Set;
  */
 public final class ContractHistories {
     private static final String LED = "observer: a 2 epoch=4 isr=2,3\nobserver: b 2 epoch=4 isr=2,3\n";
-    private static final String CLEAN = later("observer: a 3 epoch=5 isr=3\nobserver: b 3 epoch=5 isr=3\n");
-    private static final String UNCLEAN = later("observer: a 1 epoch=5 isr=1\nobserver: b 1 epoch=5 isr=1\n");
-    private static final String WIPE = later("""
+    private static final String CLEAN = "observer: a 3 epoch=5 isr=2,3\nobserver: b 3 epoch=5 isr=2,3\n";
+    private static final String UNCLEAN = "observer: a 1 epoch=5 isr=1\nobserver: b 1 epoch=5 isr=1\n";
+    private static final String WIPE = """
             observer: a 2 epoch=4 isr=2
             observer: b 2 epoch=4 isr=2
             nemesis: wipe f1 begin 2
             nemesis: wipe f1 witness gone
             nemesis: wipe f1 end 2
-            """);
+            """;
+
+    /** A commit that is requested after all earlier events. Their number depends on the column. */
+    private static final String COMMIT_NOW = "commit[NEXT]";
 
     private record Column(String header, String change) {}
 
@@ -26,11 +29,6 @@ public final class ContractHistories {
     private static final Map<String, String> ROWS = rowsInOrder();
 
     private ContractHistories() {}
-
-    /** Adds time before and after, so that metadata propagation cannot explain the following events. */
-    private static String later(String change) {
-        return "@10s\n" + change + "@20s\n";
-    }
 
     private static Map<String, Column> columnsInOrder() {
         Map<String, Column> columns = new LinkedHashMap<>();
@@ -42,7 +40,7 @@ public final class ContractHistories {
         columns.put("no idempotence", new Column("idempotence=false", ""));
         columns.put("read_uncommitted", new Column("isolation=read_uncommitted", ""));
         columns.put("unclean, none seen", new Column("unclean-leader-election=true", CLEAN));
-        columns.put("unclean, seen", new Column("unclean-leader-election=true", UNCLEAN));
+        columns.put("unclean, seen", new Column("unclean-leader-election=true min-insync-replicas=1", UNCLEAN));
         columns.put("compact", new Column("cleanup-policy=compact", ""));
         columns.put("retention", new Column("retention=limited", ""));
         columns.put("subscribe", new Column("assignment=subscribe", ""));
@@ -66,11 +64,33 @@ public final class ContractHistories {
         rows.put("`lost-write`", """
                 1: send a 10 @ 0
                 CHANGE
+                3: send a 11 @ 0
+                9: assign-beginning a
+                9: read a 0=11
+                """);
+        rows.put("`lost-write` at the end of the log", """
+                1: send a 10 @ 0
+                CHANGE
+                9: end a=0
+                9: assign-beginning a
+                """);
+        rows.put("`lost-write`, leaving a gap", """
+                1: send a 10 @ 0
+                CHANGE
                 1: send a 11 @ 1
                 9: assign-beginning a
                 9: read a 1=11
                 """);
         rows.put("`vanished-read`", """
+                1: send a 10 @ 0
+                2: read a 0=10
+                CHANGE
+                3: send a 11 @ 0
+                9: end a=1
+                9: assign-beginning a
+                9: read a 0=11
+                """);
+        rows.put("`vanished-read`, leaving a gap", """
                 1: send a 10 @ 0
                 1: send a 11 @ 1
                 2: read a 0=10 1=11
@@ -129,7 +149,6 @@ public final class ContractHistories {
                 3: read b 0=10
                 2: send a 12 @ 2
                 CHANGE
-                @60s
                 9: end a=3 b=2
                 9: assign-beginning a b
                 9: read b 0=10, a 2=12
@@ -198,16 +217,17 @@ public final class ContractHistories {
                 1: commit a 10 @ 0
                 4: read a 0=10 1=20
                 """);
-        rows.put("`unseen`, the final read incomplete", """
+        rows.put("`unstable-end-offset`", """
+                1: begin a 10
+                CHANGE
+                3: end a=1
+                1: commit[NEXT] a 10 @ 0
+                4: read a 0=10
+                """);
+        rows.put("`unseen`", """
                 1: send a 10 @ 0
                 CHANGE
                 2: read b
-                """);
-        rows.put("`unseen`, the final read complete", """
-                1: send a 10 @ 0
-                CHANGE
-                9: end a=0
-                9: assign-beginning a
                 """);
     }
 
@@ -368,6 +388,27 @@ public final class ContractHistories {
                 CHANGE
                 5: replica 2 a start=0 hw=1 0=99
                 """);
+        rows.put("`incomplete-isr-member`", """
+                1: send a 10 @ 0
+                2: read a 0=10
+                CHANGE
+                5: replica 3 a start=0 hw=0 end=0
+                """);
+        rows.put("`ack-below-min-isr`", """
+                CHANGE
+                observer: a 3 epoch=6 isr=3
+                1: send a 10 @ 0
+                2: read a 0=10
+                observer: a 3 epoch=6 isr=3
+                """);
+        rows.put("`commit-below-min-isr`", """
+                CHANGE
+                observer: a 3 epoch=6 isr=3
+                1: send a 10
+                1: info
+                2: read a 0=10
+                observer: a 3 epoch=6 isr=3
+                """);
         rows.put("`epoch-regression`", """
                 1: send a 10 @ 0
                 1: send a 11 @ 1
@@ -457,6 +498,12 @@ public final class ContractHistories {
     /** Returns the history of a row under the contract of a column. */
     public static String of(String row, String column) {
         Column under = COLUMNS.get(column);
-        return ("header " + under.header()).strip() + "\n" + LED + ROWS.get(row).replace("CHANGE\n", under.change());
+        String text = ("header " + under.header()).strip() + "\n" + LED + ROWS.get(row).replace("CHANGE\n", under.change());
+        int commit = text.indexOf(COMMIT_NOW);
+        if (commit < 0) {
+            return text;
+        }
+        int events = HistoryText.lines(text.substring(0, text.lastIndexOf('\n', commit))).size() - 1;
+        return text.replace(COMMIT_NOW, "commit[" + events + "]");
     }
 }
