@@ -3,14 +3,19 @@ package io.sunder.histories;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import org.junit.jupiter.api.Test;
 
 /** The directions of the design, as far as they concern this module. */
 class ArchitectureTest {
+    private static final String CHECK = "io.sunder.histories.check";
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("io.sunder");
@@ -26,7 +31,7 @@ class ArchitectureTest {
                 .layer("verdict")
                 .definedBy("io.sunder.histories.verdict")
                 .layer("check")
-                .definedBy("io.sunder.histories.check")
+                .definedBy("io.sunder.histories.check..")
                 .layer("explain")
                 .definedBy("io.sunder.histories.explain")
                 .layer("convert")
@@ -42,6 +47,48 @@ class ArchitectureTest {
                 .whereLayer("convert")
                 .mayOnlyAccessLayers("history")
                 .check(CLASSES);
+    }
+
+    @Test
+    void checkPackagesUseOnlyLowerLayers() {
+        layeredArchitecture()
+                .consideringOnlyDependenciesInAnyPackage(CHECK + "..")
+                .layer("entry point")
+                .definedBy(CHECK)
+                .layer("anomaly")
+                .definedBy(CHECK + ".anomaly")
+                .layer("rule")
+                .definedBy(CHECK + ".rule")
+                .layer("finding")
+                .definedBy(CHECK + ".finding")
+                .layer("progress")
+                .definedBy(CHECK + ".progress")
+                .layer("index")
+                .definedBy(CHECK + ".index")
+                .layer("timeline")
+                .definedBy(CHECK + ".timeline")
+                .layer("graph")
+                .definedBy(CHECK + ".graph")
+                .whereLayer("anomaly")
+                .mayOnlyAccessLayers("rule", "finding", "progress", "index", "timeline", "graph")
+                .whereLayer("rule")
+                .mayOnlyAccessLayers("index", "timeline")
+                .whereLayer("finding")
+                .mayOnlyAccessLayers("index", "timeline")
+                .whereLayer("progress")
+                .mayOnlyAccessLayers("index", "timeline")
+                .whereLayer("index")
+                .mayOnlyAccessLayers("timeline")
+                .whereLayer("timeline")
+                .mayNotAccessAnyLayer()
+                .whereLayer("graph")
+                .mayNotAccessAnyLayer()
+                .check(CLASSES);
+    }
+
+    @Test
+    void checkClassesHaveNoDependencyCycles() {
+        slices().assignedFrom(new TopLevelClasses()).should().beFreeOfCycles().check(CLASSES);
     }
 
     @Test
@@ -76,5 +123,21 @@ class ArchitectureTest {
                 .orShould()
                 .callMethod(System.class, "currentTimeMillis")
                 .check(CLASSES);
+    }
+
+    /** Makes one slice of each top-level class under {@code check}, together with its nested classes. */
+    private static final class TopLevelClasses implements SliceAssignment {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            String name = type.getName();
+            return name.startsWith(CHECK + ".")
+                    ? SliceIdentifier.of(name.split("\\$", 2)[0])
+                    : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "top-level classes under " + CHECK;
+        }
     }
 }
