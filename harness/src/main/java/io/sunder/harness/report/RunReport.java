@@ -70,7 +70,11 @@ public final class RunReport {
                 .sorted(Comparator.comparing(Findings::anomalyClass).reversed())
                 .toList();
         Set<String> all =
-                new LinkedHashSet<>(allExtents().map(Extent::partition).toList());
+                new LinkedHashSet<>(findings.stream()
+                .filter(found -> !found.kind().concernsNode())
+                .flatMap(found -> found.extents().stream())
+                .map(Extent::partition)
+                .toList());
         IntStream.range(0, index.partitionCount())
                 .mapToObj(partition -> index.partition(partition).name())
                 .sorted()

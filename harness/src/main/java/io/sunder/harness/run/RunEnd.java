@@ -103,22 +103,17 @@ final class RunEnd {
         bed.mesh().resetAll();
         BrokerCluster cluster = bed.cluster();
         for (Node node : cluster.nodes()) {
-            NodeState state = cluster.state(node.id());
-            if (state == NodeState.CRASHED) {
-                problems.add(node.name() + " exited unexpectedly; its log: "
-                        + cluster.node(node.id()).files().log());
-            }
-            restore(node, state).ifPresent(problems::add);
+            restore(node, cluster.state(node.id())).ifPresent(problems::add);
         }
         nemesis.close();
         console.progress("healed; waiting for the cluster to recover");
         RecoveryReport report = recovery.await(recovering);
         journal.recorder().observeRecovery(report);
-        report.unrecovered().forEach(partition -> problems.add("not recovered: " + partition.describe()));
+        report.unrecovered().forEach(partition -> console.note("not recovered: " + partition.describe()));
         if (!problems.isEmpty()) {
             problems.forEach(console::note);
             journal.note("recovery", problems);
-        } else if (recovering.deletedPartitions().isEmpty()) {
+        } else if (report.unrecovered().isEmpty() && !report.isStarting() && recovering.deletedPartitions().isEmpty()) {
             awaitProgress();
         }
         recovering.deletedPartitions().forEach(journal::gone);

@@ -105,6 +105,7 @@ public record TrialResult(
                     .orElse(0);
             // A harness failure, such as a fault that was not healed, can keep a correct cluster from recovering.
             boolean clusterFailed = verdict.hasUnknown(UnknownReason.Category.CLUSTER)
+                    && !verdict.hasUnknown(UnknownReason.Category.MACHINE)
                     && !verdict.hasUnknown(UnknownReason.Category.HARNESS);
             boolean tested = verdict.unknown().stream()
                     .noneMatch(reason -> reason.kind() == UnknownReason.Kind.NOTHING_ACKNOWLEDGED_BEFORE_HEAL);

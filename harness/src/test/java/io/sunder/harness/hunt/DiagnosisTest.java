@@ -104,6 +104,16 @@ class DiagnosisTest {
     }
 
     @Test
+    void aClusterThatIsStillRecoveringIsNoFinding() throws IOException {
+        Verdict verdict = withUnknown(
+                duplicateAnd("").without(DUPLICATES),
+                UnknownReason.Kind.STILL_RECOVERING,
+                UnknownReason.Kind.INCOMPLETE_FINAL_READ);
+
+        assertThat(Diagnosis.of(verdict, Set.of()).symptom()).isEmpty();
+    }
+
+    @Test
     void aClusterThatDoesNotRecoverFromAFailedFaultIsAHarnessError() throws IOException {
         Verdict verdict =
                 withUnknown(duplicateAnd(""), UnknownReason.Kind.FAULT_FAILED, UnknownReason.Kind.NOT_RECOVERED);

@@ -1,6 +1,7 @@
 package io.sunder.histories.check;
 
 import io.sunder.histories.check.UnknownReasons.StalledGroup;
+import io.sunder.histories.check.anomaly.ClusterHealth;
 import io.sunder.histories.check.finding.AnomalyLocations;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
@@ -131,6 +132,7 @@ public final class HistoryCheck {
     private static CheckedHistory examined(Path file, HistoryIndex history, Supplier<Report> reports) {
         Checkers.Result checked = Checkers.run(history, reports);
         Verdict verdict = verdict(HistorySource.of(file).name(), history, checked);
+        ClusterHealth.check(history).findings().forEach(checked.report()::keepIfMatching);
         return new CheckedHistory(
                 verdict, history, checked.report().matches(), checked.report().locations());
     }
@@ -156,7 +158,7 @@ public final class HistoryCheck {
                 availability.put(group.name(), group.availability());
             }
         }
-        return new Verdict(
+        Verdict verdict = new Verdict(
                 Outcome.of(findings, unknown),
                 name,
                 history.summary().events(),
@@ -169,6 +171,7 @@ public final class HistoryCheck {
                 availability,
                 history.unavailableLimitMs(),
                 warnings(history));
+        return ClusterHealth.check(history).addTo(verdict);
     }
 
 

@@ -6,6 +6,7 @@ import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.RecoveryReport;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.util.ArrayList;
@@ -99,7 +100,7 @@ final class Collector implements HistoryVisitor {
 
     @Override
     public void observed(Event event) {
-        if (event.f().equals("node")) {
+        if (event.f().equals("node") || event.f().equals(RecoveryReport.F)) {
             contextEvents.add(event.index());
             return;
         }

@@ -6,6 +6,7 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.explain.RecordFinder.Subject;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.SunderException;
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
@@ -37,11 +38,41 @@ public final class Explainer {
      */
     public static Explanation explain(Path file, Query query) {
         HistoryIndex historyIndex = HistoryIndex.of(file);
+        Optional<Explanation> withoutRecord =
+                query instanceof Query.OfEvent of ? withoutRecord(file, historyIndex, of.index()) : Optional.empty();
+        if (withoutRecord.isPresent()) {
+            return withoutRecord.get();
+        }
         Subject subject = subject(file, historyIndex, query);
         Set<RecordValue> values = new LinkedHashSet<>(values(historyIndex, subject));
         CheckedHistory checked =
                 HistoryCheck.examine(file, historyIndex, finding -> concerns(finding, subject, values));
         return trace(file, checked, subject);
+    }
+
+    /** Explains the findings about nodes and progress that refer to an event, if there are any. */
+    private static Optional<Explanation> withoutRecord(Path file, HistoryIndex historyIndex, long event) {
+        Verdict verdict = HistoryCheck.examine(file, historyIndex, finding -> false).verdict();
+        List<Finding> findings = verdict.findings().stream()
+                .filter(found -> found.kind().concernsNode() || found.kind() == AnomalyKind.NO_PROGRESS)
+                .flatMap(found -> found.examples().stream()
+                        .filter(example -> example.events().contains(event) && example.offset().isEmpty())
+                        .map(example -> new Finding(found.kind(), found.anomalyClass(), example)))
+                .toList();
+        return findings.stream().findFirst().map(first -> {
+            ClusterTrace trace = new ClusterTrace(event);
+            HistoryReader.read(file, historyIndex.partitionIds(), historyIndex.values(), trace);
+            return new Explanation(
+                    verdict.history(),
+                    verdict.events(),
+                    verdict.outcome(),
+                    first.example().partition(),
+                    List.of(),
+                    List.of(),
+                    trace.timeline(),
+                    findings,
+                    List.of());
+        });
     }
 
     private static Subject subject(Path file, HistoryIndex historyIndex, Query query) {

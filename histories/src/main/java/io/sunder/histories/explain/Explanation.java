@@ -66,6 +66,9 @@ public record Explanation(
     }
 
     private String headline() {
+        if (values.isEmpty() && offsets.isEmpty() && !findings.isEmpty()) {
+            return partition + ": " + findings.get(0).kind().json();
+        }
         String where = offsets.isEmpty()
                 ? " at an unknown offset"
                 : (offsets.size() == 1 ? " offset " : " offsets ")

@@ -58,6 +58,7 @@ public enum AnomalyKind {
     COMMIT_BELOW_MIN_ISR("commit-below-min-isr", "the high watermark passed a record with fewer copies than min.insync.replicas"),
     EPOCH_REGRESSION("epoch-regression", "the leader epochs in a replica's log decrease"),
     EPOCH_FORK("epoch-fork", "one leader epoch has two leaders"),
+    NODE_EXIT("node-exit", "a node exited although Sunder did not terminate it"),
     NO_PROGRESS("no-progress", "after the last heal, something stayed stalled while its peers were served"),
     HANGING_TRANSACTION("hanging-transaction", "a transaction that has ended still holds back the last stable offset"),
     UNAVAILABLE("unavailable", "a partition was unavailable for longer than the scenario permits"),
@@ -91,6 +92,11 @@ public enum AnomalyKind {
     /** Returns whether this kind describes a record that was acknowledged and never read. */
     public boolean isAcknowledgedLoss() {
         return this == LOST_WRITE || this == LEGAL_LOSS || this == UNSEEN;
+    }
+
+    /** Returns whether findings of this kind name a node, such as {@code broker-2}, in place of a partition. */
+    public boolean concernsNode() {
+        return this == NODE_EXIT;
     }
 
     /** Returns whether a log truncation can cause this kind of anomaly. */

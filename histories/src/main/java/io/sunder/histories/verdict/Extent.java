@@ -66,6 +66,9 @@ public record Extent(
      * @param kind the kind of the findings that contain this extent
      */
     public String headline(AnomalyKind kind) {
+        if (kind.concernsNode()) {
+            return partition + " exited";
+        }
         String number = String.format(Locale.ROOT, "%,d", count);
         String records = (count == 1 ? " record of " : " records of ") + partition;
         String summary = number + " " + kind.json() + (count == 1 ? " anomaly in " : " anomalies in ") + partition;
@@ -103,6 +106,9 @@ public record Extent(
         if (kind.isAcknowledgedLoss() || kind == AnomalyKind.VANISHED_READ) {
             return (kind.isAcknowledgedLoss() ? "acknowledged " : "read ") + span + ", loss confirmed at "
                     + seconds(detectedNanos);
+        }
+        if (kind.concernsNode()) {
+            return span;
         }
         return "started " + span + ", detected at " + seconds(detectedNanos);
     }

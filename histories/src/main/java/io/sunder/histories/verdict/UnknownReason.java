@@ -17,6 +17,8 @@ public record UnknownReason(Kind kind, String message) {
         VACUOUS,
         /** The cluster did not start, did not recover, or could not be written to or read. It may have a bug. */
         CLUSTER,
+        /** The machine may have been too slow, or may have terminated a node. */
+        MACHINE,
         /** The history lacks evidence that a verdict requires, and does not show why. */
         MISSING_EVIDENCE,
         /** Sunder, or a program that it ran, failed. This says nothing about the cluster. */
@@ -49,6 +51,10 @@ public record UnknownReason(Kind kind, String message) {
         INCOMPLETE_REREAD(Category.CLUSTER),
         /** A consumer group kept polling after the last heal, but did not receive the available records. */
         GROUP_STALLED(Category.CLUSTER),
+        /** A node was still starting, or a replica still advanced, when the wait for recovery reached its limit. */
+        STILL_RECOVERING(Category.MACHINE),
+        /** A node exited, and the machine or an earlier fault may be the cause. */
+        NODE_EXITED(Category.MACHINE),
         /** The history file is truncated. */
         HISTORY_TRUNCATED(Category.MISSING_EVIDENCE),
         /** The history has too few sends or polls, and contains operations that the checkers do not support. */

@@ -85,7 +85,7 @@ public final class VerdictJson {
 
     private static void putFindings(ObjectNode node, Findings findings) {
         node.put("count", findings.count());
-        numbers(node.putObject("by-key"), findings.byPartition());
+        numbers(node.putObject(findings.kind().concernsNode() ? "by-node" : "by-key"), findings.byPartition());
         if (!findings.context().isEmpty()) {
             numbers(node.putObject("around"), findings.context());
         }

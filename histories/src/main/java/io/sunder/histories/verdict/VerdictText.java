@@ -158,7 +158,7 @@ public final class VerdictText {
     /** Prints the distribution of the findings over partitions, faults and elections. */
     private void distribution(Findings found) {
         if (found.byPartition().size() > 1 || found.extents().isEmpty()) {
-            line("      by partition: " + counts(found.byPartition()));
+            line((found.kind().concernsNode() ? "      by node: " : "      by partition: ") + counts(found.byPartition()));
         }
         if (found.context().values().stream().anyMatch(count -> count < found.contextSampleSize())) {
             String of =

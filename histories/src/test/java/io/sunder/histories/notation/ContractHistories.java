@@ -56,6 +56,13 @@ public final class ContractHistories {
         producers(rows);
         groups(rows);
         cycles(rows);
+        rows.put("`node-exit`", """
+                1: send a 10 @ 0
+                2: read a 0=10
+                CHANGE
+                node: 3 started
+                node: 3 exited self
+                """);
         replicas(rows);
         return rows;
     }

@@ -46,6 +46,8 @@ import java.util.stream.Collectors;
  * nemesis: recovery recovery note x; y     a note with problems
  * observer: a 2 epoch=5 isr=2,3            leader, epoch and ISR of partition a
  * observer: a 2 follower                   a role change that the broker reports
+ * node: 2 started | node: 2 exited self    the start of a node, or its exit with the cause
+ * recovery: {"limit-ms":60000,...}         the state of the cluster after the wait for recovery, as JSON
  * @12.4s                                   the clock; otherwise every event takes a millisecond
  * # anything                               a comment
  * </pre>
@@ -122,6 +124,12 @@ public final class HistoryText {
         String rest = what.substring(verb.length()).strip();
         if (who.equals("nemesis")) {
             nemesis(verb, rest);
+        } else if (who.equals("node")) {
+            String[] parts = rest.split(" ", -1);
+            String cause = parts.length > 1 ? ",\"cause\":\"" + parts[1] + "\"" : "";
+            row("\"observer\"", "info", who, "{\"node\":%s,\"state\":\"%s\"%s}".formatted(verb, parts[0], cause), "");
+        } else if (who.equals("recovery")) {
+            row("\"observer\"", "info", who, what, "");
         } else if (who.equals("observer")) {
             observer(verb, rest);
         } else {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every kind of anomaly can be planted, and mutators are deterministic. */
 class MutatorsTest {
     /** The kinds without a mutator, with the reason. A kind that has neither a mutator nor a reason fails the test. */
-    private static final Map<String, String> EXEMPT = Map.of();
+    private static final Map<String, String> EXEMPT = Map.of("node-exit", "generated histories have no nodes");
 
     @Test
     void everyKindHasAMutatorOrAReason() {

@@ -90,7 +90,8 @@ public final class Report {
                 .toList();
     }
 
-    private void keepIfMatching(Finding finding) {
+    /** Keeps a finding if it matches the filter, without counting it. */
+    public void keepIfMatching(Finding finding) {
         if (matches.size() < MAX_MATCHES && filter.test(finding)) {
             matches.add(finding);
         }

@@ -3,9 +3,11 @@ package io.sunder.histories.check.timeline;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.LegacyNames;
+import io.sunder.histories.history.RecoveryReport;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,9 @@ public final class ClusterTimeline {
      */
     private static final int LEGACY_LAG_ROWS = 8;
 
+    /** The state of the cluster when the wait for recovery ended, and the index of the event that reports it. */
+    public record Recovery(RecoveryReport report, long reportEvent) {}
+
     private final Faults faults = new Faults();
     private final NodeIncarnations incarnations = new NodeIncarnations();
     private final ReplicaTimeline replicas = new ReplicaTimeline();
@@ -30,6 +35,7 @@ public final class ClusterTimeline {
     private final Map<String, PartitionTimeline> partitions = new ConcurrentHashMap<>();
     private final ArrayDeque<Long> recentRows = new ArrayDeque<>();
     private Precision precision = Precision.EXACT;
+    private Optional<Recovery> recovery = Optional.empty();
     private @Nullable NodeTimeline nodes;
 
     public void onHeader(HistoryHeader header) {
@@ -40,6 +46,10 @@ public final class ClusterTimeline {
     public void onObserved(Event event) {
         if (event.f().equals("node")) {
             incarnations.onEvent(event);
+            return;
+        }
+        if (event.f().equals(RecoveryReport.F)) {
+            recovery = event.value().map(value -> new Recovery(RecoveryReport.read(value), event.index()));
             return;
         }
         replicas.onEvent(event, precision);
@@ -102,6 +112,11 @@ public final class ClusterTimeline {
 
     public NodeIncarnations incarnations() {
         return incarnations;
+    }
+
+    /** Returns the last recovery report, if the history has one. */
+    public Optional<Recovery> recovery() {
+        return recovery;
     }
 
     public ReplicaTimeline replicas() {

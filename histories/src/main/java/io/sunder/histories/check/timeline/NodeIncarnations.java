@@ -1,12 +1,15 @@
 package io.sunder.histories.check.timeline;
 
 import io.sunder.histories.history.Event;
+import io.sunder.histories.history.ExitCause;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 /** Collects the lifetimes of node processes from the observer's {@code node} events. */
@@ -19,6 +22,17 @@ public final class NodeIncarnations {
      */
     public record Incarnation(int node, long startedEvent, long exitedEvent) {}
 
+    /**
+     * The end of an incarnation, with a recorded cause.
+     *
+     * @param name the node's role and id, such as {@code broker-2}
+     * @param startedEvent index of an event that precedes the start, or {@link EventIndex#NONE}
+     * @param details the exit status, cause and logged exception, for a message
+     */
+    public record Exit(int node, String name, long startedEvent, long exitedEvent, ExitCause cause, String details) {}
+
+    private final List<Exit> exits = new ArrayList<>();
+    private final Set<Integer> controllers = new TreeSet<>();
     private final Map<Integer, NavigableMap<Long, Incarnation>> byNode = new TreeMap<>();
 
     void onEvent(Event event) {
@@ -30,12 +44,35 @@ public final class NodeIncarnations {
         long number = value.path("incarnation").asLong(0);
         Map<Long, Incarnation> all = byNode.computeIfAbsent(node, unused -> new TreeMap<>());
         String state = value.path("state").asString("");
+        String role = value.path("role").asString("node");
+        if (role.equals("controller")) {
+            controllers.add(node);
+        }
         if (state.equals("started")) {
             all.put(number, new Incarnation(node, event.index(), EventIndex.NEVER));
         } else if (state.equals("exited")) {
             long startedEvent = all.containsKey(number) ? all.get(number).startedEvent() : EventIndex.NONE;
             all.put(number, new Incarnation(node, startedEvent, event.index()));
+            ExitCause.named(value.path("cause").asString(""))
+                    .ifPresent(cause -> exits.add(new Exit(
+                            node, role + "-" + node, startedEvent, event.index(), cause, details(value, cause))));
         }
+    }
+
+    private static String details(JsonNode exit, ExitCause cause) {
+        return (exit.has("status") ? " with status " + exit.path("status") : "")
+                + (cause == ExitCause.SELF ? "" : ": " + cause.description())
+                + (exit.has("exception") ? "; its log: " + exit.path("exception").asString("") : "");
+    }
+
+    /** Returns the exits of all nodes in event order. */
+    public List<Exit> exits() {
+        return Collections.unmodifiableList(exits);
+    }
+
+    /** Returns the ids of the nodes whose role is controller. */
+    public Set<Integer> controllers() {
+        return Collections.unmodifiableSet(controllers);
     }
 
     /** Returns the ids of the nodes that have a recorded incarnation. */
