@@ -109,7 +109,7 @@ class CheckersTest extends HistoryCases {
                         """),
                 historyCase(
                         "acknowledged at the end of the log, and the final read ends before it",
-                        "invalid unseen/violation*1",
+                        "invalid lost-write/violation*1",
                         """
                         1: send a 10 @ 0
                         1: send a 11 @ 1

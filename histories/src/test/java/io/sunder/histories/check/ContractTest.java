@@ -14,7 +14,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Tests which losses each contract allows, and which observations a clause requires. */
 class ContractTest extends LossCases {
-    private static final String CLEAN = "@12.4s\nobserver: a 3 epoch=5 isr=3";
+    private static final String CLEAN = "@12.4s\nobserver: a 3 epoch=5 isr=2,3";
     private static final String UNCLEAN = "@12.4s\nobserver: a 1 epoch=5 isr=1";
     private static final String NO_LEADER = "@12.4s\nobserver: a -1 epoch=5 isr=2\n@13s\nobserver: a 2 epoch=6 isr=2";
     private static final String STALE = "@12.4s\nobserver: a 3 epoch=3 isr=3";
@@ -70,7 +70,8 @@ class ContractTest extends LossCases {
                         REQUEST_UNCLEAN_ELECTION + UNCLEAN,
                         LOST),
                 loss("acks=1 with an unclean election", "acks=1 unclean-leader-election=true", UNCLEAN, LEGAL),
-                loss("compaction", "cleanup-policy=compact", "", LEGAL),
+                historyCase("compaction", LEGAL, "header cleanup-policy=compact\n" + HOLE.formatted("")),
+historyCase("an election leaves no hole", LOST, "header acks=1\n" + HOLE.formatted(CLEAN)),
                 historyCase(
                         "a requested unclean election occurs between the read of a record and its retry",
                         "valid duplicate/allowed*1",
@@ -86,14 +87,14 @@ class ContractTest extends LossCases {
                 historyCase("acks=1, the leader changed before the send", LOST, """
                         header acks=1
                         observer: a 2 epoch=4 isr=2,3
-                        observer: a 3 epoch=5 isr=3
+                        observer: a 3 epoch=5 isr=3 reported-by=[2,3]
                         1: send a 10 @ 0
                         @10s
                         1: send a 11 @ 1
-                        1: send a 12 @ 2
-                        3: end a=3
+                        1: send a 12 @ 1
+                        3: end a=2
                         4: assign-beginning a
-                        4: read a 0=10 2=12
+                        4: read a 0=10 1=12
                         """),
                 historyCase("acks=1, acknowledged by an isolated leader that was already deposed", LEGAL, """
                         header acks=1
@@ -107,10 +108,10 @@ class ContractTest extends LossCases {
                         1: send a 11 @ 1
                         @12s
                         nemesis: isolate f1 end 2
-                        1: send a 12 @ 2
-                        3: end a=3
+                        1: send a 12 @ 1
+                        3: end a=2
                         4: assign-beginning a
-                        4: read a 0=10 2=12
+                        4: read a 0=10 1=12
                         """),
                 historyCase("acks=1, the old leader was dead during the send", LOST, """
                         header acks=1
@@ -127,10 +128,10 @@ class ContractTest extends LossCases {
                         @12s
                         nemesis: kill f1 end 2
                         nemesis: cut f0 end 2>1
-                        1: send a 12 @ 2
-                        3: end a=3
+                        1: send a 12 @ 1
+                        3: end a=2
                         4: assign-beginning a
-                        4: read a 0=10 2=12
+                        4: read a 0=10 1=12
                         """),
                 historyCase("acks=1, the isolated old leader was killed only after the ack", LEGAL, """
                         header acks=1
@@ -150,10 +151,10 @@ class ContractTest extends LossCases {
                         nemesis: kill f2 end 2
                         @20s
                         nemesis: isolate f1 end 2
-                        1: send a 12 @ 2
-                        3: end a=3
+                        1: send a 12 @ 1
+                        3: end a=2
                         4: assign-beginning a
-                        4: read a 0=10 2=12
+                        4: read a 0=10 1=12
                         """),
                 historyCase("acks=1, the old leader was restarted before it was isolated", LEGAL, """
                         header acks=1
@@ -173,10 +174,10 @@ class ContractTest extends LossCases {
                         1: send a 11 @ 1
                         @20s
                         nemesis: isolate f1 end 2
-                        1: send a 12 @ 2
-                        3: end a=3
+                        1: send a 12 @ 1
+                        3: end a=2
                         4: assign-beginning a
-                        4: read a 0=10 2=12
+                        4: read a 0=10 1=12
                         """),
                 historyCase("acks=1, the old leader was killed between the election and the send", LOST, """
                         header acks=1
@@ -196,10 +197,10 @@ class ContractTest extends LossCases {
                         nemesis: kill f2 end 2
                         @20s
                         nemesis: isolate f1 end 2
-                        1: send a 12 @ 2
-                        3: end a=3
+                        1: send a 12 @ 1
+                        3: end a=2
                         4: assign-beginning a
-                        4: read a 0=10 2=12
+                        4: read a 0=10 1=12
                         """),
                 historyCase("acks=1, the old leader was restarted after the election", LOST, """
                         header acks=1
@@ -219,12 +220,12 @@ class ContractTest extends LossCases {
                         1: send a 11 @ 1
                         @20s
                         nemesis: isolate f1 end 2
-                        1: send a 12 @ 2
-                        3: end a=3
+                        1: send a 12 @ 1
+                        3: end a=2
                         4: assign-beginning a
-                        4: read a 0=10 2=12
+                        4: read a 0=10 1=12
                         """),
-                historyCase("compaction cannot lower the log end offset", "invalid unseen/violation*1", """
+                historyCase("compaction cannot lower the log end offset", "invalid lost-write/violation*1", """
                         header cleanup-policy=compact
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -232,7 +233,7 @@ class ContractTest extends LossCases {
                         4: assign-beginning a
                         4: read a 0=10
                         """),
-                historyCase("retention cannot lower the log end offset", "invalid unseen/violation*1", """
+                historyCase("retention cannot lower the log end offset", "invalid lost-write/violation*1", """
                         header retention=limited
                         1: send a 10 @ 0
                         1: send a 11 @ 1
@@ -293,40 +294,40 @@ class ContractTest extends LossCases {
                         4: read a 0=11
                         """),
                 historyCase("acks=1, the same leader returns after a leaderless period", LOST, """
-                        header acks=1
+                        header acks=1 min-insync-replicas=1
                         observer: a 1 epoch=5 isr=1
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         observer: a -1 epoch=6 isr=1
                         observer: a 1 epoch=7 isr=1
-                        1: send a 12 @ 2
-                        3: end a=3
+                        1: send a 12 @ 1
+                        3: end a=2
                         4: assign-beginning a
-                        4: read a 0=10 2=12
+                        4: read a 0=10 1=12
                         """),
                 historyCase("unclean elections are enabled, and the same leader returns", LOST, """
-                        header unclean-leader-election=true
+                        header unclean-leader-election=true min-insync-replicas=1
                         observer: a 1 epoch=5 isr=2
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         observer: a -1 epoch=6 isr=2
                         observer: a 1 epoch=7 isr=1
-                        1: send a 12 @ 2
-                        3: end a=3
+                        1: send a 12 @ 1
+                        3: end a=2
                         4: assign-beginning a
-                        4: read a 0=10 2=12
+                        4: read a 0=10 1=12
                         """),
                 historyCase("acks=1, another leader follows a leaderless period", LEGAL, """
-                        header acks=1
+                        header acks=1 min-insync-replicas=1
                         observer: a 1 epoch=5 isr=1
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         observer: a -1 epoch=6 isr=1
                         observer: a 2 epoch=7 isr=2
-                        1: send a 12 @ 2
-                        3: end a=3
+                        1: send a 12 @ 1
+                        3: end a=2
                         4: assign-beginning a
-                        4: read a 0=10 2=12
+                        4: read a 0=10 1=12
                         """),
                 historyCase("retention may delete the oldest records", LEGAL, """
                         header retention=limited
@@ -351,7 +352,7 @@ class ContractTest extends LossCases {
     void clauseIdentifiesTheElection() {
         Verdict verdict = verdict("header acks=1\n" + LOSS.formatted(CLEAN));
         assertEquals(
-                "acks=1: leader 2 changed to 3 at 12.400 s, after the ack at 11.901 s",
+                "acks=1: leader 2 changed to 3 at 12.400 s",
                 verdict.findings(AnomalyKind.LEGAL_LOSS)
                         .get(0)
                         .examples()
@@ -409,7 +410,7 @@ class ContractTest extends LossCases {
                 .examples()
                 .get(0);
         assertTrue(
-                example.explanation().contains(", first observed at offset 1, and at this offset in event 7"),
+                example.explanation().contains("value 11 was read in event 7 at 0.007 s, and first observed at offset 1"),
                 example::explanation);
         assertTrue(example.events().contains(7L), example::toString);
     }

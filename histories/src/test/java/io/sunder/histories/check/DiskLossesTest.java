@@ -103,10 +103,10 @@ class DiskLossesTest extends LossCases {
                         ONLY_LEADER_IN_ISR + wiped + empty + leads,
                         LOST),
                 loss(
-                        "a broker with intact data is elected",
+                        "an intact broker is elected, but the wiped one may have led before",
                         one,
                         wiped + empty + "observer: a 2 epoch=7 isr=2\n",
-                        LOST),
+                        "unknown lost-write/undecided*1"),
                 loss(
                         "the wiped broker stays in the ISR and is elected",
                         one,
@@ -163,10 +163,10 @@ class DiskLossesTest extends LossCases {
                         LOST),
                 twoDisks("the second wipe occurs before the first broker caught up", "wipe", ONLY_LEADER_IN_ISR, LEGAL),
                 twoDisks(
-                        "a broker rejoins the ISR with corrupted data",
+                        "a broker cuts off its corrupted data, and catches up",
                         "corrupt",
                         ONLY_LEADER_IN_ISR + FULL_ISR,
-                        LEGAL));
+                        LOST));
     }
 
     @TestFactory

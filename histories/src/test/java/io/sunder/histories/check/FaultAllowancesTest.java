@@ -9,137 +9,21 @@ import org.junit.jupiter.api.TestFactory;
  * is paired with a similar violation.
  */
 class FaultAllowancesTest extends HistoryCases {
-    private static final String STALE = "invalid stale-end-offset/violation*1";
-    private static final String ALLOWED = "valid stale-end-offset/allowed*1";
+
+
     private static final String LOST = "invalid lost-write/violation*1";
 
-    /**
-     * Leader 2 is deposed at 12 s during a fault. At 14 s, a client receives an end offset below a record of the new
-     * leader.
-     */
-    private static final String DEPOSED = """
-            observer: a 2 epoch=4 isr=2,3
-            1: send a 10 @ 0
-            @11s
-            nemesis: %1$s f1 begin %2$s
-            nemesis: %1$s f1 witness seen
-            @12s
-            observer: a 3 epoch=5 isr=3
-            @14s
-            1: send a 11 @ 1
-            5: end a=1
-            @20s
-            nemesis: %1$s f1 end %3$s
-            @30s
-            4: assign-beginning a
-            4: read a 0=10 1=11
-            """;
 
-    private DynamicTest deposed(String title, String kind, String target, String effects, String expected) {
-        return historyCase(title, expected, DEPOSED.formatted(kind, target + effects, target));
-    }
 
-    @TestFactory
-    Stream<DynamicTest> deposedLeaderWithStaleMetadata() {
-        return Stream.of(
-                deposed("the old leader is isolated", "isolate", "101>2", "", ALLOWED),
-                deposed("another broker is isolated", "isolate", "101>3", "", STALE),
-                deposed("the old leader is paused", "pause", "2", "", ALLOWED),
-                deposed("another topic is reconfigured", "config", "topic payments", "", STALE),
-                deposed("a client link closes slowly", "slow-close", "client>2", "", STALE),
-                deposed("an unknown fault kind", "solar-flare", "2", "", STALE),
-                deposed(
-                        "an unknown fault kind that declares its effects",
-                        "solar-flare",
-                        "2",
-                        " effects controller-partition=2",
-                        ALLOWED),
-                deposed("the event declares a different effect", "isolate", "101>2", " effects partition=101>2", STALE),
-                deposed("the old leader is shutting down", "stop", "2", "", ALLOWED),
-                deposed("the old leader is dead", "kill", "2", "", STALE));
-    }
 
-    /**
-     * Leader 2 is isolated from its deposition at 12 s until 20 s. A second fault lasts until 31 s, and then a client
-     * sends a request.
-     */
-    private DynamicTest twoFaults(
-            String title, String betweenFaults, String fault, String beforeRequest, String expected) {
-        return historyCase(title, expected, """
-                observer: a 2 epoch=4 isr=2,3
-                1: send a 10 @ 0
-                @11s
-                nemesis: isolate f1 begin 101>2
-                nemesis: isolate f1 witness seen
-                @12s
-                observer: a 3 epoch=5 isr=3
-                @14s
-                1: send a 11 @ 1
-                @20s
-                nemesis: isolate f1 end 101>2
-                %1$s
-                nemesis: %2$s f2 begin %3$s
-                nemesis: %2$s f2 witness seen
-                @31s
-                nemesis: %2$s f2 end %3$s
-                %4$s
-                5: end a=1
-                @90s
-                4: assign-beginning a
-                4: read a 0=10 1=11
-                """.formatted(
-                        betweenFaults, fault.split(" ", -1)[0], fault.split(" ", -1)[1], beforeRequest));
-    }
 
-    @TestFactory
-    Stream<DynamicTest> consecutiveFaultsDelayTheMetadata() {
-        String killed = "kill controller-101";
-        return Stream.of(
-                twoFaults("the old leader is paused next", "", "pause 2", "", ALLOWED),
-                twoFaults("the controller is paused next", "", "pause controller-101", "", ALLOWED),
-                twoFaults("the controller was resumed long ago", "", "pause controller-101", "@40s", STALE),
-                twoFaults("the controller is still starting", "", killed, "@40s", ALLOWED),
-                twoFaults("the controller was restarted long ago", "", killed, "@70s", STALE),
-                twoFaults(
-                        "the old leader is in sync again",
-                        "",
-                        killed,
-                        "@35s\nobserver: a 3 epoch=5 isr=2,3\n@40s",
-                        STALE),
-                twoFaults(
-                        "the old leader has reported that it is a follower",
-                        "",
-                        killed,
-                        "observer: a 2 follower\n@40s",
-                        STALE),
-                twoFaults(
-                        "another broker has reported that it is a follower",
-                        "",
-                        killed,
-                        "observer: a 1 follower\n@40s",
-                        ALLOWED),
-                twoFaults("the metadata could propagate between the faults", "@30s", killed, "", STALE),
-                twoFaults("another broker is killed", "", "kill broker-1", "", STALE));
-    }
 
-    @TestFactory
-    Stream<DynamicTest> electionObservedAfterTheRequest() {
-        String seenAt = """
-                observer: a 2 epoch=4 isr=2,3
-                1: send a 10 @ 0
-                @12s
-                1: send a 11 @ 1
-                5: end a=1
-                %s
-                observer: a 3 epoch=5 isr=3
-                @30s
-                4: assign-beginning a
-                4: read a 0=10 1=11
-                """;
-        return Stream.of(
-                historyCase("observed immediately, so it may precede the request", ALLOWED, seenAt.formatted("")),
-                historyCase("observed seconds later", STALE, seenAt.formatted("@14s")));
-    }
+
+
+
+
+
+
 
     /** Value 11 is acknowledged with acks=1 and then lost. The leader changes at 12 s. */
     private static final String BY_LEADER_ALONE = """

@@ -269,7 +269,8 @@ class OrderCheckersTest extends HistoryCases {
                         3: end a=2
                         2: read a 0=10 1=11
                         """),
-                historyCase("another process's end offset may be behind", "valid", """
+                historyCase("an end offset below that of another process", "invalid stale-end-offset/violation*1", """
+                        observer: a 1 epoch=0 isr=1,2,3
                         1: send a 10 @ 0
                         3: end a=3
                         4: end a=2
@@ -279,6 +280,7 @@ class OrderCheckersTest extends HistoryCases {
                         "an end offset that does not cover an acknowledged record",
                         "invalid stale-end-offset/violation*1",
                         """
+                        observer: a 1 epoch=0 isr=1,2,3
                         1: send a 10 @ 0
                         3: end a=0
                         2: read a 0=10

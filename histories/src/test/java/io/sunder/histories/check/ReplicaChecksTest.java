@@ -17,6 +17,7 @@ class ReplicaChecksTest extends HistoryCases {
     private static final String COMPACT = "header cleanup-policy=compact\n";
     private static final String FINAL = "\n8: end a=2\n7: assign-beginning a\n7: read a 0=10 1=11\n";
     private static final String ISR = "observer: a 2 epoch=4 isr=2\n";
+    private static final String INFORMED = "observer: a 3 epoch=5 isr=3 reported-by=[2,3]\n";
     private static final String UNCLEAN_ELECTION = "observer: a 3 epoch=5 isr=3\n";
 
     @TestFactory
@@ -45,7 +46,7 @@ class ReplicaChecksTest extends HistoryCases {
                         "a log that starts later",
                         "valid",
                         SENT + "5: replica 1 a start=1 hw=2 1=11\n5: replica 2 a start=0 hw=2 0=10 1=11\n"),
-                historyCase("reads during a fault are not compared", "valid", SENT + fault + other + end),
+                historyCase("a read during a fault is compared with what clients saw", diverged, SENT + fault + other + end),
                 historyCase("read after the last fault ended", diverged, SENT + fault + end + other),
                 historyCase(
                         "an unclean election that is allowed",
@@ -53,8 +54,7 @@ class ReplicaChecksTest extends HistoryCases {
                         UNCLEAN + ISR + SENT + UNCLEAN_ELECTION + other + FINAL),
                 historyCase(
                         "unclean elections are enabled, but none was observed",
-                        diverged,
-                        UNCLEAN + SENT + other + FINAL),
+                        diverged, UNCLEAN + ISR + SENT + other + FINAL),
                 historyCase("compaction cannot remove the newest record", diverged, COMPACT + SENT + lacking + FINAL),
                 historyCase(
                         "compaction may remove an older record",
@@ -63,8 +63,8 @@ class ReplicaChecksTest extends HistoryCases {
                                 + "7: read a 0=10 1=11 2=12\n"),
                 historyCase("compaction cannot change a value", diverged, COMPACT + SENT + other + FINAL),
                 historyCase(
-                        "the only required copy was wiped",
-                        "valid replica-divergence/allowed*1",
+                        "a copy was wiped, and the elections are unknown",
+                        "unknown replica-divergence/undecided*1",
                         "header min-insync-replicas=1\n" + SENT
                                 + "nemesis: wipe f1 begin 2\nnemesis: wipe f1 witness gone\nnemesis: wipe f1 end 2\n"
                                 + other + FINAL));
@@ -72,7 +72,7 @@ class ReplicaChecksTest extends HistoryCases {
 
     @TestFactory
     Stream<DynamicTest> highWatermarks() {
-        String before = "5: replica 2 a start=0 hw=2 0=10 1=11\n";
+        String before = "observer: a 2 epoch=4 isr=2,3\n" + "5: replica 2 a start=0 hw=2 0=10 1=11\n";
         String after = "5: replica 2 a start=0 hw=1 end=2 0=10 1=11\n";
         String kill = "nemesis: kill f1 begin 2\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 2\n";
         String back = "invalid high-watermark-regression/violation*1";
@@ -85,15 +85,13 @@ class ReplicaChecksTest extends HistoryCases {
                 historyCase(
                         "after a restart of another node", back, SENT + before + kill.replace(" 2\n", " 3\n") + after),
                 historyCase("restarted long before", back, SENT + kill + "@60s\n" + before + after),
-                historyCase("a pause of that node", "valid", SENT + before + kill.replace("kill", "pause") + after),
+                historyCase("a pause is no restart", back, SENT + before + kill.replace("kill", "pause") + "observer: a 2 epoch=4 isr=2,3\n" + after),
                 historyCase(
                         "a new leader lags: a note",
                         "valid high-watermark-regression/note*1",
                         "observer: a 2 epoch=4 isr=2,3\n" + SENT + before + "observer: a 3 epoch=5 isr=2,3\n" + after),
                 historyCase(
-                        "an unclean election that is allowed",
-                        "valid high-watermark-regression/allowed*1",
-                        UNCLEAN + ISR + SENT + before + UNCLEAN_ELECTION + after + FINAL));
+                        "an unclean election that is allowed", "valid high-watermark-regression/allowed*1", UNCLEAN + ISR + SENT + before.substring(before.indexOf("5: ")) + UNCLEAN_ELECTION + after + FINAL));
     }
 
     @TestFactory
@@ -131,8 +129,8 @@ class ReplicaChecksTest extends HistoryCases {
                                 + "5: replica 2 a start=0 hw=1 0=10\n"),
                 historyCase(
                         "an unclean election that is allowed",
-                        "valid committed-truncation/allowed*1",
-                        UNCLEAN + ISR + SENT + before + UNCLEAN_ELECTION + changed + FINAL),
+                        "valid vanished-read/allowed*1 committed-truncation/allowed*1",
+                        UNCLEAN + ISR + SENT + before + UNCLEAN_ELECTION + "1: send a 99 @ 1\n" + changed + FINAL.replace("1=11", "1=99")),
                 historyCase(
                         "an unclean election that is not allowed",
                         truncated,
@@ -182,8 +180,7 @@ class ReplicaChecksTest extends HistoryCases {
                         "valid vanished-read/allowed*1 high-watermark-regression/allowed*1",
                         UNCLEAN + history.formatted(sent + elected).replace("hw=1 end=2 0=10 1=12", "hw=1 0=10")),
                 historyCase(
-                        "the record survived the election",
-                        "invalid high-watermark-regression/violation*1",
+                        "the record survived the election, and the new leader's high watermark lags", "valid high-watermark-regression/allowed*1",
                         UNCLEAN + ISR + SENT + elected
                                 + "5: replica 2 a start=0 hw=2 0=10 1=11\n5: replica 2 a start=0 hw=1 0=10" + FINAL),
                 historyCase(
@@ -193,8 +190,8 @@ class ReplicaChecksTest extends HistoryCases {
                                 + "5: replica 2 a start=0 hw=2 0=10 1=11\n5: replica 2 a start=0 hw=2 0=10 1=99"
                                 + FINAL),
                 historyCase(
-                        "the record was sent after the election", invalid, UNCLEAN + history.formatted(elected + sent)),
-                historyCase("unclean elections are not allowed", invalid, history.formatted(sent + elected)));
+                        "the record was sent after the old leader knew", "invalid vanished-read/violation*1 high-watermark-regression/allowed*1 committed-truncation/violation*1", UNCLEAN + history.formatted(INFORMED + sent)),
+                historyCase("unclean elections are not allowed", invalid.replace("regression/violation", "regression/note"), history.formatted(sent + elected)));
     }
 
     /**
@@ -229,9 +226,9 @@ class ReplicaChecksTest extends HistoryCases {
                         "invalid nonmonotonic-poll/violation*1",
                         UNCLEAN + history.formatted(sent + elected, FINAL)),
                 historyCase(
-                        "the record was sent after the election",
+                        "the record was sent after the old leader knew",
                         invalid,
-                        UNCLEAN + history.formatted(elected + sent, lost)),
+                        UNCLEAN + history.formatted(INFORMED + sent, lost)),
                 historyCase("unclean elections are not allowed", invalid, history.formatted(sent + elected, lost)));
     }
 

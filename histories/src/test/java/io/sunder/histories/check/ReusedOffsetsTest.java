@@ -69,14 +69,14 @@ class ReusedOffsetsTest extends HistoryCases {
                         1: send a 11 @ 1
                         2: read a 0=10 1=11
                         observer: a 3 epoch=5 isr=3
-                        1: send a 12 @ 2
-                        3: end a=3
+                        1: send a 12 @ 1
+                        3: end a=2
                         4: assign-beginning a
-                        4: read a 0=10 2=12
+                        4: read a 0=10 1=12
                         """),
                 historyCase(
                         "an unclean election may lower end offsets",
-                        "valid vanished-read/allowed*1 end-offset-regression/allowed*1",
+                        "valid vanished-read/allowed*1 end-offset-regression/allowed*1 stale-end-offset/allowed*1",
                         """
                         header unclean-leader-election=true
                         observer: a 2 epoch=4 isr=2

@@ -18,11 +18,11 @@ abstract class RuleTest extends HistoryCases {
                 1: send a 11 @ 1
                 %s
                 @20s
-                1: send a 12 @ 2
+                1: send a 12 @ 1
                 @30s
-                3: end a=3
+                3: end a=2
                 4: assign-beginning a
-                4: read a 0=10 2=12
+                4: read a 0=10 1=12
                 """.formatted(contract, eventsAfterAck);
     }
 }

@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Test;
 
 /** Rules against false alarms: records that may be missing. */
 class RulesOnLossTest extends RuleTest {
-    private static final String CLEAN = "observer: a 3 epoch=5 isr=3";
+    private static final String CLEAN = "observer: a 3 epoch=5 isr=2,3";
     private static final String UNCLEAN = "observer: a 1 epoch=5 isr=1";
     private static final String WIPE =
             "observer: a 2 epoch=4 isr=2\nnemesis: wipe f1 begin 2\nnemesis: wipe f1 witness gone\nnemesis: wipe f1 end 2";
@@ -50,8 +50,8 @@ class RulesOnLossTest extends RuleTest {
 
     @Test
     void rule12CompactionMayRemoveAcknowledgedRecords() {
-        expect("valid legal-loss/allowed*1", loss("cleanup-policy=compact", ""));
-        expect(LOST, loss("cleanup-policy=delete", ""));
+        expect("valid legal-loss/allowed*1", "header cleanup-policy=compact\n" + LossCases.HOLE.formatted(""));
+        expect(LOST, "header cleanup-policy=delete\n" + LossCases.HOLE.formatted(""));
     }
 
     @Test
@@ -99,6 +99,6 @@ class RulesOnLossTest extends RuleTest {
                 4: read a 0=10
                 """;
         expect("unknown unseen/note*1", history.formatted(2));
-        expect("invalid unseen/violation*1", history.formatted(1));
+        expect("invalid lost-write/violation*1", history.formatted(1));
     }
 }

@@ -26,7 +26,8 @@ class RulesOnReadsTest extends RuleTest {
     void rule13EndOffsetsAreMonotonicOnlyPerClient() {
         expect("valid", THREE + "5: end a=3\n6: end a=3\n2: poll\n2: ok\n" + ALL);
         expect("invalid end-offset-regression/violation*1", "5: end a=3\n5: end a=2\n" + THREE + ALL);
-        expect("valid", "5: end a=3\n6: end a=2\n" + THREE + ALL);
+        String deposed = "observer: a 1 epoch=0 isr=1,2,3\nobserver: a 2 epoch=1 isr=2,3\n";
+        expect("valid stale-end-offset/allowed*1", deposed + "5: end a=3\n6: end a=2\n" + THREE + ALL);
     }
 
     @Test
@@ -37,8 +38,7 @@ class RulesOnReadsTest extends RuleTest {
                 THREE + ALL + "5: replica 2 a start=0 hw=2 0=10 1=11 2=98\n" + kill
                         + "5: replica 2 a start=0 hw=1 end=3 0=10 1=11 2=12\n");
         expect(
-                "invalid high-watermark-regression/violation*1",
-                THREE + ALL
+                "invalid high-watermark-regression/violation*1", "observer: a 2 epoch=0 isr=1,2,3\n" + THREE + ALL
                         + "5: replica 2 a start=0 hw=2 0=10 1=11 2=98\n5: replica 2 a start=0 hw=1 end=3 0=10 1=11 2=12\n");
     }
 

@@ -52,7 +52,7 @@ class StatedAcksTest {
         assertEquals(Map.of("lost-write", "violation"), kinds(lossAfterChangeOfLeader(Acks.LEADER, Acks.LEADER)));
     }
 
-    /** Value 10 is acknowledged, another leader is elected, and a reader skips the record. */
+    /** Value 10 is acknowledged, another leader is elected, and a reader finds another record at its offset. */
     private Verdict lossAfterChangeOfLeader(Acks contract, Acks stated) {
         Path file = directory.resolve("history.jsonl");
         HistoryHeader header = new HistoryHeader(
@@ -69,11 +69,11 @@ class StatedAcksTest {
             recorder.completeSend(EventType.OK, 1, "orders-0", 0, 10, null);
             recorder.observe(Map.of("orders-0", Map.of("leader", 2, "epoch", 2, "isr", List.of(2, 3))));
             recorder.invokeSend(1, "orders-0", 11, new ProducerInfo(1, Optional.of(Acks.ALL)), null);
-            recorder.completeSend(EventType.OK, 1, "orders-0", 1, 11, null);
+            recorder.completeSend(EventType.OK, 1, "orders-0", 0, 11, null);
             recorder.assign(EventType.INVOKE, 2, List.of("orders-0"), true, null);
             recorder.assign(EventType.OK, 2, List.of("orders-0"), true, null);
             PolledRecords records = new PolledRecords();
-            records.add("orders-0", 1, 11);
+            records.add("orders-0", 0, 11);
             recorder.invokePoll(2);
             recorder.okPoll(2, records);
         }

@@ -170,8 +170,8 @@ class TransactionCheckersTest extends HistoryCases {
                         2: send b 13 @ 2
                         """ + FINAL.formatted(2, 3, "a 0=10, b 2=13")),
                 historyCase(
-                        "a record first seen in the final read proves nothing about the others",
-                        "valid",
+                        "a record first seen in the final read proves the commit, so the other must follow",
+                        "unknown unseen/note*1",
                         """
                         header
                         1: begin a 10 | b 11
@@ -318,11 +318,11 @@ class TransactionCheckersTest extends HistoryCases {
                 historyCase(
                         "the transaction was read before the election",
                         "invalid stale-end-offset/violation*1",
-                        history.formatted("5: read a 0=10", 2)),
+                        history.formatted("5: read a 0=10\nobserver: a 2 epoch=4 isr=2,3", 2)),
                 historyCase(
-                        "no fault delayed the deposed leader's metadata",
+                        "the deposed leader has reported the new epoch",
                         "invalid stale-end-offset/violation*1",
-                        history.formatted("#", 1)));
+                        history.formatted("#", 2).replace("epoch=5 isr=3", "epoch=5 isr=3 reported-by=[2,3]")));
     }
 
     @TestFactory
@@ -347,6 +347,7 @@ class TransactionCheckersTest extends HistoryCases {
                         4: read a 0=10
                         """),
                 historyCase("a transaction that was read is closed", "invalid stale-end-offset/violation*1", """
+                        observer: a 1 epoch=0 isr=1,2,3
                         1: whole a 10 @ 0
                         4: read a 0=10
                         3: end a=0
@@ -355,6 +356,7 @@ class TransactionCheckersTest extends HistoryCases {
                         "the transaction ended before the preceding record was sent",
                         "invalid stale-end-offset/violation*1",
                         """
+                        observer: a 1 epoch=0 isr=1,2,3
                         1: begin a 10
                         1: abort
                         2: send a 20 @ 2
@@ -366,6 +368,7 @@ class TransactionCheckersTest extends HistoryCases {
                         "under read_uncommitted no transaction holds the end offset back",
                         "invalid stale-end-offset/violation*1",
                         UNCOMMITTED + """
+                        observer: a 1 epoch=0 isr=1,2,3
                         1: begin a 10
                         2: send a 20 @ 1
                         3: end a=0
@@ -383,7 +386,7 @@ class TransactionCheckersTest extends HistoryCases {
                         """ + FINAL.formatted(1, 0, "a 0=20")),
                 historyCase(
                         "without transactions, no record may be hidden",
-                        "invalid unseen/violation*1",
+                        "invalid lost-write/violation*1",
                         """
                         header
                         2: send a 20 @ 0

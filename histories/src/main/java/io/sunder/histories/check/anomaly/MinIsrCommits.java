@@ -50,7 +50,7 @@ public final class MinIsrCommits {
             return;
         }
         List<Integer> holders = partition.rules().copies().possibleHolders(row, event);
-        if (holders.size() < minimum) {
+        if (holders.size() + partition.rules().copies().unobservedHolders(row, event) < minimum) {
             found.addAnomaly(acknowledged ? AnomalyKind.ACK_BELOW_MIN_ISR : AnomalyKind.COMMIT_BELOW_MIN_ISR, Ruling.FORBIDDEN, () -> found.evidence(
                     records.offset(row),
                     row,

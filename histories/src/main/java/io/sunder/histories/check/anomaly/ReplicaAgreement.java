@@ -204,7 +204,7 @@ found.addAnomaly(one.kind, ruling,
         long detectedEvent = Math.max(committedEvent, log.event());
         return committedEvent != EventIndex.NEVER
                 && !removed
-                && !partition.hasViolation(row)
+                && records.rowsAt(offset).intStream().noneMatch(partition::hasViolation)
                 && !partition.reportedRecords().lost(row)
                 && outdated(log, offset, detectedEvent).or(() -> partition.losses().ofRecord(row, detectedEvent)).isForbidden();
     }

@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * The offsets and events of all findings of one kind and class in one partition, including those that are not kept as
@@ -169,7 +168,7 @@ public final class AnomalyLocations {
     private static final class Causes {
         private final List<ReplicaReport> roles;
         private final List<LogTruncation> cuts;
-        private final Map<Integer, NavigableMap<Long, Boolean>> responsive = new HashMap<>();
+        private final Map<Integer, NavigableMap<Long, ReplicaReport>> reports = new HashMap<>();
 
         private final Map<ReplicaReport, Cause> elections = new LinkedHashMap<>();
 
@@ -178,9 +177,8 @@ public final class AnomalyLocations {
             this.cuts = timeline.truncations(partition);
 
             timeline.of(partition)
-                    .forEach(report -> responsive
-                            .computeIfAbsent(report.broker(), broker -> new TreeMap<>())
-                            .put(report.time(), report.logEnd() >= 0 || report.truncatedTo() >= 0));
+                    .forEach(report -> reports.computeIfAbsent(report.broker(), broker -> new TreeMap<>())
+                            .put(report.time(), report));
             timeline.elections(partition)
                     .forEach(start -> elections.put(start, ReplicaTimeline.election(partition, start)));
         }
@@ -217,11 +215,13 @@ public final class AnomalyLocations {
                             .isPresent();
         }
 
-        /** Returns whether the broker responded in the last report before a time, or in the first report after it. */
+        /** Returns whether the broker responded in the last report before a time, or in the poll that followed it. */
         private boolean wasResponsive(int broker, long time) {
-            NavigableMap<Long, Boolean> reports = responsive.getOrDefault(broker, Collections.emptyNavigableMap());
-            return Stream.of(reports.floorEntry(time), reports.ceilingEntry(time))
-                    .anyMatch(report -> report != null && report.getValue());
+            NavigableMap<Long, ReplicaReport> all = reports.getOrDefault(broker, Collections.emptyNavigableMap());
+            Map.Entry<Long, ReplicaReport> before = all.floorEntry(time);
+            Map.Entry<Long, ReplicaReport> after = all.higherEntry(time);
+            return (before != null && (before.getValue().logEnd() >= 0 || before.getValue().truncatedTo() >= 0))
+                    || (after != null && after.getValue().isPolled());
         }
 
         /** Returns whether a later leader had kept the record, and so restored it. */

@@ -60,7 +60,7 @@ final class LossyElections {
         if (!missedLeader.isForbidden()) {
             return Optional.of(new Loss(unclean(election).or(() -> missedLeader), EventIndex.NONE));
         }
-        return mayBeUnclean(election) ? Optional.of(new Loss(unclean(election), inSyncUntil(election))) : Optional.empty();
+        return election.changesLeader() && mayBeUnclean(election) ? Optional.of(new Loss(unclean(election), inSyncUntil(election))) : Optional.empty();
     }
 
     private long inSyncUntil(Election election) {
@@ -115,7 +115,7 @@ final class LossyElections {
             }
         }
         List<Integer> isr = election.isrBefore();
-        boolean shrankUnobserved = !timeline.isComplete() && (election.afterOffline() || election.afterMissedEpochs());
+        boolean shrankUnobserved = !timeline.isComplete() && (election.afterOffline() || (election.afterMissedEpochs() && (!timeline.isCurrent() || election.after().isr().size() <= 1)));
         boolean noOtherCandidate = failed.containsAll(election.elrBefore())
                 && (lost.containsAll(isr) || (isr.contains(leader) && (failed.containsAll(isr) || shrankUnobserved)));
         if (!noOtherCandidate || failed.size() < failuresNeeded()) {
@@ -200,7 +200,8 @@ final class LossyElections {
         return timeline.rejoinedAfter(node, endEvent) < election.observedEvent()
                 || timeline.elections().stream()
                         .anyMatch(earlier -> earlier.to() == node
-                                && earlier.observedEvent() >= endEvent
+                                && (earlier.earliestEvent() >= fault.beginIndex() || earlier.afterOffline() || earlier.afterMissedEpochs())
+&& earlier.observedEvent() >= endEvent
                                 && earlier.observedEvent() < election.observedEvent());
     }
 }

@@ -1,6 +1,7 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.check.timeline.Precision;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import java.util.Collections;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the replicas that can have had a record when it was committed. */
@@ -33,6 +35,12 @@ public final class ReplicaCopies {
                 .toList();
     }
 
+    /** Returns how many further replicas may have been in the ISR at that event, although none was ever observed there. */
+    public int unobservedHolders(int row, long committedEvent) {
+        boolean known = timeline.isComplete() || exactPhases(partition.records().invoked(row), committedEvent).findAny().isPresent();
+        return known ? 0 : Math.max(0, partition.contract().replicationFactor() - timeline.replicas().size());
+    }
+
     /** A replica that had a committed record keeps it, unless it loses its log or follows a lossy leader. */
     private boolean wasPolledWithout(int node, long offset, long sentEvent, long committedEvent) {
         if (polls == null) {
@@ -53,16 +61,18 @@ public final class ReplicaCopies {
                         .noneMatch(election -> election.earliestEvent() <= polledEvent && election.observedEvent() > sentEvent);
     }
 
-    /**
-     * A leader learns of a smaller ISR after the controller, and of a larger one before its own metadata. So only an exact
-     * history proves by its ISR alone whom the leader counted.
-     */
     private boolean wasOutsideIsr(int node, long sentEvent, long committedEvent) {
-        return partition.history().cluster().precision() == Precision.EXACT
-                && timeline.phases().stream()
-                        .anyMatch(phase -> phase.observedEvent() < sentEvent
-                                && committedEvent < phase.confirmedEvent()
-                                && !phase.state().isr().isEmpty()
-                                && !phase.hasInIsr(node));
+        return exactPhases(sentEvent, committedEvent).anyMatch(phase -> !phase.hasInIsr(node));
+    }
+
+    /**
+     * Returns the phase, if any, whose ISR the leader certainly used between two events. A leader learns of a smaller ISR
+     * after the controller, and of a larger one before its own metadata, so only an exact history shows that.
+     */
+    private Stream<Phase> exactPhases(long sentEvent, long committedEvent) {
+        return timeline.phases().stream()
+                .filter(phase -> partition.history().cluster().precision() == Precision.EXACT)
+                .filter(phase -> phase.observedEvent() < sentEvent && committedEvent < phase.confirmedEvent())
+                .filter(phase -> !phase.state().isr().isEmpty());
     }
 }

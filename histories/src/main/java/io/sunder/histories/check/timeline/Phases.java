@@ -60,10 +60,9 @@ final class Phases {
             phases.set(phases.size() - 1, last.confirmedUntil(confirmedEvent));
         } else if (!sameTopic || state.epoch() < 0 || state.epoch() >= last.state().epoch()) {
             boolean missed = sameTopic && last.state().epoch() >= 0 && state.epoch() > last.state().epoch() + 1;
-            long earliestEvent = Math.max(last.earliestEvent(), last.confirmedEvent());
-            if (sameTopic && state.epoch() > last.state().epoch()) {
-                earliestEvent = Math.max(earliestEvent, epochStart(state, last.state().epoch() + 1, missed));
-            }
+            // A leader that confirms its own state does not rule out that it has been deposed.
+            boolean newEpoch = sameTopic && last.state().epoch() >= 0 && state.epoch() > last.state().epoch();
+            long earliestEvent = Math.max(last.earliestEvent(), newEpoch ? epochStart(state, last.state().epoch() + 1, missed) : last.confirmedEvent());
             phases.add(new Phase(state, earliestEvent, observation.event(), observation.timeNanos(), confirmedEvent, missed));
         }
     }

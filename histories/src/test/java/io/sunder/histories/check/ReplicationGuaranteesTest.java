@@ -1,0 +1,95 @@
+package io.sunder.histories.check;
+
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/** Tests the minimum ISR, the members of the ISR, the last stable offset, and the order of sends that timed out. */
+class ReplicationGuaranteesTest extends HistoryCases {
+
+    @TestFactory
+    Stream<DynamicTest> theMinimumIsr() {
+        String history = """
+                header %s
+                observer: a 3 epoch=7 isr=1,2,3
+                observer: a 3 epoch=7 isr=%s
+                1: send a 40 @ 0
+                2: read a 0=40
+                %s
+                observer: a 3 epoch=7 isr=1,2,3
+                8: end a=1
+                8: assign-beginning a
+                8: read a 0=40
+                """;
+        return Stream.of(
+                historyCase("the leader acknowledges alone", "invalid ack-below-min-isr/violation*1", history.formatted("acks=all", "3", "observer: a 3 epoch=7 isr=3")),
+                historyCase("the ISR may have grown before the send", "valid", history.formatted("acks=all", "3", "#")),
+                historyCase("the ISR has its minimum size", "valid", history.formatted("acks=all", "2,3", "observer: a 3 epoch=7 isr=2,3")),
+                historyCase("the high watermark advances", "invalid commit-below-min-isr/violation*1", history.formatted("acks=1", "3", "observer: a 3 epoch=7 isr=3")),
+                historyCase("it may, without eligible leader replicas", "valid", history.formatted("acks=1 eligible-leader-replicas=false", "3", "observer: a 3 epoch=7 isr=3")));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> membersOfTheIsr() {
+        String history = """
+                observer: a 3 epoch=7 isr=1,2,3
+                1: send a 40 @ 0
+                1: send a 41 @ 1
+                5: replica 1 a start=0 hw=1 %s
+                observer: a 3 epoch=7 isr=%s
+                2: read a 0=40 1=41
+                """;
+        return Stream.of(
+                historyCase("a member lacks an acknowledged record", "invalid incomplete-isr-member/violation*1", history.formatted("end=1 0=40", "1,2,3")),
+                historyCase("only its high watermark lags", "valid", history.formatted("end=2 0=40 1=41", "1,2,3")),
+                historyCase("its log end offset is unknown", "valid", history.formatted("0=40", "1,2,3")),
+                historyCase("it may have left the ISR before", "valid", history.formatted("end=1 0=40", "2,3")));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> theLastStableOffset() {
+        String history = """
+                1: begin a 40
+                5: end a=%s
+                1: commit[%s] a 40 @ 0
+                2: read a 0=40
+                """;
+        return Stream.of(
+                historyCase("it passes an open transaction", "invalid unstable-end-offset/violation*1", history.formatted("1", "3")),
+                historyCase("the commit had been requested", "valid", history.formatted("2", "1")),
+                historyCase("it stays at the open transaction", "valid", history.formatted("0", "3")));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> sendsThatTimedOut() {
+        String history = """
+                %s
+                2: read a %s
+                """;
+        return Stream.of(
+                historyCase("one lands before a record that was acknowledged earlier", "invalid realtime-reorder/violation*1", history.formatted("1: send a 40 @ 1\n3: send a 41\n3: info", "0=41 1=40")),
+                historyCase("one lands after a later record", "valid", history.formatted("3: send a 41\n3: info\n1: send a 40 @ 0", "0=40 1=41")));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> transactionsOfUnknownOutcome() {
+        String history = """
+                header
+                1: begin a 40 | b 41
+                1: doubt
+                %s
+                8: end a=2 b=%s
+                8: assign-beginning a b
+                8: read %s
+                """;
+        return Stream.of(
+                historyCase("the other partition continues without its record", "invalid torn-txn/violation*1", history.formatted("3: send b 42 @ 0", "1", "a 0=40, b 0=42")),
+                historyCase("no record is visible", "valid", history.formatted("3: send b 42 @ 0", "1", "b 0=42")));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> aHistoryWithoutSends() {
+        return Stream.of(
+                historyCase("it has gaps, and no phantoms", "unknown int-poll-skip/note*1", "2: assign a\n2: read a 5=40 7=41"));
+    }
+}

@@ -1,0 +1,75 @@
+package io.sunder.histories.check;
+
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/** A legal truncation excuses only what it removed, and a permitted finding never hides a violation. */
+class TruncationsTest extends HistoryCases {
+
+    @TestFactory
+    Stream<DynamicTest> afterAnUncleanElection() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1
+                observer: a 3 epoch=7 isr=1,2,3
+                1: send a 40 @ 0
+                1: send a 41 @ 1
+                observer: a 3 epoch=7 isr=3
+                1: send a 42 @ 2
+                2: assign-beginning a
+                2: read a 0=40 1=41 2=42
+                %s
+                observer: a 1 epoch=8 isr=1
+                1: send a 43 @ 2
+                1: send a 44 @ 3
+                observer: a 1 epoch=8 isr=1,2,3
+                %s
+                8: end a=4
+                8: assign-beginning a
+                8: read a 0=40 1=41 2=43 3=44
+                """;
+        return Stream.of(
+                historyCase("the removed record may vanish", "valid vanished-read/allowed*1", history.formatted("#", "#")),
+                historyCase("its reader may go back", "valid vanished-read/allowed*1 nonmonotonic-poll/allowed*1", history.formatted("#", "2: read a 2=43")),
+                historyCase("a reader below the removed range may not go back", "invalid vanished-read/allowed*1 nonmonotonic-poll/violation*1", history.formatted("6: read a 0=40 1=41", "6: read a 0=40")),
+                historyCase("a reader of the new log may not go back to the reused offset", "invalid vanished-read/allowed*1 nonmonotonic-poll/violation*1", history.formatted("#", "6: assign a\n6: read a 2=43 3=44\n6: read a 2=43")),
+                historyCase("a reader may not skip a record that survived", "invalid vanished-read/allowed*1 poll-skip/violation*1", history.formatted("6: read a 0=40", "6: read a 2=43")),
+                historyCase("an end offset may not exclude what survived", "invalid vanished-read/allowed*1 stale-end-offset/violation*1", history.formatted("#", "5: end a=1")),
+                historyCase("a replica may keep the old log until it rejoins", "valid vanished-read/allowed*1", history.formatted("5: replica 3 a start=0 hw=3 0=40 1=41 2=42", "#")),
+                historyCase("a replica in the ISR may not keep it", "invalid vanished-read/allowed*1 replica-divergence/violation*1", history.formatted("#", "5: replica 3 a start=0 hw=4 0=40 1=41 2=42 3=44")));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> copiesAreJudgedSeparately() {
+        String history = """
+                header %s
+                observer: a 3 epoch=7 isr=3
+                1: send a 40 @ 1
+                2: read a 0=40 1=40
+                %s
+                8: end a=2
+                8: assign-beginning a
+                8: read a %s
+                """;
+        return Stream.of(
+                historyCase("a retry may write two copies", "valid duplicate/allowed*1", history.formatted("idempotence=false", "#", "0=40 1=40")),
+                historyCase("neither copy may vanish", "invalid vanished-read/violation*1 duplicate/allowed*1", history.formatted("idempotence=false", "#", "1=40")),
+                historyCase("an unclean election does not explain two surviving copies", "invalid duplicate/violation*1", history.formatted("unclean-leader-election=true", "observer: a 1 epoch=8 isr=1", "0=40 1=40")));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> withoutAnObserver() {
+        String history = """
+                header acks=%s idempotence=false
+                1: send a 40 @ 0
+                1: send a 41 @ %s
+                8: end a=%s
+                8: assign-beginning a
+                8: read a %s
+                """;
+        return Stream.of(
+                historyCase("an acks=1 loss depends on an election", "unknown lost-write/undecided*1", history.formatted("1", "0", "1", "0=41")),
+                historyCase("a hole does not", "invalid lost-write/violation*1", history.formatted("1", "1", "2", "1=41")),
+                historyCase("nor does an acks=all loss", "invalid lost-write/violation*1", history.formatted("all", "0", "1", "0=41")));
+    }
+}
