@@ -75,6 +75,7 @@ class DiagnosisTest {
                 verdict.operations(),
                 verdict.contract(),
                 verdict.claim(),
+                verdict.topicContracts(),
                 verdict.findings(),
                 reasons,
                 verdict.faults(),

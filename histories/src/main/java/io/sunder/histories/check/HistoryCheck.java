@@ -165,6 +165,7 @@ public final class HistoryCheck {
                 history.tally().counts(),
                 history.header().map(HistoryHeader::contract).orElseGet(Contract::strictest),
                 history.header().flatMap(HistoryHeader::claim),
+                history.header().map(HistoryHeader::topicContracts).orElseGet(Map::of),
                 findings,
                 unknown,
                 history.faults().all().stream().map(RecordedFault::summary).toList(),

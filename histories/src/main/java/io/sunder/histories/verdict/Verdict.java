@@ -170,36 +170,6 @@ public record Verdict(
         warnings = List.copyOf(warnings);
     }
 
-    /** Creates the verdict on a history whose topics all have the run's contract. */
-    public Verdict(
-            Outcome outcome,
-            String history,
-            long events,
-            Map<String, CompletionCounts> operations,
-            Contract contract,
-            Optional<Contract> claim,
-            List<Findings> findings,
-            List<UnknownReason> unknown,
-            List<FaultSummary> faults,
-            Map<String, Availability> availability,
-            long unavailableLimitMs,
-            List<String> warnings) {
-        this(
-                outcome,
-                history,
-                events,
-                operations,
-                contract,
-                claim,
-                Map.of(),
-                findings,
-                unknown,
-                faults,
-                availability,
-                unavailableLimitMs,
-                warnings);
-    }
-
     /** Returns the guarantees of the effective configuration for a partition, such as {@code orders-0}. */
     public Contract contract(String partition) {
         return topicContracts.getOrDefault(HeaderTopic.nameOf(partition), contract);

@@ -38,6 +38,7 @@ class GradedTrialTest {
                 base.operations(),
                 base.contract(),
                 base.claim(),
+                base.topicContracts(),
                 base.findings(),
                 unknown,
                 base.faults(),

@@ -43,6 +43,7 @@ class SelfTestTest {
                 verdict.operations(),
                 verdict.contract(),
                 verdict.claim(),
+                verdict.topicContracts(),
                 findings,
                 verdict.unknown(),
                 verdict.faults(),
