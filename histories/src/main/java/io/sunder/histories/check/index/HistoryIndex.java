@@ -48,6 +48,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private final Groups groups = new Groups(this::partition, faults);
     private boolean inGroups;
     private boolean acksClaimed;
+    private boolean idempotenceClaimed;
     private boolean hasSends;
     private long acknowledged;
     private long okPolls;
@@ -88,6 +89,7 @@ public final class HistoryIndex implements HistoryVisitor {
         header = Optional.of(found);
         cluster.onHeader(found);
         acksClaimed = found.judgedBy().acks() != found.contract().acks();
+        idempotenceClaimed = found.judgedBy().idempotence() != found.contract().idempotence();
         inGroups = found.judgedBy().assignment() != Assignment.ASSIGN;
         groups.contract(found.judgedBy().assignment());
     }
@@ -121,7 +123,7 @@ public final class HistoryIndex implements HistoryVisitor {
             operation.note(event.sendPartition(i), Records.NONE, Records.NONE);
             return;
         }
-        int row = partition.invoked(event, i, transaction, !acksClaimed);
+        int row = partition.invoked(event, i, transaction, !acksClaimed, !idempotenceClaimed);
         if (row == Records.NONE) {
             throw new MalformedEventException("value " + values.text(event.sendValue(i)) + " was sent to "
                     + partition.name() + " before; values must be unique per partition");

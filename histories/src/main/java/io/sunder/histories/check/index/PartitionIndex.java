@@ -2,6 +2,7 @@ package io.sunder.histories.check.index;
 
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.OperationKind;
 import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,8 +153,9 @@ public final class PartitionIndex {
      *
      * @param transaction the transaction's id in {@link Transactions}, or {@link Records#NONE}
      * @param useEventAcks whether to use the acks setting in the event
+     * @param useEventIdempotence whether to use the idempotence setting in the event
      */
-    int invoked(Event event, int i, int transaction, boolean useEventAcks) {
+    int invoked(Event event, int i, int transaction, boolean useEventAcks, boolean useEventIdempotence) {
         boolean txn = transaction != Records.NONE;
         int row = records.invoked(event.sendValue(i), event.process(), event.index(), txn);
         if (row == Records.NONE) {
@@ -168,6 +170,11 @@ public final class PartitionIndex {
         }
         if (useEventAcks) {
             event.acks().ifPresent(acks -> records.setAcks(row, acks));
+        }
+        if (event.kind() == OperationKind.TXN) {
+            records.setIdempotent(row, true); // transactions require idempotence
+        } else if (useEventIdempotence && event.idempotence().isPresent()) {
+            records.setIdempotent(row, event.idempotence().get());
         }
         sendsSeveralAtOnce |= row > 0 && records.invoked(row - 1) == event.index();
         windows.attempt(event.time());

@@ -39,10 +39,12 @@ public final class Records {
     private static final int CONFLICTING = 128;
     private static final int COPY = 256;
     private static final int READ_BY_WRITER = 512;
+    private static final int STATED_IDEMPOTENT = 1024;
+    private static final int STATED_NOT_IDEMPOTENT = 2048;
     private static final int STATED_ACKS_LEADER = 4096;
     private static final int STATED_ACKS_ALL = 8192;
     private static final int ACKED_WITH_OFFSET = 16_384;
-    private static final int SEND_FLAGS = SENT | ACKED | FAILED | TXN | READ_TOO_EARLY | STATED_ACKS_LEADER | STATED_ACKS_ALL;
+    private static final int SEND_FLAGS = SENT | ACKED | FAILED | TXN | READ_TOO_EARLY | STATED_IDEMPOTENT | STATED_NOT_IDEMPOTENT | STATED_ACKS_LEADER | STATED_ACKS_ALL;
 
     private final LongColumn values = new LongColumn();
     private final LongColumn offsets = new LongColumn();
@@ -172,6 +174,16 @@ public final class Records {
             case LEADER -> set(row, STATED_ACKS_LEADER);
             case ALL -> set(row, STATED_ACKS_ALL);
         }
+    }
+
+    /** Stores whether a send's producer is idempotent. */
+    void setIdempotent(int row, boolean idempotent) {
+        set(row, idempotent ? STATED_IDEMPOTENT : STATED_NOT_IDEMPOTENT);
+    }
+
+    /** Returns whether a record's producer is idempotent, or {@code contract} if its event does not specify that. */
+    public boolean idempotent(int row, boolean contract) {
+        return has(row, STATED_IDEMPOTENT) || (contract && !has(row, STATED_NOT_IDEMPOTENT));
     }
 
     /** Returns the acks setting of a record's send, or {@code contract} if its event does not specify one. */

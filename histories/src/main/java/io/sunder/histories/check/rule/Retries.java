@@ -1,7 +1,6 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.Records;
-import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Event;
 import java.util.Collections;
 import java.util.HashMap;
@@ -30,7 +29,7 @@ public final class Retries {
      * @param detectedEvent index of the event that reveals the second copy
      */
     public Ruling duplicate(int row, long detectedEvent) {
-        return retried("a retry may write a record twice").or(() -> earlierAbandonedSend(row, detectedEvent)
+        return retried(row, "a retry may write a record twice").or(() -> earlierAbandonedSend(row, detectedEvent)
                 .map(earlier -> Ruling.permitted("its producer gave up on value " + partition.value(earlier) + " ("
                         + partition.history().times().describe(records.completed(earlier))
                         + "), and may resend the records that were in flight after it (KAFKA-14034)"))
@@ -39,14 +38,17 @@ public final class Retries {
 
     /** Rules on a record that was written after a record that its producer sent later. */
     public Ruling overtaken(int row) {
-        return retried("a retry may be written after later sends").or(() -> Ruling.permittedIf(
-                !records.acked(row) && !partition.contract().idempotence(),
+        return retried(row, "a retry may be written after later sends").or(() -> Ruling.permittedIf(
+                !records.acked(row) && !isIdempotent(row),
                 "idempotence=false: a request that timed out may arrive after later ones"));
     }
 
-    private Ruling retried(String effect) {
-        Contract contract = partition.contract();
-        return Ruling.permittedIf(!contract.idempotence() && contract.retries(), "idempotence=false: " + effect);
+    private Ruling retried(int row, String effect) {
+        return Ruling.permittedIf(!isIdempotent(row) && partition.contract().retries(), "idempotence=false: " + effect);
+    }
+
+    private boolean isIdempotent(int row) {
+        return records.idempotent(row, partition.contract().idempotence());
     }
 
     /** Returns an earlier record of the same producer that completed with an error while this record was in flight. */
