@@ -182,7 +182,7 @@ public final class GroupOrder {
     private void reportSkip(AnomalyKind kind, Move move, long from, boolean received, String detail) {
         long positionEvent = from == move.from() ? move.fromEvent() : move.committed().orElseThrow().event();
         Ruling reset = kind == AnomalyKind.LOST_COMMIT
-                ? partition.rules().cleanup().retention(from + 1, move.event()).or(() -> partition.rules().commits().loss(positionEvent, move.event()))
+                ? partition.rules().cleanup().retention(from, move.event()).or(() -> partition.rules().commits().loss(positionEvent, move.event()))
                 : Ruling.FORBIDDEN;
         Optional<PartitionCheck.RuledRecord> strictest = partition.strictest(
                 from, move.to(), row -> isCandidate(row, received),

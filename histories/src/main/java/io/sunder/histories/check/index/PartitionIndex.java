@@ -138,7 +138,7 @@ public final class PartitionIndex {
     }
 
     /** Returns the end of all offsets that events have shown so far: acknowledged, read, or below an end offset. */
-    long knownEndOffset() {
+    public long knownEndOffset() {
         return knownEndOffset;
     }
 

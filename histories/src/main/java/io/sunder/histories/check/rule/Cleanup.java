@@ -3,20 +3,19 @@ package io.sunder.histories.check.rule;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.CleanupPolicy;
-import io.sunder.histories.history.Contract.RecordRetention;
 
 /** Rules on records that the topic's cleanup policy may have deleted. Deletion never lowers an end offset or reuses an offset. */
 public final class Cleanup {
     private static final Ruling COMPACTED = Ruling.permitted("cleanup-policy=compact: older records with the same key may be removed");
 
-    private final PartitionEvidence partition;
     private final Contract contract;
     private final Compaction compaction;
+    private final Retention retention;
 
     Cleanup(PartitionEvidence partition) {
-        this.partition = partition;
         this.contract = partition.contract();
         this.compaction = new Compaction(partition);
+        this.retention = new Retention(partition);
     }
 
     /**
@@ -29,7 +28,7 @@ public final class Cleanup {
         if (mayCompact(row)) {
             return COMPACTED;
         }
-        return kind == Gaps.Kind.WITHIN_POLL ? Ruling.FORBIDDEN : retention(Math.max(partition.records().offset(row), partition.records().claimedOffset(row)), detectedEvent);
+        return kind == Gaps.Kind.WITHIN_POLL ? Ruling.FORBIDDEN : retention.ofRecord(row, detectedEvent);
     }
 
     /** Returns whether compaction may have removed a record. */
@@ -37,13 +36,8 @@ public final class Cleanup {
         return contract.cleanupPolicy() == CleanupPolicy.COMPACT && compaction.mayRemove(row);
     }
 
-    /**
-     * Rules on a log that starts above an offset at the given event. Retention deletes the oldest records first, so a later
-     * read of an older record rules it out.
-     */
+    /** Rules on a log that no longer has an offset at the given event, whether that of a record or of a marker. */
     public Ruling retention(long offset, long detectedEvent) {
-        return Ruling.permittedIf(
-                contract.retention() == RecordRetention.LIMITED && !partition.index().logStartedBelow(offset, detectedEvent),
-                "retention=limited: the oldest records may have been deleted");
+        return retention.ofOffset(offset, detectedEvent);
     }
 }

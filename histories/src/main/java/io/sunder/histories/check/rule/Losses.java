@@ -8,7 +8,6 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.CleanupPolicy;
-import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.Event;
 import java.util.Arrays;
 
@@ -22,11 +21,13 @@ import java.util.Arrays;
 public final class Losses {
     private final PartitionEvidence partition;
     private final Records records;
+    private final Retention retention;
     private final CommittedPrefix prefix;
     private final Truncations truncations;
 
     Losses(PartitionEvidence partition, CommittedPrefix prefix, Truncations truncations) {
         this.partition = partition;
+        this.retention = new Retention(partition);
         this.records = partition.records();
         this.prefix = prefix;
         this.truncations = truncations;
@@ -69,7 +70,7 @@ public final class Losses {
         boolean hole = partition.acks(row) != Acks.NONE
                 && !partition.mayHaveInvisibleOffsets()
                 && contract.cleanupPolicy() == CleanupPolicy.DELETE
-                && (contract.retention() == RecordRetention.UNLIMITED || gaps.kind(gap) == Gaps.Kind.WITHIN_POLL)
+                && (gaps.kind(gap) == Gaps.Kind.WITHIN_POLL || retention.ofRecord(row, gaps.completed(gap)).isForbidden())
                 && ofPosition(gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap)).isForbidden();
         return hole ? Ruling.FORBIDDEN : ofVisibleRecord(row, gaps.completed(gap));
     }

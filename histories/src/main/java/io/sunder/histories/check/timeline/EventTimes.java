@@ -53,6 +53,26 @@ public final class EventTimes {
         return base + (long) (share * Math.min(MAX_SAMPLE_INTERVAL_NANOS, times.getLong(found + 1) - base));
     }
 
+    /** Returns a lower bound of the time of an event, in nanoseconds since start. */
+    public long earliestNanos(long index) {
+        return indexes.isEmpty() ? 0 : times.getLong(Math.max(0, floor(index)));
+    }
+
+    /** Returns an upper bound of the time of an event, in nanoseconds since start. */
+    public long latestNanos(long index) {
+        int found = floor(index);
+        if (found < 0 || indexes.getLong(found) == index) {
+            return earliestNanos(index);
+        }
+        long nextNanos = found + 1 == indexes.size() ? lastTime : times.getLong(found + 1);
+        return Math.min(nextNanos, times.getLong(found) + MAX_SAMPLE_INTERVAL_NANOS);
+    }
+
+    /** Returns whether time passes in the history, which it does not if the events have no times. */
+    public boolean advances() {
+        return !times.isEmpty() && lastTime > times.getLong(0);
+    }
+
     /** Returns the position of the last sample at or before an event index, or -1 if there is none. */
     private int floor(long index) {
         int low = 0;

@@ -1,0 +1,137 @@
+package io.sunder.histories.check.rule;
+
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.EventTimes;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.history.Contract.RecordRetention;
+import io.sunder.histories.history.Contract.RetentionLimits;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.history.FaultEffects.Effect;
+import it.unimi.dsi.fastutil.longs.LongList;
+import java.util.Collections;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures a deletion against the retention settings. Retention deletes the oldest records first, and only if they are
+ * older than {@code retention.ms}, or if the rest of the log still has {@code retention.bytes}. Ages and sizes are upper
+ * bounds, so a deletion is forbidden only if it certainly came too early.
+ */
+final class Retention {
+    private final PartitionEvidence partition;
+    private final Records records;
+    private @Nullable Bounds bounds;
+
+    /**
+     * The evidence that all rulings share.
+     *
+     * @param maxEntries the maximum number of records and markers that were ever appended
+     * @param sendEvents the sorted invocation indexes of the sends that {@code maxEntries} is known to include
+     * @param clockSkewEvent index of the first fault that changed a clock, or {@link EventIndex#NEVER}
+     */
+    private record Bounds(long maxEntries, LongList sendEvents, long clockSkewEvent) {}
+
+    Retention(PartitionEvidence partition) {
+        this.partition = partition;
+        this.records = partition.records();
+    }
+
+    /** Rules on a record that the log no longer has at the given event. */
+    Ruling ofRecord(int row, long detectedEvent) {
+        return deletion(Math.max(records.offset(row), records.claimedOffset(row)), records.invoked(row), detectedEvent);
+    }
+
+    /** Rules on an offset that the log no longer has. An unknown entry is at most as old as a history with all sends. */
+    Ruling ofOffset(long offset, long detectedEvent) {
+        long sendEvent = records.rowsAt(offset)
+                .intStream()
+                .mapToLong(records::invoked)
+                .min()
+                .orElse(partition.history().recordsSends() ? 0 : Records.NONE);
+        return deletion(offset, sendEvent, detectedEvent);
+    }
+
+    private Ruling deletion(long offset, long sendEvent, long detectedEvent) {
+        if (partition.contract().retention() == RecordRetention.UNLIMITED) {
+            return Ruling.FORBIDDEN;
+        }
+        // The end offsets only start a final read: a record may be deleted until the reader reaches it.
+        boolean ofFinalRead = partition.finalRead().filter(read -> read.responseEvent() == detectedEvent).isPresent();
+        long deadlineEvent = ofFinalRead ? EventIndex.NEVER : detectedEvent;
+        if (partition.index().logStartedBelow(offset + 1, detectedEvent)) {
+            return Ruling.FORBIDDEN;
+        }
+        return partition.contract()
+                .retentionLimits()
+                .map(limits -> bySize(limits, offset, deadlineEvent).or(() -> byTime(limits, sendEvent, deadlineEvent)))
+                .orElse(Ruling.permitted("retention=limited: the oldest records may have been deleted"));
+    }
+
+    private Ruling bySize(RetentionLimits limits, long offset, long deadlineEvent) {
+        if (limits.retentionBytes() == RetentionLimits.NO_LIMIT) {
+            return Ruling.FORBIDDEN;
+        }
+        String setting = "retention.bytes=" + limits.retentionBytes();
+        if (limits.mayDeleteBySize(bounds().maxEntries - (offset + 1) - sendsAfter(deadlineEvent))) {
+            return Ruling.permitted(setting + ": the later records may have reached the limit");
+        }
+        return partition.history().recordsSends() || partition.finalRead().isPresent()
+                ? Ruling.FORBIDDEN
+                : Ruling.undecided(setting + ", but neither sends nor a final read show the size of the log");
+    }
+
+    private Ruling byTime(RetentionLimits limits, long sendEvent, long deadlineEvent) {
+        if (limits.retentionMs() == RetentionLimits.NO_LIMIT) {
+            return Ruling.FORBIDDEN;
+        }
+        String setting = "retention.ms=" + limits.retentionMs();
+        EventTimes times = partition.history().times();
+        if (limits.mayDeleteByTime(times.latestNanos(deadlineEvent) - times.earliestNanos(sendEvent))) {
+            return Ruling.permitted(setting + ": the record may have expired");
+        }
+        if (!times.advances()) {
+            return Ruling.undecided(setting + ", but the history has no times");
+        }
+        if (sendEvent == Records.NONE) {
+            return Ruling.undecided(setting + ", but the history does not show when the record was sent");
+        }
+        return bounds().clockSkewEvent < deadlineEvent
+                ? Ruling.undecided(setting + ", but the history does not show the record's age on a skewed clock")
+                : Ruling.FORBIDDEN;
+    }
+
+    private int sendsAfter(long event) {
+        LongList sendEvents = bounds().sendEvents;
+        int found = Collections.binarySearch(sendEvents, event);
+        return sendEvents.size() - (found < 0 ? -found - 1 : found + 1);
+    }
+
+    /** Computes the bounds lazily: most logs lack no record. */
+    private Bounds bounds() {
+        if (bounds == null) {
+            long maxEntries = partition.index().knownEndOffset()
+                    + IntStream.range(0, records.size()).mapToLong(this::entriesBeyondKnownEnd).sum();
+            // If offsets were reused, a later send need not have added to the end of the log.
+            long[] sendEvents = IntStream.range(0, partition.index().sendsOutOfOrder() ? 0 : records.size())
+                    .mapToLong(records::invoked)
+                    .sorted()
+                    .distinct()
+                    .toArray();
+            long clockSkewEvent = partition.history().faults().all().stream()
+                    .filter(fault -> fault.effects().any(Effect.CLOCK_SKEW))
+                    .mapToLong(RecordedFault::beginIndex)
+                    .min()
+                    .orElse(EventIndex.NEVER);
+            bounds = new Bounds(maxEntries, LongList.of(sendEvents), clockSkewEvent);
+        }
+        return bounds;
+    }
+
+    /** Returns how many entries a send may have appended that no known offset accounts for: its record and a marker. */
+    private int entriesBeyondKnownEnd(int row) {
+        boolean withoutOffset = records.offset(row) == Event.UNKNOWN_OFFSET || records.conflicting(row);
+        boolean marker = records.inTransaction(row) && (withoutOffset || partition.finalRead().isEmpty());
+        return (withoutOffset ? 1 : 0) + (marker ? 1 : 0);
+    }
+}
