@@ -63,6 +63,7 @@ public final class ClusterHealth {
                 verdict.operations(),
                 verdict.contract(),
                 verdict.claim(),
+                verdict.topicContracts(),
                 all,
                 reasons,
                 verdict.faults(),
