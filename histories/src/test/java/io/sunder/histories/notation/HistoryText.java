@@ -100,6 +100,8 @@ public final class HistoryText {
             String[] parts = field.split("=", 2);
             if (parts[0].equals("min")) {
                 expect = ",\"expect\":{\"min-acknowledged\":" + parts[1] + "}";
+            } else if (parts[0].equals("max-unavailable-ms") || parts[0].equals("max-stall-ms")) {
+                expect = ",\"expect\":{\"final-read\":false,\"" + parts[0] + "\":" + parts[1] + "}";
             } else if (parts[0].equals("sends")) {
                 expect = ",\"expect\":{\"min-acknowledged\":1,\"final-read\":false,\"sends\":" + parts[1] + "}";
             } else if (parts[0].startsWith("claim.")) {

@@ -1,0 +1,156 @@
+package io.sunder.histories.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.histories.history.HistorySource;
+import io.sunder.histories.notation.HistoryText;
+import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Stalls after the last heal, hanging transactions, and runs that tested nothing. */
+class ProgressTest {
+    private static final String START = "1: send a 0 @ 0\n1: send b 0 @ 0\n8: read a 0=0, b 0=0\n";
+    private static final String FAULT =
+            "nemesis: kill f1 begin 1\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 1\n";
+    private static final String SEND_A = "1: send a # @ #\n8: read a #=#\n";
+
+    @TempDir
+    Path directory;
+
+    /** Repeats lines every ten seconds; {@code #} stands for the round, from 1. */
+    private static String rounds(int count, String lines) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(round -> "@" + 10 * round + "s\n" + lines.replace("#", Integer.toString(round)))
+                .collect(Collectors.joining());
+    }
+
+    /** Returns the violations and the unknown reasons, after requiring that a multi-pass check agrees. */
+    private String check(String text, String... appendedEvents) throws IOException, InterruptedException {
+        List<String> lines = new ArrayList<>(HistoryText.lines(text));
+        for (String event : appendedEvents) {
+            lines.add("{\"index\":" + (1_000_000 + lines.size()) + "," + event.replace('\'', '"') + "}");
+        }
+        Path file = Files.write(Files.createTempFile(directory, "history", ".jsonl"), lines);
+        Verdict verdict = HistoryCheck.check(file);
+        assertEquals(
+                verdict.toJson(),
+                MultiPassCheck.check(HistorySource.of(file), Findings.DEFAULT_EXAMPLES, directory, 1, message -> {}).toJson());
+        return Stream.concat(
+                        verdict.violations().stream().map(found -> found.kind().json()),
+                        verdict.unknown().stream().map(reason -> reason.kind().json()))
+                .distinct()
+                .collect(Collectors.joining(" "));
+    }
+
+    @Test
+    void aPartitionThatAcceptsNothingIsAViolationOnlyIfAnotherIsServed() throws Exception {
+        String failing = "2: send b #\n2: fail\n";
+        assertEquals("no-progress", check(START + FAULT + rounds(20, SEND_A + failing)));
+        assertEquals("stalled", check(START + FAULT + rounds(20, failing)));
+        assertEquals("stalled", check(START + FAULT + rounds(6, SEND_A + failing)));
+        assertEquals("", check(START + FAULT + rounds(3, SEND_A + failing)));
+        assertEquals("", check(START + rounds(20, SEND_A + failing) + FAULT));
+        assertEquals("", check(START + FAULT + rounds(20, SEND_A + failing) + "2: send b 99 @ 1\n8: read b 1=99\n"));
+    }
+
+    @Test
+    void theHeaderSetsHowLongAStallMayLast() throws Exception {
+        String stall = START + FAULT + rounds(20, SEND_A + "2: send b #\n2: fail\n");
+        assertEquals("stalled", check("header max-stall-ms=600000\n" + stall));
+        assertEquals("no-progress", check("header max-stall-ms=60000\n" + stall));
+    }
+
+    @Test
+    void aProducerIsFollowedAcrossItsProcesses() throws Exception {
+        assertEquals("no-progress", check(START + rounds(20, SEND_A + "10#: send a 10# by 7\n10#: info\n")));
+        assertEquals("", check(START + rounds(20, SEND_A + "10#: send a 10#\n10#: info\n")));
+    }
+
+    @Test
+    void transactionsMustCommit() throws Exception {
+        String failing = START + FAULT + rounds(20, SEND_A + "2: begin b #\n2: abort\n");
+        assertEquals("no-progress", check(failing));
+        assertEquals("", check(failing + "2: whole b 99 @ 1\n8: read b 1=99\n"));
+    }
+
+    @Test
+    void aConsumerMustAdvanceInEveryPartitionThatHasRecords() throws Exception {
+        for (String joins : List.of("2: assign-beginning a b\n", "2: subscribe a b\n2: rebalanced a=0 b=0\n")) {
+            String start = START + joins + "2: read a 0=0, b 0=0\n";
+            String onlyA = SEND_A + "2: read a #=#\n";
+            assertEquals("no-progress", check(start + rounds(20, onlyA + "1: send b # @ #\n8: read b #=#\n")), joins);
+            assertEquals("", check(start + rounds(20, onlyA)), joins);
+        }
+    }
+
+    @Test
+    void aSlowConsumerIsNotStalled() throws Exception {
+        String records = IntStream.rangeClosed(1, 50)
+                .mapToObj(i -> SEND_A.replace("#", Integer.toString(i)))
+                .collect(Collectors.joining());
+        assertEquals("", check(START + records + "2: assign-beginning a\n2: read a 0=0\n" + rounds(20, "2: poll\n2: ok\n2: read a #=#\n")));
+    }
+
+    @Test
+    void aClientThatTheRunAwaitedInVainMakesTheVerdictUnknown() throws Exception {
+        assertEquals("stalled", check(START + "nemesis: progress progress note consumer 2 (a)\n"));
+    }
+
+    @Test
+    void theLastStableOffsetMustPassATransactionThatEnded() throws Exception {
+        String hidden = START + "2: whole a 1 @ 1\n" + FAULT + "1: send a 2 @ 2\n@%s\n3: end a=1\n";
+        assertEquals("hanging-transaction unread-records", check(hidden.formatted("300s")));
+        assertEquals("unread-records", check(hidden.formatted("60s")));
+    }
+
+    private static String[] described(String... startOffsetAndCoordinated) {
+        return Stream.of(startOffsetAndCoordinated)
+                .flatMap(state -> Stream.of(
+                        "'process':9,'type':'invoke','f':'open-transactions','value':[]",
+                        "'process':9,'type':'ok','f':'open-transactions','value':[{'partition':'a','producer-id':5,"
+                                + "'start-offset':" + state.replace(" ", ",'coordinated':") + "}]"))
+                .toArray(String[]::new);
+    }
+
+    @Test
+    void aTransactionHangsIfItIsStillOpenAfterItsCoordinatorHasForgottenIt() throws Exception {
+        assertEquals("hanging-transaction", check(START, described("1 false", "1 false")));
+        assertEquals("", check(START, described("1 false")));
+        assertEquals("", check(START, described("1 true", "1 false")));
+        assertEquals("", check(START, described("1 false", "4 false")));
+    }
+
+    @Test
+    void theCoordinatorMustReturnTheCommittedOffset() throws Exception {
+        String committed = START + "2: subscribe a\n2: read a 0=0\n2: commits a=1\n";
+        String request = "'process':9,'type':'invoke','f':'committed-offsets','value':{'a':null}";
+        String response = "'process':9,'type':'ok','f':'committed-offsets','value':{'a':%s}";
+        assertEquals("", check(committed, request, response.formatted("1")));
+        assertEquals("lost-commit", check(committed, request, response.formatted("0")));
+        assertEquals("lost-commit", check(committed, request, response.formatted("null")));
+    }
+
+    @Test
+    void anOutageFailsTheRunOnlyAboveTheLimit() throws Exception {
+        String outage = START + "1: send a 1\n@5s\n1: ok 1\n8: read a 1=1\n";
+        assertEquals("unavailable", check("header max-unavailable-ms=4000\n" + outage));
+        assertEquals("", check("header max-unavailable-ms=6000\n" + outage));
+        assertEquals("", check("header max-unavailable-ms=4000\n1: send a 1\n@5s\n1: ok 0\n8: read a 0=1\n"));
+    }
+
+    @Test
+    void faultsThatEndBeforeTheFirstAcknowledgementTestNothing() throws Exception {
+        assertEquals("nothing-acknowledged-before-heal", check(FAULT + START));
+        assertEquals("", check(FAULT + START + FAULT));
+    }
+}
