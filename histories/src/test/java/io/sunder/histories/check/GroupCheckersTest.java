@@ -233,7 +233,7 @@ class GroupCheckersTest extends HistoryCases {
 
     @TestFactory
     Stream<DynamicTest> stalledGroups() {
-        String joined = SENT + "2: subscribe t\n2: read a 0=10\n@2s\n1: send a 14 @ 4\n@%s\n2: read\n%s"
+        String joined = SENT + "2: subscribe t\n2: read a 0=10\n@2s\n1: send a 14 @ 4\n2: read\n@%s\n2: read\n%s"
                 + "9: assign-beginning a\n9: read a 0=10 1=11 2=12 3=13 4=14\n";
         return Stream.of(
                 historyCase(

@@ -58,7 +58,8 @@ class ProgressTest {
         assertEquals("no-progress", check(START + FAULT + rounds(20, SEND_A + failing)));
         assertEquals("stalled", check(START + FAULT + rounds(20, failing)));
         assertEquals("stalled", check(START + FAULT + rounds(6, SEND_A + failing)));
-        assertEquals("", check(START + FAULT + rounds(3, SEND_A + failing)));
+        assertEquals("", check(START + FAULT + rounds(1, SEND_A + failing)));
+        assertEquals("stalled", check(START + FAULT + rounds(20, SEND_A) + "2: send b 1\n2: fail\n@400s\n2: send b 2\n2: fail\n"));
         assertEquals("", check(START + rounds(20, SEND_A + failing) + FAULT));
         assertEquals("", check(START + FAULT + rounds(20, SEND_A + failing) + "2: send b 99 @ 1\n8: read b 1=99\n"));
     }
