@@ -1,9 +1,8 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.UnknownReasons.StalledGroup;
-import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.SendWindows;
+import io.sunder.histories.check.progress.Stall;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict.Availability;
@@ -29,7 +28,7 @@ public record CheckedPartitions(List<Findings> findings, List<String> crashes, L
      *
      * @param incompleteRead the message if the final read was incomplete
      * @param shortReread the message if a client reread the partition and stopped too early
-     * @param backlog the number of unconsumed records, by stalled group
+     * @param stalls the stalls after the last heal
      * @param availability present if sends were attempted
      */
     public record PartitionSummary(
@@ -37,41 +36,31 @@ public record CheckedPartitions(List<Findings> findings, List<String> crashes, L
             String name,
             Optional<String> incompleteRead,
             Optional<String> shortReread,
-            Map<String, Long> backlog,
+            List<Stall> stalls,
             Optional<Availability> availability) {}
 
     static CheckedPartitions of(HistoryIndex history, Checkers.Result checked, IntPredicate partitions) {
-        List<StalledGroup> stalled = StalledGroup.of(history);
         List<PartitionSummary> summaries = IntStream.range(0, history.partitionCount())
                 .filter(partitions)
                 .mapToObj(partition ->
-                        summary(history, partition, checked.reportedRecords().get(partition), stalled))
+                        summary(history, partition))
                 .toList();
         return new CheckedPartitions(checked.report().findings(history), checked.crashes(), summaries);
     }
 
     private static PartitionSummary summary(
-            HistoryIndex history, int partition, ReportedRecords reportedRecords, List<StalledGroup> stalled) {
+            HistoryIndex history, int partition) {
         return new PartitionSummary(
                 partition,
                 history.partition(partition).name(),
-                UnknownReasons.incompleteRead(history, partition),
-                UnknownReasons.shortReread(history, partition),
-                stalled.stream()
-                        .collect(Collectors.toMap(
-                                StalledGroup::name, group -> group.backlog(history, partition, reportedRecords))),
+                IncompleteReads.incompleteRead(history, partition),
+                IncompleteReads.shortReread(history, partition),
+                history.stalls(partition),
                 Optional.of(history.partition(partition).windows())
                         .filter(SendWindows::attempted)
                         .map(windows -> windows.availability(
                                 history.unavailableLimitMs(),
                                 history.faults().harnessPauses())));
-    }
-
-    /** Returns the number of records that were available to a group and not consumed. */
-    long backlogOf(StalledGroup group) {
-        return partitions.stream()
-                .mapToLong(partition -> partition.backlog.getOrDefault(group.name(), 0L))
-                .sum();
     }
 
     /** Merges the results for disjoint sets of partitions, in the order that a single {@link Report} would have. */

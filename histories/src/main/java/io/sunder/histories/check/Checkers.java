@@ -3,10 +3,12 @@ package io.sunder.histories.check;
 import io.sunder.histories.check.anomaly.DirtyReads;
 import io.sunder.histories.check.anomaly.EndOffsetOrder;
 import io.sunder.histories.check.anomaly.GroupOrder;
+import io.sunder.histories.check.anomaly.HangingTransactions;
 import io.sunder.histories.check.anomaly.IsrMembers;
 import io.sunder.histories.check.anomaly.LostWrites;
 import io.sunder.histories.check.anomaly.MinIsrCommits;
 import io.sunder.histories.check.anomaly.MissingRecord;
+import io.sunder.histories.check.anomaly.NoProgress;
 import io.sunder.histories.check.anomaly.OffsetConflicts;
 import io.sunder.histories.check.anomaly.PartitionCheck;
 import io.sunder.histories.check.anomaly.PartitionFindings;
@@ -57,6 +59,8 @@ new PartitionChecker("vanished reads", VanishedReads::check),
             new PartitionChecker("dirty reads", DirtyReads::check),
             new PartitionChecker("poll order", PollOrder::check),
             new PartitionChecker("groups", GroupOrder::check),
+            new PartitionChecker("progress", NoProgress::check),
+            new PartitionChecker("hanging transactions", HangingTransactions::check),
             new PartitionChecker("send order", SendOrder::check),
             new PartitionChecker("end offsets", EndOffsetOrder::check),
 new PartitionChecker("last stable offsets", UnstableEndOffsets::check),

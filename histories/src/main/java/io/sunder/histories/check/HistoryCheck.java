@@ -1,6 +1,5 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.UnknownReasons.StalledGroup;
 import io.sunder.histories.check.anomaly.ClusterHealth;
 import io.sunder.histories.check.finding.AnomalyLocations;
 import io.sunder.histories.check.finding.Report;
@@ -20,7 +19,6 @@ import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Availability;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,12 +33,6 @@ import java.util.stream.IntStream;
  * all partitions in parallel. The verdict depends only on the file, not on a clock, the network or a cluster.
  */
 public final class HistoryCheck {
-    /**
-     * Maximum time for a group to resume consuming after the last heal. If it stalls for longer, the verdict is
-     * unknown.
-     */
-    public static final Duration GROUP_RECOVERY = Duration.ofSeconds(10);
-
     /**
      * The detailed result of a check.
      *
@@ -151,13 +143,6 @@ public final class HistoryCheck {
         checked.partitions()
                 .forEach(partition ->
                         partition.availability().ifPresent(found -> availability.put(partition.name(), found)));
-        for (StalledGroup group : StalledGroup.of(history)) {
-            long backlog = checked.backlogOf(group);
-            if (backlog > 0) {
-                unknown.add(new UnknownReason(Kind.GROUP_STALLED, group.describe(backlog)));
-                availability.put(group.name(), group.availability());
-            }
-        }
         Verdict verdict = new Verdict(
                 Outcome.of(findings, unknown),
                 name,

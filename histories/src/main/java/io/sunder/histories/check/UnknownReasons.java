@@ -1,14 +1,8 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.finding.ReportedRecords;
-import io.sunder.histories.check.index.FinalReads;
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
-import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.HistoryIndex;
-import io.sunder.histories.check.index.ObservedGroup;
-import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.progress.Stall;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
-import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -17,11 +11,9 @@ import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.UnknownReason.Kind;
-import io.sunder.histories.verdict.Verdict.Availability;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Collects the reasons why a history cannot be valid even without a violation; see {@link UnknownReason.Kind}.
@@ -58,6 +50,7 @@ final class UnknownReasons {
         checked.partitions()
                 .forEach(partition ->
                         partition.shortReread().ifPresent(message -> unknown.add(Kind.INCOMPLETE_REREAD, message)));
+        unknown.stalls(checked);
         unknown.unseen(checked.findings());
         unknown.undecided(checked.findings());
         return unknown.reasons;
@@ -88,8 +81,36 @@ final class UnknownReasons {
                     Kind.TOO_FEW_ACKNOWLEDGED,
                     "too few acknowledged sends: " + history.acknowledged() + ", expected at least " + minAcknowledged);
         }
+        if (expectsSends) {
+            acknowledgedBeforeHeal();
+        }
         if (history.okPolls() == 0) {
             add(Kind.NO_SUCCESSFUL_POLL, "no poll succeeded, so the writes cannot be verified");
+        }
+    }
+
+    /** Reports the stalls that are not violations. The run's own list is less specific, so it is only a fallback. */
+    private void stalls(CheckedPartitions checked) {
+        List<Stall> stalls = checked.partitions().stream().flatMap(partition -> partition.stalls().stream()).toList();
+        stalls.stream()
+                .filter(stall -> !stall.isViolation())
+                .limit(MAX_LISTED)
+                .forEach(stall -> add(Kind.STALLED, stall.describe()));
+        if (stalls.isEmpty()) {
+            history.progress().pendingClients().stream()
+                    .limit(MAX_LISTED)
+                    .forEach(client -> add(Kind.STALLED, "no progress after the cluster had recovered: " + client));
+        }
+    }
+
+    /** Requires an acknowledgement before the end of the last fault that took effect. */
+    private void acknowledgedBeforeHeal() {
+        OptionalLong lastEnd = history.faults().all().stream()
+                .filter(RecordedFault::tookEffect)
+                .mapToLong(fault -> fault.endIndex().orElse(Long.MAX_VALUE))
+                .max();
+        if (lastEnd.isPresent() && history.progress().endedTooEarly(lastEnd.getAsLong())) {
+            add(Kind.NOTHING_ACKNOWLEDGED_BEFORE_HEAL, "vacuous: no send was acknowledged before the last fault ended");
         }
     }
 
@@ -145,48 +166,6 @@ final class UnknownReasons {
                         partition.incompleteRead().ifPresent(message -> add(Kind.INCOMPLETE_FINAL_READ, message)));
     }
 
-    static Optional<String> incompleteRead(HistoryIndex history, int partition) {
-        String name = history.partition(partition).name();
-        if (history.cluster().partition(name).deletedEvent().isPresent()) {
-            return Optional.empty(); // a deleted topic cannot be read, and is reported as a loss
-        }
-        Optional<PartitionFinalRead> finalRead = history.finalRead(partition);
-        if (finalRead.isEmpty() && history.partition(partition).records().size() > 0) {
-            return Optional.of("final read incomplete: " + name + " was not read");
-        }
-        return finalRead
-                .filter(read -> !read.complete())
-                .map(read ->
-                        "final read incomplete: " + name + " reached " + read.reached() + " of " + read.targetOffset());
-    }
-
-    /**
-     * Describes a reread from the beginning that ended below an offset that had been read earlier. Without end offsets,
-     * the record may be either lost or temporarily invisible.
-     */
-    static Optional<String> shortReread(HistoryIndex history, int partition) {
-        if (history.finalRead(partition).filter(PartitionFinalRead::complete).isPresent()) {
-            return Optional.empty();
-        }
-        Records records = history.partition(partition).records();
-        for (FinalReads.Reread reread : history.rereads()) {
-            long highestOffset = reread.highestOffset().applyAsLong(partition);
-            int missed = Records.NONE;
-            for (int row = 0; row < records.size() && highestOffset >= 0 && missed == Records.NONE; row++) {
-                boolean before = records.wasRead(row) && records.lastRead(row) < reread.startedAt();
-                missed = before && records.offset(row) > highestOffset ? row : Records.NONE;
-            }
-            if (missed != Records.NONE) {
-                return Optional.of("process " + reread.process() + " read "
-                        + history.partition(partition).name()
-                        + " again from the beginning and received nothing after offset " + highestOffset + " (event "
-                        + reread.emptySince() + "), although offset " + records.offset(missed)
-                        + " had been read before");
-            }
-        }
-        return Optional.empty();
-    }
-
     private void undecided(List<Findings> findings) {
         for (Findings found : findings) {
             if (found.anomalyClass() == AnomalyClass.UNDECIDED) {
@@ -207,81 +186,6 @@ final class UnknownReasons {
                         found.count() + " acknowledged record(s) were never consumed, starting with "
                                 + first.partition() + where + "; the read may be incomplete");
             }
-        }
-    }
-
-    /**
-     * A group whose members kept polling but received no more records after all faults were healed. This violates no
-     * safety guarantee, but the history cannot be valid if records were available.
-     *
-     * @param from the time of the last delivery or the last heal, whichever is later, in nanoseconds since start
-     * @param to the time of the last poll
-     */
-    record StalledGroup(ObservedGroup group, long from, long to) {
-        private static final long STALL_NANOS = HistoryCheck.GROUP_RECOVERY.toNanos();
-        private static final long NANOS_PER_MS = 1_000_000;
-
-        static List<StalledGroup> of(HistoryIndex history) {
-            List<RecordedFault> faults = history.faults().all();
-            if (history.groups().all().isEmpty()
-                    || faults.stream().anyMatch(fault -> fault.endTime().isEmpty())) {
-                return List.of();
-            }
-            long healed = faults.stream()
-                    .mapToLong(fault -> fault.endTime().getAsLong())
-                    .max()
-                    .orElse(0);
-            return history.groups().all().stream()
-                    .map(group -> new StalledGroup(group, Math.max(healed, group.servedUntil()), group.lastPollTime()))
-                    .filter(stalled -> stalled.to - stalled.from >= STALL_NANOS)
-                    .toList();
-        }
-
-        /** Returns the group's description, for example {@code group sunder}. */
-        String name() {
-            return group.describe();
-        }
-
-        /**
-         * Counts the records that were available early enough and that the group has not reached. If the group has no
-         * position, only records sent during the stall count.
-         */
-        long backlog(HistoryIndex history, int partition, ReportedRecords reportedRecords) {
-            if (!group.reads(history.partition(partition).name(), partition)) {
-                return 0;
-            }
-            long cutoffNanos = to - STALL_NANOS;
-            Records records = history.partition(partition).records();
-            long reached = history.partition(partition).progress(group).map(GroupProgress::reached).orElse(Event.UNKNOWN_OFFSET);
-            long count = 0;
-            for (int row = 0; row < records.size(); row++) {
-                boolean behind = reached == Event.UNKNOWN_OFFSET
-                        ? history.times().time(records.invoked(row)) > from
-                        : records.offset(row) >= reached;
-                if (behind
-                        && records.acked(row)
-                        && records.wasRead(row)
-                        && !reportedRecords.missing(row)
-                        && history.times().time(records.completed(row)) <= cutoffNanos) {
-                    count++;
-                }
-            }
-            return count;
-        }
-
-        /** Returns the message of the unknown reason. */
-        String describe(long backlog) {
-            return String.format(
-                    Locale.ROOT,
-                    "%s received nothing for the last %d s, although %,d records were available",
-                    name(),
-                    (to - from) / (1000 * NANOS_PER_MS),
-                    backlog);
-        }
-
-        Availability availability() {
-            Availability.Window window = new Availability.Window(from / NANOS_PER_MS, to / NANOS_PER_MS);
-            return new Availability(window.toMs() - window.fromMs(), List.of(window));
         }
     }
 }

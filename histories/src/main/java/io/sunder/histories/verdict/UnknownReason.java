@@ -49,8 +49,8 @@ public record UnknownReason(Kind kind, String message) {
         INCOMPLETE_FINAL_READ(Category.CLUSTER),
         /** A client read a partition again from the beginning, and did not reach records that were read earlier. */
         INCOMPLETE_REREAD(Category.CLUSTER),
-        /** A consumer group kept polling after the last heal, but did not receive the available records. */
-        GROUP_STALLED(Category.CLUSTER),
+        /** A client or partition stalled after the last heal, but a timeout or the machine may explain that. */
+        STALLED(Category.CLUSTER),
         /** A node was still starting, or a replica still advanced, when the wait for recovery reached its limit. */
         STILL_RECOVERING(Category.MACHINE),
         /** A node exited, and the machine or an earlier fault may be the cause. */

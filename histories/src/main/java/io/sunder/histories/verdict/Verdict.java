@@ -28,8 +28,7 @@ import java.util.Set;
  * @param unknown the reasons why the history cannot be valid even without a violation; may also be non-empty for an
  *     invalid verdict
  * @param faults the faults of the run, in order of injection
- * @param availability the unavailability of each partition with attempted sends, by partition name, and of each stalled
- *     consumer group, as {@code group NAME}
+ * @param availability the unavailability of each partition with attempted sends, by partition name
  * @param unavailableLimitMs the length in milliseconds above which a partition's unavailability window is listed
  * @param warnings caveats about the history, for example an incomplete last line
  */
@@ -140,8 +139,7 @@ public record Verdict(
 
     /**
      * The periods in which a partition acknowledged no send. A window starts with an attempt, or with the previous
-     * acknowledgement if other sends are in flight, and ends with the next acknowledgement. For a stalled consumer
-     * group, the window is the final period in which it received no records.
+     * acknowledgement if other sends are in flight, and ends with the next acknowledgement. 
      *
      * @param longestMs the length of the longest window in milliseconds, even if it is not listed
      * @param windows the windows longer than {@link Verdict#unavailableLimitMs()}, by time

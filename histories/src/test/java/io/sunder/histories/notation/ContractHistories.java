@@ -64,7 +64,35 @@ public final class ContractHistories {
                 node: 3 exited self
                 """);
         replicas(rows);
+        progress(rows);
         return rows;
+    }
+
+    private static void progress(Map<String, String> rows) {
+        StringBuilder stalled = new StringBuilder("1: send a 0 @ 0\n2: read a 0=0\nCHANGE\n");
+        for (int i = 1; i <= 8; i++) {
+            stalled.append("@#s\n1: send a # @ #\n2: read a #=#\n3: send b #\n3: fail\n"
+                    .replace("@#", "@" + 30 * i)
+                    .replace("#", Integer.toString(i)));
+        }
+        rows.put("`no-progress`", stalled.toString());
+        rows.put("`hanging-transaction`", """
+                1: send a 9 @ 0
+                2: read a 0=9
+                3: whole a 10 @ 1
+                CHANGE
+                1: send a 11 @ 2
+                @300s
+                5: end a=1
+                """);
+        rows.put("`unavailable`", """
+                1: send a 9 @ 0
+                CHANGE
+                1: send a 10
+                @90s
+                1: ok 1
+                2: read a 0=9 1=10
+                """);
     }
 
     private static void records(Map<String, String> rows) {
@@ -505,7 +533,8 @@ public final class ContractHistories {
     /** Returns the history of a row under the contract of a column. */
     public static String of(String row, String column) {
         Column under = COLUMNS.get(column);
-        String text = ("header " + under.header()).strip() + "\n" + LED + ROWS.get(row).replace("CHANGE\n", under.change());
+        String limit = row.equals("`unavailable`") ? "max-unavailable-ms=60000 " : "";
+        String text = ("header " + limit + under.header()).strip() + "\n" + LED + ROWS.get(row).replace("CHANGE\n", under.change());
         int commit = text.indexOf(COMMIT_NOW);
         if (commit < 0) {
             return text;

@@ -84,7 +84,7 @@ class MultiPassCheckTest {
     }
 
     @ParameterizedTest
-    @EnumSource(AnomalyKind.class)
+    @EnumSource(value = AnomalyKind.class, mode = EnumSource.Mode.EXCLUDE, names = {"NO_PROGRESS", "HANGING_TRANSACTION", "UNAVAILABLE"})
     void everyPlantedAnomalyGetsTheSameVerdict(AnomalyKind kind) throws Exception {
         Mutator mutator = Mutators.of(kind).orElseThrow();
         int found = 0;

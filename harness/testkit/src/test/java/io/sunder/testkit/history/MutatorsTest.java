@@ -19,7 +19,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every kind of anomaly can be planted, and mutators are deterministic. */
 class MutatorsTest {
     /** The kinds without a mutator, with the reason. A kind that has neither a mutator nor a reason fails the test. */
-    private static final Map<String, String> EXEMPT = Map.of("node-exit", "generated histories have no nodes");
+    private static final Map<String, String> EXEMPT = Map.of(
+            "node-exit", "generated histories have no nodes",
+            "no-progress", "needs minutes without a fault; see ProgressTest",
+            "hanging-transaction", "needs minutes without a fault, or the brokers' responses; see ProgressTest",
+            "unavailable", "needs a limit in the header; see ProgressTest");
 
     @Test
     void everyKindHasAMutatorOrAReason() {
@@ -39,7 +43,7 @@ class MutatorsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(AnomalyKind.class)
+    @EnumSource(value = AnomalyKind.class, mode = EnumSource.Mode.EXCLUDE, names = {"NO_PROGRESS", "HANGING_TRANSACTION", "UNAVAILABLE"})
     void theSameSeedPlantsTheSameAnomaly(AnomalyKind kind) {
         Mutator mutator = Mutators.of(kind).orElseThrow();
         for (long seed = 0; seed < 2_000; seed++) {

@@ -43,6 +43,7 @@ public final class GroupOrder {
             GroupOrder order = new GroupOrder(found, progress);
             progress.moves().forEach(order::moved);
             progress.commitsAhead().forEach(order::ahead);
+            progress.lowFetches().forEach(order::fetchedBelowCommit);
             progress.redeliveriesAfterAck().forEach(order::redeliveredAfterAck);
         }
         return found;
@@ -111,6 +112,23 @@ public final class GroupOrder {
                                 + partition.at(record.acknowledged()) + ")",
                         record.acknowledged(),
                         record.event()));
+    }
+
+    private void fetchedBelowCommit(GroupProgress.LowFetch fetch) {
+        long commitEvent = fetch.committed().event();
+        String text = "the coordinator of " + progress.group().describe() + " returned "
+                + (fetch.offset() < 0 ? "no committed offset" : "the committed offset " + fetch.offset()) + " for "
+                + partition.name() + " (" + partition.at(fetch.event()) + "), although the group had committed "
+                + fetch.committed().acknowledged() + " (" + partition.at(commitEvent) + ")";
+        // A member may follow a truncation back and commit there, but that never removes the committed offset.
+        Ruling ruling = partition.rules().commits().loss(commitEvent, fetch.event())
+                .or(() -> fetch.offset() < 0
+                        ? Ruling.FORBIDDEN
+                        : partition.losses().ofPosition(fetch.committed().acknowledged(), commitEvent, fetch.event()));
+        found.addAnomaly(
+                AnomalyKind.LOST_COMMIT,
+                ruling,
+                () -> found.evidence(fetch.offset(), Records.NONE, text, commitEvent, fetch.event()));
     }
 
     private void checkRegression(Move move, int row, boolean rebalanced) {

@@ -18,6 +18,7 @@ public final class GroupProgress {
     private final Commits commits = new Commits();
     private final List<Move> moves = new ArrayList<>();
     private final List<CommitAhead> commitsAhead = new ArrayList<>();
+    private final List<LowFetch> lowFetches = new ArrayList<>(0);
     private final List<Consumption> consumptions = new ArrayList<>();
     /** For a share group, the index of the event that acknowledged each offset. */
     private final Long2LongOpenHashMap acknowledged = new Long2LongOpenHashMap(0);
@@ -56,6 +57,9 @@ public final class GroupProgress {
         }
     }
 
+    /** A committed offset that the coordinator returned, or -1 for none, although more had been committed. */
+    public record LowFetch(long offset, long event, Commits.Floor committed) {}
+
     /** A commit of an offset beyond the records that the group had received. */
     public record CommitAhead(long process, long from, long committed, long event) {}
 
@@ -90,6 +94,10 @@ public final class GroupProgress {
 
     public List<Move> moves() {
         return moves;
+    }
+
+    public List<LowFetch> lowFetches() {
+        return lowFetches;
     }
 
     public List<CommitAhead> commitsAhead() {
@@ -144,11 +152,6 @@ public final class GroupProgress {
      */
     public long minNonTransactionalCommit() {
         return minNonTransactionalCommit;
-    }
-
-    /** Returns the highest position that the group reached, or -1 if it is unknown. */
-    public long reached() {
-        return Math.max(received.end(), commits.highest());
     }
 
     /**

@@ -69,7 +69,6 @@ public final class Groups {
         return index.progress(group).orElseGet(() -> {
             GroupProgress progress = new GroupProgress(group);
             index.groups().add(progress);
-            group.partitions.add(partition);
             return progress;
         });
     }
@@ -86,9 +85,6 @@ public final class Groups {
         if (subscribes && event.type() == EventType.OK) {
             ObservedGroup group = group(event.groupName());
             join(member(event, group, true, operation.invokeIndex()), event);
-            for (int i = 0; i < event.partitionCount(); i++) {
-                group.topics.add(partitions.apply(event.partition(i)).name());
-            }
         }
     }
 
@@ -146,7 +142,6 @@ public final class Groups {
                 processed(member.group, event, group, transaction);
             }
         }
-        member.group.polled(event.time(), event.groups() > 0);
         if (transaction != Records.NONE && event.type() != EventType.OK) {
             member.resetPositions(); // after an abort, the client rewinds to the committed offsets
         }
@@ -209,6 +204,21 @@ member.confirmedEvent = operation.invokeIndex();
             progress.commitsAhead().add(new CommitAhead(event.process(), receivedUntil, offset, event.index()));
         }
         member.ifPresent(m -> m.position(partition).offsetFetchAfter = event.index() + 1);
+    }
+
+    /** Records the offsets that the coordinator returned, if they are below an acknowledged commit. */
+    void offsetsFetched(Event event, OpenOperation operation) {
+        if (event.type() != EventType.OK) {
+            return;
+        }
+        ObservedGroup group = groupOf(event);
+        for (int i = 0; i < event.partitionCount(); i++) {
+            long offset = event.endOffset(i);
+            partitions.apply(event.partition(i)).progress(group).ifPresent(progress -> progress.commits()
+                    .floorSince(operation.invokeIndex())
+                    .filter(floor -> offset < floor.offset())
+                    .ifPresent(floor -> progress.lowFetches().add(new GroupProgress.LowFetch(offset, event.index(), floor))));
+        }
     }
 
     /** Records that a share group member acknowledged records. */

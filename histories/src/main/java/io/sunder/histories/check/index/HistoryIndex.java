@@ -1,6 +1,8 @@
 package io.sunder.histories.check.index;
 
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.progress.ProgressTracker;
+import io.sunder.histories.check.progress.Stall;
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults;
@@ -24,8 +26,10 @@ import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** All data that the checkers need, collected in one pass over a history. The checkers do not modify it. */
 public final class HistoryIndex implements HistoryVisitor {
@@ -46,6 +50,8 @@ public final class HistoryIndex implements HistoryVisitor {
     private Optional<HistoryHeader> header = Optional.empty();
     private final Transactions transactions = new Transactions();
     private final Groups groups = new Groups(this::partition, faults);
+    private final ProgressTracker progress = new ProgressTracker(partitionIds);
+    private Map<Integer, List<Stall>> stalls = Map.of();
     private boolean inGroups;
     private boolean acksClaimed;
     private boolean idempotenceClaimed;
@@ -81,12 +87,17 @@ public final class HistoryIndex implements HistoryVisitor {
         index.summary = reading.apply(index);
         index.cluster.anomalousPartitions().forEach(partition -> index.partition(index.partitionIds.id(partition)));
         index.byPartition.forEach(partition -> partition.windows().end(index.times.lastTime()));
+        if (index.requiresProgress()) {
+            index.stalls = index.progress.stalls().stream().collect(Collectors.groupingBy(Stall::partition));
+        }
+        index.progress.stableOffsets().orphanedPartitions().forEach(name -> index.partition(index.partitionIds.id(name)));
         return index;
     }
 
     @Override
     public void header(HistoryHeader found) {
         header = Optional.of(found);
+        progress.header(found);
         cluster.onHeader(found);
         acksClaimed = found.judgedBy().acks() != found.contract().acks();
         idempotenceClaimed = found.judgedBy().idempotence() != found.contract().idempotence();
@@ -147,8 +158,10 @@ public final class HistoryIndex implements HistoryVisitor {
             case REPLICA_READ -> replicaRead(event, operation);
             case COMMIT -> groups.commitCompleted(event, operation);
             case ACKNOWLEDGE -> groups.acknowledged(event);
-            case REBALANCE, CRASH, OTHER -> {}
+            case COMMITTED_OFFSETS -> groups.offsetsFetched(event, operation);
+            case REBALANCE, INIT_TRANSACTIONS, OPEN_TRANSACTIONS, CRASH, OTHER -> {}
         }
+        progress.completed(event, operation);
         if (event.type() == EventType.INFO) {
             groups.terminated(event.process(), event.index()); // a new process replaces it
         }
@@ -335,6 +348,7 @@ partition(event.groupPartition(group)).sawEndOffset(event.recordOffset(i) + 1);
 
     @Override
     public void crashed(Event event) {
+        progress.crashed(event);
         times.add(event.index(), event.time());
         tally.add(event.kind(), event.f(), EventType.INFO, event.error());
         groups.terminated(event.process(), event.index());
@@ -344,10 +358,12 @@ partition(event.groupPartition(group)).sawEndOffset(event.recordOffset(i) + 1);
     public void rebalanced(Event event) {
         times.add(event.index(), event.time());
         groups.rebalanced(event);
+        progress.rebalanced(event);
     }
 
     @Override
     public void nemesis(Event event) {
+        progress.nemesis(event);
         times.add(event.index(), event.time());
         if (faults.onEvent(event)) {
             finalReads.faultChanged(event.index());
@@ -478,6 +494,23 @@ return header.map(found -> found.judgedBy(partition)).orElseGet(Contract::strict
     /** Returns the final read of a partition, if there was one. */
     public Optional<PartitionFinalRead> finalRead(int partition) {
         return finalReads.of(partition, byPartition.get(partition), transactions.any());
+    }
+
+    public ProgressTracker progress() {
+        return progress;
+    }
+
+    /** Returns whether the history ends with a healed and recovered cluster, and omits no operation. */
+    public boolean requiresProgress() {
+        return header.map(found -> found.expectations().complete()).orElse(true)
+                && faults().recoveryProblems().isEmpty()
+                && faults().stopped().isEmpty()
+                && faults().all().stream().allMatch(fault -> fault.endIndex().isPresent() && fault.problem().isEmpty());
+    }
+
+    /** Returns the stalls after the last heal that affect a partition. */
+    public List<Stall> stalls(int partition) {
+        return stalls.getOrDefault(partition, List.of());
     }
 
     public OperationTally tally() {

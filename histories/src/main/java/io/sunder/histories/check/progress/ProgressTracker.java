@@ -39,7 +39,11 @@ public final class ProgressTracker implements HistoryVisitor {
     /** Whether a nemesis event does not say if it injects or heals a fault. */
     private boolean faultsUnknown;
 
-    private long firstAcknowledgementEvent = Long.MAX_VALUE;
+    private long firstRecordEvent = Long.MAX_VALUE;
+    private long firstAcknowledgementNanos = Long.MAX_VALUE;
+
+    /** Index of the last end event of a fault that was injected before the workload started. */
+    private long lastStartFaultEvent = -1;
 
     /** Creates a tracker for a history whose partitions have the given ids. */
     public ProgressTracker(PartitionIds partitionIds) {
@@ -59,6 +63,7 @@ public final class ProgressTracker implements HistoryVisitor {
             acknowledged(event, operation);
         }
         if (operation.polls()) {
+            firstRecordEvent = event.groups() > 0 ? Math.min(firstRecordEvent, event.index()) : firstRecordEvent;
             reads.polled(event, operation, partitions.size());
         }
         switch (operation.kind()) {
@@ -83,7 +88,8 @@ public final class ProgressTracker implements HistoryVisitor {
 
     private void acknowledged(Event event, OpenOperation operation) {
         for (int i = 0; i < event.sends(); i++) {
-            firstAcknowledgementEvent = Math.min(firstAcknowledgementEvent, event.index());
+            firstRecordEvent = Math.min(firstRecordEvent, event.index());
+            firstAcknowledgementNanos = Math.min(firstAcknowledgementNanos, event.time());
             acknowledgements.succeeded(event.time());
             partition(event.sendPartition(i)).acknowledged(event, operation.producer(), event.sendOffset(i));
         }
@@ -132,6 +138,7 @@ public final class ProgressTracker implements HistoryVisitor {
             awaited = Optional.of(value.path("problems").valueStream().map(client -> client.asString("")).toList());
         } else if (!note || RESTARTING_NOTES.contains(event.f())) {
             period.restart(event);
+            lastStartFaultEvent = value.path("at-start").asBoolean(false) ? event.index() : lastStartFaultEvent;
             faultsUnknown |= !value.hasNonNull("id") || !value.hasNonNull("phase");
         }
     }
@@ -171,8 +178,13 @@ public final class ProgressTracker implements HistoryVisitor {
         return stableOffsets;
     }
 
-    /** Returns whether any send was acknowledged before an event. */
-    public boolean acknowledgedBefore(long event) {
-        return firstAcknowledgementEvent < event;
+    /** Returns the time of the first acknowledgement, or {@link Long#MAX_VALUE} if there is none. */
+    public long firstAcknowledgementNanos() {
+        return firstAcknowledgementNanos;
+    }
+
+    /** Returns whether a fault ended before any record was acknowledged or read, and was not meant to precede the workload. */
+    public boolean endedTooEarly(long faultEndEvent) {
+        return faultEndEvent > lastStartFaultEvent && faultEndEvent < firstRecordEvent;
     }
 }

@@ -55,6 +55,11 @@ public final class StableOffsetProgress {
         previousEvent = response.index();
     }
 
+    /** Returns the names of the partitions that have an orphaned transaction. */
+    public List<String> orphanedPartitions() {
+        return orphans.keySet().stream().map(OpenTransaction::partition).distinct().toList();
+    }
+
     /** Returns the orphaned transactions of a partition. */
     public List<Orphan> orphans(String partition) {
         return orphans.values().stream()

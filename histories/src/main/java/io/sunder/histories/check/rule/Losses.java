@@ -87,6 +87,11 @@ public final class Losses {
                 .map(truncation -> truncation.removalOf(closedEvent)));
     }
 
+    /** Rules on the loss of the coordinator's state of a transaction, which then never gets its markers. */
+    public Ruling ofTransactionState(long invokedEvent, long detectedEvent) {
+        return InternalTopic.transactionState(partition).loss(invokedEvent, detectedEvent, detectedEvent);
+    }
+
     /**
      * Rules on a position that has become invalid. A consumer whose position was truncated goes back to where the logs
      * diverge (KIP-320), or follows {@code auto.offset.reset} to either end of the log.

@@ -1,0 +1,74 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.progress.Stall;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Verdict.Availability;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/**
+ * Checks liveness. {@code no-progress}: a client or partition stalled after the last heal while its peers were served.
+ * {@code unavailable}: a partition acknowledged no send for longer than the header permits.
+ */
+public final class NoProgress {
+    private NoProgress() {}
+
+    public static PartitionFindings check(PartitionCheck partition) {
+        PartitionFindings found = new PartitionFindings(partition);
+        for (Stall stall : partition.history().stalls(partition.number())) {
+            if (stall.isViolation()) {
+                found.addAnomaly(
+                        AnomalyKind.NO_PROGRESS,
+                        Ruling.FORBIDDEN,
+                        () -> found.evidence(
+                                Event.UNKNOWN_OFFSET, Records.NONE, stall.describe(), stall.firstEvent(), stall.lastEvent()));
+            }
+        }
+        partition.history().header()
+                .map(header -> header.expectations().progress().unavailableMs())
+                .orElseGet(OptionalLong::empty)
+                .ifPresent(limitMs -> unavailable(found, limitMs));
+        return found;
+    }
+
+    /** The time before the run's first acknowledgement does not count, because it includes the start of the clients. */
+    private static void unavailable(PartitionFindings found, long limitMs) {
+        PartitionCheck partition = found.partition();
+        HistoryIndex history = partition.history();
+        long startMs = TimeUnit.NANOSECONDS.toMillis(history.progress().firstAcknowledgementNanos());
+        Availability availability = partition.index().windows().availability(limitMs, history.faults().harnessPauses());
+        for (Availability.Window window : availability.windows()) {
+            long fromMs = Math.max(window.fromMs(), startMs);
+            if (window.toMs() - fromMs > limitMs) {
+                String text = String.format(
+                        Locale.ROOT,
+                        "%s acknowledged no send from %.1f s to %.1f s, although the limit is %,d ms",
+                        partition.name(), fromMs / 1e3, window.toMs() / 1e3, limitMs);
+                found.addAnomaly(
+                        AnomalyKind.UNAVAILABLE,
+                        Ruling.FORBIDDEN,
+                        () -> found.evidence(Event.UNKNOWN_OFFSET, Records.NONE, text, sendsOf(partition, window)));
+            }
+        }
+    }
+
+    /** Returns the invocation and the completion of the first send that was open during a window. */
+    private static long[] sendsOf(PartitionCheck partition, Availability.Window window) {
+        Records records = partition.records();
+        return IntStream.range(0, records.size())
+                .filter(row -> records.sent(row)
+                        && (records.completed(row) == Records.NONE
+                                || TimeUnit.NANOSECONDS.toMillis(partition.history().times().time(records.completed(row)))
+                                        > window.fromMs()))
+                .limit(1)
+                .mapToObj(row -> new long[] {records.invoked(row), records.completed(row)})
+                .findFirst()
+                .orElseGet(() -> new long[0]);
+    }
+}

@@ -1,0 +1,59 @@
+package io.sunder.histories.check.rule;
+
+import io.sunder.histories.check.timeline.ClusterTimeline;
+import io.sunder.histories.check.timeline.Election;
+import io.sunder.histories.check.timeline.PartitionTimeline;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Rules on the loss of a coordinator's record. If several partitions of its topic were observed, it may be in any. */
+final class InternalTopic {
+    private final PartitionEvidence partition;
+    private final String topic;
+
+    private InternalTopic(PartitionEvidence partition, String topic) {
+        this.partition = partition;
+        this.topic = topic;
+    }
+
+    static InternalTopic consumerOffsets(PartitionEvidence partition) {
+        return new InternalTopic(partition, "__consumer_offsets");
+    }
+
+    static InternalTopic transactionState(PartitionEvidence partition) {
+        return new InternalTopic(partition, "__transaction_state");
+    }
+
+    /**
+     * Rules on the loss of a record.
+     *
+     * @param writtenEvent the record can be lost only if its leader stepped down after this event
+     * @param committedEvent index of an event by which the record was committed
+     * @param detectedEvent index of the event that reveals the loss
+     */
+    Ruling loss(long writtenEvent, long committedEvent, long detectedEvent) {
+        ClusterTimeline cluster = partition.history().cluster();
+        List<String> observed = cluster.partitionsOf(topic);
+        return Ruling.anyOf((observed.isEmpty() ? List.of(topic) : observed).stream()
+                .map(cluster::partition)
+                .flatMap(timeline -> losses(timeline, writtenEvent, detectedEvent))
+                .filter(loss -> committedEvent >= loss.inSyncUntilEvent())
+                .map(LossyElections.Loss::ruling));
+    }
+
+    private Stream<LossyElections.Loss> losses(PartitionTimeline timeline, long writtenEvent, long detectedEvent) {
+        LossyElections elections = new LossyElections(partition.history(), timeline);
+        return timeline.elections().stream()
+                .filter(election -> election.earliestEvent() <= detectedEvent && writtenEvent < steppedDownBy(timeline, election))
+                .flatMap(election -> elections.of(election).stream());
+    }
+
+    private long steppedDownBy(PartitionTimeline timeline, Election election) {
+        if (!election.wasObserved() || election.from() == election.to()) {
+            return election.observedEvent();
+        }
+        long dead = partition.nodes().deadUntilAfter(election.from(), election.observedEvent());
+        long knew = Math.min(timeline.reportedBy(election.from(), election), timeline.rejoinedAfter(election.from(), election.observedEvent()));
+        return Math.max(election.observedEvent(), Math.min(dead, knew));
+    }
+}
