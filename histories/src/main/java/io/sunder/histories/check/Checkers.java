@@ -80,8 +80,8 @@ new PartitionChecker("ISR members", IsrMembers::check),
         this.reportedRecords = reportedRecords;
     }
 
-    /** The results of all checkers, with the reported records by partition and a message for each crashed checker. */
-    record Result(Report report, List<ReportedRecords> reportedRecords, List<String> crashes) {}
+    /** The results of all checkers, with a message for each crashed checker. */
+    record Result(Report report, List<String> crashes) {}
 
     private record PartitionResult(Report report, List<MissingRecord> missing, List<String> crashes) {}
 
@@ -118,7 +118,7 @@ new PartitionChecker("ISR members", IsrMembers::check),
         if (transactions && history.transactions().any()) {
             checkers.checkAcrossPartitions(missing, report);
         }
-        return new Result(report, reportedRecords, checkers.crashes);
+        return new Result(report, checkers.crashes);
     }
 
     private PartitionResult checkPartition(int number) {

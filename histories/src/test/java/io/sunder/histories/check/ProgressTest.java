@@ -141,6 +141,46 @@ class ProgressTest {
         assertEquals("lost-commit", check(committed, request, response.formatted("null")));
     }
 
+    /** An unclean election of one partition, between the given lines, under a contract that permits it. */
+    private static String uncleanElection(String before, String partition, String after) {
+        String inSync = Stream.of("a", "b", "__transaction_state-0", "__consumer_offsets-0")
+                .map(name -> "observer: " + name + " 2 epoch=4 isr=2,3\n")
+                .collect(Collectors.joining());
+        return "header max-stall-ms=120000 unclean-leader-election=true\n" + inSync + START + before + "observer: " + partition
+                + " 1 epoch=5 isr=1\n" + after;
+    }
+
+    @Test
+    void aPermittedLossOfTheMarkerOrTheCoordinatorStateExcusesAHangingTransaction() throws Exception {
+        String[] orphan = described("1 false", "1 false");
+        assertEquals("", check(uncleanElection("", "a", ""), orphan));
+        assertEquals("", check(uncleanElection("", "__transaction_state-0", ""), orphan));
+        assertEquals("hanging-transaction", check(uncleanElection("", "b", ""), orphan));
+        assertEquals("hanging-transaction", check(uncleanElection("", "__consumer_offsets-0", ""), orphan));
+
+        String unobserved = "header max-stall-ms=120000 unclean-leader-election=true\nobserver: a 2 epoch=4 isr=2,3\n" + START + FAULT;
+        assertEquals("undecided-anomaly", check(unobserved, orphan));
+    }
+
+    @Test
+    void aPermittedLossOfTheCoordinatorStateExcusesAHeldBackLastStableOffset() throws Exception {
+        String transaction = "2: whole a 1 @ 1\n";
+        String hidden = FAULT + "1: send a 2 @ 2\n@300s\n3: end a=1\n";
+        assertEquals("unread-records", check(uncleanElection(transaction, "__transaction_state-0", hidden)));
+        assertEquals("hanging-transaction unread-records", check(uncleanElection(transaction, "b", hidden)));
+    }
+
+    @Test
+    void aPermittedLossInTheOffsetsTopicExcusesALowerCommittedOffset() throws Exception {
+        String committed = "2: subscribe a\n2: read a 0=0\n2: commits a=1\n";
+        String[] fetch = {
+            "'process':9,'type':'invoke','f':'committed-offsets','value':{'a':null}",
+            "'process':9,'type':'ok','f':'committed-offsets','value':{'a':null}"
+        };
+        assertEquals("", check(uncleanElection(committed, "__consumer_offsets-0", ""), fetch));
+        assertEquals("lost-commit", check(uncleanElection(committed, "a", ""), fetch));
+    }
+
     @Test
     void anOutageFailsTheRunOnlyAboveTheLimit() throws Exception {
         String outage = START + "1: send a 1\n@5s\n1: ok 1\n8: read a 1=1\n";
