@@ -164,6 +164,7 @@ public final class HistoryCheck {
 
     private static List<String> warnings(HistoryIndex history) {
         List<String> warnings = new ArrayList<>(history.summary().warnings());
+        warnings.addAll(history.faults().warnings());
         for (Faults.HarnessPause pause : history.faults().harnessPauses()) {
             warnings.add("nothing was recorded from " + EventTimes.seconds(pause.from()) + " to "
                     + EventTimes.seconds(pause.to()) + ": " + pause.cause()

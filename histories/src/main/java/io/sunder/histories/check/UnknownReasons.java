@@ -42,6 +42,7 @@ final class UnknownReasons {
                 .truncation()
                 .ifPresent(reason -> unknown.add(Kind.HISTORY_TRUNCATED, "the history is truncated: " + reason));
         history.faults().clientProblems().forEach(problem -> unknown.add(Kind.CLIENT_FAILED, problem));
+        history.faults().alarms().forEach(alarm -> unknown.add(Kind.VERIFIER_ALARM, "the tool reported a problem in " + alarm));
         unknown.traffic();
         unknown.faults();
         if (history.header().map(header -> header.expectations().finalRead()).orElse(false)) {

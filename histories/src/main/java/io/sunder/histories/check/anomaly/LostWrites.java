@@ -4,6 +4,7 @@ import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionIndex.CompleteRead;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Contract.Acks;
@@ -72,7 +73,13 @@ public final class LostWrites {
     }
 
     private boolean isUnread(int row) {
-        return !records.wasRead(row) && records.isAcknowledgedOccurrence(row) && records.duplicated(row) == ofDuplicates && !partition.hasViolation(row);
+        return (!records.wasRead(row) || completeReadWithout(row).isPresent()) && records.isAcknowledgedOccurrence(row) && records.duplicated(row) == ofDuplicates && !partition.hasViolation(row);
+    }
+
+    /** Returns the read that is declared complete, if it began after the record was acknowledged and did not return it. */
+    private Optional<CompleteRead> completeReadWithout(int row) {
+        return partition.index().completeRead().filter(read -> records.occurrences(row).intStream()
+                .allMatch(copy -> Math.max(records.completed(copy), records.lastRead(copy)) < read.startEvent()));
     }
 
     private void unread() {
@@ -100,8 +107,12 @@ public final class LostWrites {
         long offset = records.offset(row);
         int rowAtOffset = offset == Event.UNKNOWN_OFFSET ? Records.NONE : records.at(offset);
         Optional<PartitionFinalRead> end = partition.finalRead().filter(read -> records.completed(row) < read.requestEvent());
-        if (rowAtOffset != Records.NONE && records.wasRead(rowAtOffset)) {
+        Optional<CompleteRead> complete = completeReadWithout(row);
+        if (rowAtOffset != Records.NONE && !records.wasRead(row) && records.wasRead(rowAtOffset)) {
             replaced(row, rowAtOffset);
+        } else if (complete.isPresent()) {
+            long detectedEvent = complete.get().endEvent();
+            lost(row, deletion(row, detectedEvent), detectedEvent, ", but a complete read does not contain it (" + partition.at(detectedEvent) + ")");
         } else if (skips.containsKey(row)) {
             Skip skip = skips.get(row);
             report(row, skip.deletion, skip.ruling, gaps.completed(skip.gap), ", but it was never consumed: " + partition.describeGap(skip.gap));

@@ -97,6 +97,10 @@ public final class PollOrder {
      * records.
      */
     private void unknownIn(int gap) {
+        if (partition.index().replicas().logs().stream()
+                .anyMatch(log -> log.start() <= gaps.from(gap) + 1 && gaps.to(gap) <= log.highWatermark())) {
+            return; // a replica's log shows what the offsets hold
+        }
         if (records.firstBetween(gaps.from(gap) + 1, gaps.to(gap), row -> true) != Records.NONE) {
             return;
         }

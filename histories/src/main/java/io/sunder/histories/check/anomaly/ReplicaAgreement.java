@@ -42,11 +42,16 @@ public final class ReplicaAgreement {
         long healedEvent = partition.history().faults().lastHealEvent();
         ReplicaAgreement agreement = new ReplicaAgreement(found);
         List<ObservedLog> distinctLogs = new ArrayList<>();
-        partition.index().replicas().logs().stream()
+        List<ObservedLog> healedLogs = partition.index().replicas().logs().stream()
                 .filter(log -> log.invoked() > healedEvent)
+                .toList();
+        healedLogs.stream()
                 .sorted(Comparator.comparingLong(ObservedLog::highWatermark).reversed())
                 .forEach(log -> agreement.compare(log, distinctLogs));
-partition.index().replicas().logs().stream().filter(log -> !agreement.hasViolation).forEach(agreement::compareWithClients);
+        if (distinctLogs.size() == 1) {
+            CommittedContent.firstDifference(partition, healedLogs).ifPresent(one -> agreement.report(one, healedLogs));
+        }
+        partition.index().replicas().logs().stream().filter(log -> !agreement.hasViolation).forEach(agreement::compareWithClients);
         return found;
     }
 
@@ -170,6 +175,17 @@ hasViolation |= ruling.isForbidden();
 found.addAnomaly(one.kind, ruling,
                 () -> found.evidence(one.offset, Records.NONE, one.text, one.a.event(), one.b.event())
                         .ofValue(one.value));
+    }
+
+    private void report(CommittedContent.Difference one, List<ObservedLog> logs) {
+        long detectedEvent = Math.max(one.log().event(), one.witnessEvent());
+        // Either side may be outdated; if the witness is a consumer, its record may have been truncated.
+        Ruling ruling = Ruling.anyOf(logs.stream().map(log -> outdated(log, one.offset(), detectedEvent)))
+                .or(() -> Ruling.anyOf(partition.records().rowsAt(one.offset()).intStream()
+                        .mapToObj(row -> partition.losses().ofRecord(row, detectedEvent))));
+        hasViolation |= ruling.isForbidden();
+        found.addAnomaly(AnomalyKind.REPLICA_DIVERGENCE, ruling,
+                () -> found.evidence(one.offset(), Records.NONE, one.text(), one.log().event(), one.witnessEvent()));
     }
 
     private Ruling outdated(ObservedLog log, long offset, long detectedEvent) {

@@ -155,6 +155,7 @@ public final class HistoryIndex implements HistoryVisitor {
             }
             case ASSIGN, SUBSCRIBE -> assigned(event, operation);
             case END_OFFSETS -> completedEndOffsets(event, operation);
+            case READ_COMPLETE -> readComplete(event, operation);
             case REPLICA_READ -> replicaRead(event, operation);
             case COMMIT -> groups.commitCompleted(event, operation);
             case ACKNOWLEDGE -> groups.acknowledged(event);
@@ -330,6 +331,13 @@ partition(event.groupPartition(group)).sawEndOffset(event.recordOffset(i) + 1);
             }
         }
         return 0;
+    }
+
+    private void readComplete(Event event, OpenOperation operation) {
+        for (int i = 0; event.type() == EventType.OK && i < event.partitionCount(); i++) {
+            partition(event.partition(i))
+                    .completeRead(new PartitionIndex.CompleteRead(operation.invokeIndex(), event.index()));
+        }
     }
 
     private void replicaRead(Event event, OpenOperation operation) {

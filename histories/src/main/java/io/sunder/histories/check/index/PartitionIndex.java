@@ -27,6 +27,7 @@ public final class PartitionIndex {
     private long latestSentReadEvent = Records.NONE;
     private final List<GroupProgress> groups = new ArrayList<>(0);
     private final SendAttributes sendAttributes = new SendAttributes();
+    private Optional<CompleteRead> completeRead = Optional.empty();
     private long knownEndOffset;
     private boolean hasTransactions;
     private boolean sendsOutOfOrder;
@@ -50,6 +51,9 @@ public final class PartitionIndex {
 
     /** The first record of a leader epoch that a reader received. */
     public record EpochStart(long process, long event, int epoch, long offset) {}
+
+    /** The polls between two events are declared to have returned all records. */
+    public record CompleteRead(long startEvent, long endEvent) {}
 
     /** The first offset that a reader received after a seek to the beginning. */
     private record Beginning(long assignedAt, long firstOffset) {}
@@ -81,6 +85,15 @@ public final class PartitionIndex {
 
 
 
+
+    void completeRead(CompleteRead read) {
+        completeRead = Optional.of(read);
+    }
+
+    /** Returns the last read that is declared complete, although it has no end offset. */
+    public Optional<CompleteRead> completeRead() {
+        return completeRead;
+    }
 
     /** Returns the data from direct reads of the replicas. */
     public ReplicaIndex replicas() {

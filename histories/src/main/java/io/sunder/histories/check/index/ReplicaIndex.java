@@ -2,6 +2,7 @@ package io.sunder.histories.check.index;
 
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.ReplicaLogs;
+import io.sunder.histories.history.TransactionEntry;
 import it.unimi.dsi.fastutil.ints.Int2ObjectRBTreeMap;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongList;
@@ -202,6 +203,7 @@ return firstReplaced >= 0;
         private long[] values = {};
         private long[] observedAt = {};
         private int size;
+        private List<TransactionEntry> transactions = List.of();
         private long[] epochs = {};
         private long[] epochStarts = {};
         private long start;
@@ -237,6 +239,7 @@ return firstReplaced >= 0;
             observedAt = newObservedAt;
             size = count + kept;
             replaceEpochs(logs, log);
+            transactions = logs.transactions(log);
             start = logs.start(log);
             highWatermark = logs.highWatermark(log);
             committed = Math.max(committed, highWatermark);
@@ -281,6 +284,11 @@ return firstReplaced >= 0;
         /** Returns the index of the latest read that contained the record. */
         public long observedAt(int position) {
             return observedAt[position];
+        }
+
+        /** Returns the transactional records and the markers of the latest read, in offset order. */
+        public List<TransactionEntry> transactions() {
+            return transactions;
         }
 
         /** Returns the number of leader epochs in the latest read. */

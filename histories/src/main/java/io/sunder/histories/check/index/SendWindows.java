@@ -29,6 +29,8 @@ public final class SendWindows {
     private long inFlight;
     private long longestNanos;
     private boolean attempted;
+    /** Whether any event of a send has a time. Those of a plain list are all at time 0. */
+    private boolean timed;
 
     void attempt(long time) {
         if (openedAt != CLOSED && inFlight == 0 && time - lastEnd > MAX_IDLE_NANOS) {
@@ -39,9 +41,11 @@ public final class SendWindows {
         }
         inFlight++;
         attempted = true;
+        timed |= time > 0;
     }
 
     void acknowledged(long time) {
+        timed |= time > 0;
         inFlight--;
         close(time);
         if (inFlight > 0) {
@@ -50,6 +54,7 @@ public final class SendWindows {
     }
 
     void failed(long time) {
+        timed |= time > 0;
         inFlight--;
         lastEnd = time;
     }
@@ -71,9 +76,9 @@ public final class SendWindows {
         openedAt = CLOSED;
     }
 
-    /** Returns whether any send was attempted. */
+    /** Returns whether any send was attempted, and the history has times for the sends. */
     public boolean attempted() {
-        return attempted;
+        return attempted && timed;
     }
 
     /**

@@ -33,6 +33,9 @@ final class Compaction {
 
     /** Returns whether a later record has, or may have, the same key. */
     boolean mayRemove(int row) {
+        if (!partition.history().recordsSends() || partition.history().values().isTombstone(records.value(row))) {
+            return true; // a tombstone expires, and without the sends it may be one that the history lacks
+        }
         if (records.inTransaction(row) && !partition.history().transactions().committed(records.operation(row))) {
             return true; // the log cleaner removes all records of an aborted transaction
         }

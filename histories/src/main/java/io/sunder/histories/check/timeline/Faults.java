@@ -114,6 +114,8 @@ OptionalLong healInvokedEvent) {
     private static final String STOPPED = "stopped";
     private static final String CLIENT = "client";
 
+    private static final String ALARM = "alarm";
+    private static final String WARNING = "warning";
     private static final String NEVER_READY = "never-ready";
     /** The {@code f} of the event that reports a pause of the harness. */
     private static final String HARNESS = "harness";
@@ -127,6 +129,8 @@ OptionalLong healInvokedEvent) {
     private final List<String> recoveryProblems = new ArrayList<>();
     private final List<String> stopped = new ArrayList<>();
     private final List<String> clientProblems = new ArrayList<>();
+    private final List<String> alarms = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private final List<String> neverReady = new ArrayList<>();
     private final List<HarnessPause> harnessPauses = new ArrayList<>();
     private long lastDisruptionEvent = EventIndex.NONE;
@@ -148,6 +152,10 @@ OptionalLong healInvokedEvent) {
         }
         if (event.f().equals(CLIENT) && value.has("problems")) {
             clientProblems.addAll(strings(value.path("problems")));
+            return false;
+        }
+        if ((event.f().equals(ALARM) || event.f().equals(WARNING)) && value.has("problems")) {
+            (event.f().equals(ALARM) ? alarms : warnings).addAll(strings(value.path("problems")));
             return false;
         }
         if (event.f().equals(NEVER_READY)) {
@@ -303,6 +311,16 @@ lastDisruptionEvent = event.index();
     /** Returns the failures of external client programs, from {@code client} events in the form of {@code recovery}. */
     public List<String> clientProblems() {
         return List.copyOf(clientProblems);
+    }
+
+    /** Returns the problems that the tools whose logs were imported had reported themselves. */
+    public List<String> alarms() {
+        return List.copyOf(alarms);
+    }
+
+    /** Returns the ways in which the input of an import limits the check. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
     /** Returns the reasons why the cluster never became ready. */
