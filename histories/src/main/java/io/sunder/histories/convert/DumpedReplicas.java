@@ -84,11 +84,11 @@ final class DumpedReplicas {
         return log.get(log.size() - 1);
     }
 
-    /** Between two files, missing offsets more likely mean that a segment was not dumped than that it was lost. */
+    /** Without compaction, a gap between two segments proves no loss, because a segment may not have been dumped. */
     private static boolean mayContinue(Segment last, Segment next, boolean compacted) {
         long missing = next.log.startOffset() - last.log.endOffset();
         return last.log.logDirectory().equals(next.log.logDirectory())
                 && last.log.startOffset() < next.log.startOffset()
-                && (missing == 0 || (missing > 0 && (compacted || last.file == next.file)));
+                && (missing == 0 || (missing > 0 && compacted));
     }
 }

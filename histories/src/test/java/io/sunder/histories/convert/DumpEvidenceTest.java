@@ -148,6 +148,40 @@ class DumpEvidenceTest {
     }
 
     @Test
+    void anOmittedSegmentDoesNotContradictClientsOrReplicas() throws IOException {
+        String partial = dump().plain(0).toString() + dump("/var/kafka/stock-0", 3).plain(3, 4);
+        String consumer = console("0=v0", "1=v1", "2=v2", "3=v3", "4=v4");
+
+        assertEquals("valid", run(partial, consumer).result());
+        assertEquals("valid", run(partial, consumer, producer(5, 1)).result());
+        assertEquals("valid", run(partial, dump("/other/stock-0", 0).plain(0, 1, 2, 3, 4)).result());
+    }
+
+    @Test
+    void aDumpMayBeCleanedAfterAConsumerReadIt() throws IOException {
+        String consumer = kcat(0, 0, "k", "v0") + kcat(0, 1, "k", "v1") + kcat(0, 2, "j", "v2");
+        DumpText cleaned = dump().keyed(1, "k", "v1").keyed(2, "j", "v2");
+
+        assertEquals("valid", run(cleaned, consumer).contract("cleanup-policy", "compact").result());
+        assertEquals("valid", run(cleaned.withoutRecords(), consumer).contract("cleanup-policy", "compact").result());
+        assertEquals("valid", run(cleaned, consumer).acknowledged("v0", "v1", "v2").contract("cleanup-policy", "compact").result());
+        assertEquals("invalid, 1 vanished-read", run(cleaned, consumer).result());
+    }
+
+    @Test
+    void theCleanerMayRemoveAnAbortedRecordThatWasReadUncommitted() throws IOException {
+        String consumer = kcat(0, 0, "k", "old") + kcat(0, 1, "k", "dropped") + kcat(0, 3, "j", "x");
+        DumpText cleaned = dump().keyed(0, "k", "old").abort(2, 4).keyed(3, "j", "x");
+
+        assertEquals("valid", run(cleaned, consumer).contract("cleanup-policy", "compact").contract("isolation", "read_uncommitted").result());
+    }
+
+    @Test
+    void aDumpWithoutValuesDoesNotContradictAProducer() throws IOException {
+        assertEquals("valid", run(producer(3, 1), dump().plain(0, 1, 2).withoutRecords(), console("0=v0", "1=v1", "2=v2")).result());
+    }
+
+    @Test
     void aSingleDumpVerifiesNothing() throws IOException {
         assertEquals("unknown", run(dump().plain(0, 1)).result());
         assertEquals("unknown", run(dump().plain(0), dump("/var/kafka/stock-0", 1).plain(1)).result());
