@@ -65,6 +65,15 @@ class ProgressTest {
     }
 
     @Test
+    void clientsNeedNotProgressWhileTheClusterIsStillStarting() throws Exception {
+        String stall = START + FAULT + rounds(20, SEND_A + "2: send b #\n2: fail\n");
+        String report = "'process':'observer','type':'info','f':'recovery','value':{'limit-ms':60000,"
+                + "'retry-timeout-ms':30000,'controller':'%s','nodes':[],'partitions':[]}";
+        assertEquals("still-recovering", check(stall, report.formatted("starting")));
+        assertEquals("no-progress", check(stall, report.formatted("serving")));
+    }
+
+    @Test
     void theHeaderSetsHowLongAStallMayLast() throws Exception {
         String stall = START + FAULT + rounds(20, SEND_A + "2: send b #\n2: fail\n");
         assertEquals("stalled", check("header max-stall-ms=600000\n" + stall));

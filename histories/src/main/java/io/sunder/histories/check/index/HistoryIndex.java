@@ -512,6 +512,10 @@ return header.map(found -> found.judgedBy(partition)).orElseGet(Contract::strict
     public boolean requiresProgress() {
         return header.map(found -> found.expectations().complete()).orElse(true)
                 && faults().recoveryProblems().isEmpty()
+                && cluster.recovery()
+                        .map(ClusterTimeline.Recovery::report)
+                        .map(report -> !report.isStarting() && report.unrecovered().isEmpty())
+                        .orElse(true)
                 && faults().stopped().isEmpty()
                 && faults().all().stream().allMatch(fault -> fault.endIndex().isPresent() && fault.problem().isEmpty());
     }
