@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import io.sunder.histories.notation.ContractHistories;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
@@ -90,8 +91,15 @@ class ContractTableTest {
     }
 
     private String result(String row, String column) {
-        List<Findings> findings = verdict(row, column).findings();
         String kind = kind(row);
+        List<Findings> all = verdict(row, column).findings();
+        boolean hasOwnKind = all.stream().anyMatch(found -> found.kind().json().equals(kind));
+        // Next to the row's own anomaly, other kinds are shown only if they affect the verdict.
+        List<Findings> findings = all.stream()
+                .filter(found -> !hasOwnKind
+                        || found.kind().json().equals(kind)
+                        || found.anomalyClass().compareTo(AnomalyClass.UNDECIDED) >= 0)
+                .toList();
         return findings.isEmpty()
                 ? "none"
                 : findings.stream()
