@@ -33,7 +33,7 @@ public final class IsrMembers {
         Set<List<Long>> reported = new HashSet<>();
         Stream.concat(partition.index().replicas().logEnds().stream(), polled).forEach(log -> partition.rules().endOffsets()
                 .committedBefore(log.endOffset(), log.requestEvent(), log.event())
-                .filter(commitment -> isIncomplete(partition, log, commitment))
+                .filter(commitment -> isIncomplete(partition, log, commitment) && !isReportedLost(partition, log))
                 .filter(commitment -> reported.add(List.of((long) log.replica(), log.endOffset())))
                 .ifPresent(commitment -> report(found, log, commitment)));
         return found;
@@ -46,6 +46,12 @@ public final class IsrMembers {
                 && !timeline.mayHaveBeenRecreated(commitment.event(), log.event())
                 && partition.evidence().nodes().faultsOn(log.replica(), Effect.DATA_LOSS, Effect.CORRUPTION).stream()
                         .noneMatch(fault -> fault.beginIndex() < log.event() && timeline.rejoinedAfter(log.replica(), fault.endEventOrNever()) > log.requestEvent());
+    }
+
+    /** Returns whether the first record that a log lacks is lost for all consumers, which is a violation of its own. */
+    private static boolean isReportedLost(PartitionCheck partition, LogEnd log) {
+        return partition.records().rowsAt(log.endOffset()).intStream()
+                .anyMatch(row -> partition.reportedRecords().lost(row) && partition.hasViolation(row));
     }
 
     private static void report(PartitionFindings found, LogEnd log, Commitment commitment) {

@@ -3,6 +3,7 @@ package io.sunder.histories.check.anomaly;
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
@@ -64,7 +65,7 @@ public final class SendOrder {
         Long2IntOpenHashMap last = rows();
         Long2IntOpenHashMap highest = rows();
         for (int row = 0; row < records.size(); row++) {
-            if (partition.ordered(row) && (!records.acked(row) || records.duplicated(row))) {
+            if (partition.ordered(row) && !isSequential(row)) {
 acrossProcesses(row);
 } else if (partition.ordered(row)) {
 int before = last.put(records.process(row), row);
@@ -79,6 +80,13 @@ int before = last.put(records.process(row), row);
                 }
             }
         }
+    }
+
+    /** Returns whether a record was certainly written before its send completed, and so before its process's next send. */
+    private boolean isSequential(int row) {
+        return records.acked(row)
+                && !records.duplicated(row)
+                && (partition.evidence().acks(row) != Acks.NONE || records.ackedWithOffset(row));
     }
 
     private void acrossProcesses(int row) {
