@@ -1,7 +1,6 @@
 package io.sunder.harness.junit;
 
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
@@ -24,7 +23,6 @@ public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> 
     private static final Set<AnomalyKind> LOSSES = EnumSet.of(
             AnomalyKind.LOST_WRITE,
             AnomalyKind.LEGAL_LOSS,
-            AnomalyKind.UNSEEN,
             AnomalyKind.VANISHED_READ,
             AnomalyKind.INCONSISTENT_OFFSETS);
 
@@ -65,7 +63,6 @@ public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> 
         isNotNull();
         String lost = verdict().findings().stream()
                 .filter(found -> LOSSES.contains(found.kind()))
-                .filter(found -> found.kind() != AnomalyKind.UNSEEN || found.anomalyClass() == AnomalyClass.VIOLATION)
                 .map(found -> found.kind().json() + " " + found.count())
                 .collect(Collectors.joining(", "));
         if (!lost.isEmpty()) {

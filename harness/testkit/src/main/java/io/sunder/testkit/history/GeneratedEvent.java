@@ -250,8 +250,8 @@ public sealed interface GeneratedEvent {
         public ReplicaView moved(long from, int offsets) {
             return new ReplicaView(
                     start,
-                    highWatermark > from ? highWatermark + offsets : highWatermark,
-                    end > from ? end + offsets : end,
+                    highWatermark >= from ? highWatermark + offsets : highWatermark,
+                    end >= from ? end + offsets : end,
                     records.stream().map(r -> r.moved(from, offsets)).toList(),
                     epochs.stream()
                             .map(e -> e.start() > from ? new LeaderEpoch(e.epoch(), e.start() + offsets) : e)

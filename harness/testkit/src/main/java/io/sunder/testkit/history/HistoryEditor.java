@@ -109,9 +109,9 @@ final class HistoryEditor {
         return send.location();
     }
 
-    /** Inserts records after the record at an offset, in every poll that returned that record. */
+    /** Inserts records after the record at an offset, in every poll and replica read that returned that record. */
     void insertReadsAfter(String partition, long offset, List<MicroOp.Polled> added) {
-        polled(partition, i -> true, all -> {
+        UnaryOperator<List<MicroOp.Polled>> insert = all -> {
             List<MicroOp.Polled> changed = new ArrayList<>();
             for (MicroOp.Polled record : all) {
                 changed.add(record);
@@ -120,7 +120,14 @@ final class HistoryEditor {
                 }
             }
             return changed;
-        });
+        };
+        polled(partition, i -> true, insert);
+        for (int i = 0; i < events.size(); i++) {
+            if (events.get(i) instanceof GeneratedEvent.ReplicaRead read && read.logs().containsKey(partition)) {
+                GeneratedEvent.ReplicaView log = read.logs().get(partition);
+                events.set(i, read.withLog(partition, log.withRecords(insert.apply(log.records()))));
+            }
+        }
     }
 
     /**

@@ -97,7 +97,7 @@ public final class HistoryGenerator {
         }
     }
 
-    /** A client that requests end offsets with read_uncommitted, so that it receives the high watermark. */
+    /** A client that requests the end offsets of all partitions. */
     static final class EndOffsetClient extends SimulatedClient {
         private List<String> requested = List.of();
 
@@ -118,7 +118,7 @@ public final class HistoryGenerator {
             } else {
                 Map<String, Long> ends = new LinkedHashMap<>();
                 for (String partition : requested) {
-                    ends.put(partition, cluster.log(partition).visibleEnd(Isolation.READ_UNCOMMITTED));
+                    ends.put(partition, cluster.log(partition).visibleEnd(shape.contract().isolation()));
                 }
                 journal.endOffsets(process, EventType.OK, requested, ends);
                 requested = List.of();

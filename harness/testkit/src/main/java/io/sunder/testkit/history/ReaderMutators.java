@@ -195,18 +195,26 @@ final class ReaderMutators {
     /** A client's first end offset response does not include the newest acknowledged record. */
     private static Optional<Location> staleEndOffset(HistoryEditor edits) {
         SendsAndReads index = edits.index();
-        return edits.atAny(index.passedByFinalReader(), chosen -> {
-            Send newest = chosen;
-            int after = chosen.completed() + 1;
-            for (Send send : index.sends()) { // a record that was acknowledged earlier may have a higher offset
-                boolean beyond = send.partition().equals(newest.partition())
-                        && send.plainlyAcked()
-                        && send.completed() < after
-                        && send.at() > newest.at();
-                newest = beyond ? send : newest;
-            }
+        List<Send> candidates = index.passedByFinalReader().stream()
+                .filter(send -> isFirstEvidence(edits, send))
+                .toList();
+        return edits.atAny(candidates, newest -> {
+            int after = newest.completed() + 1;
             edits.insert(after, edits.endOffsetRequest(after, index.freshProcess(), newest.partition(), newest.at()));
             return newest.location();
         });
+    }
+
+    /** Returns whether an acknowledgement is the first event that shows its offset committed. */
+    private static boolean isFirstEvidence(HistoryEditor edits, Send send) {
+        return edits.index().sends().stream()
+                        .filter(other -> other.partition().equals(send.partition()) && other.plainlyAcked())
+                        .noneMatch(other -> other.completed() < send.completed() && other.at() > send.at())
+                && edits.index().reads().stream()
+                        .filter(read -> read.partition().equals(send.partition()))
+                        .noneMatch(read -> read.event() < send.completed() && read.offset() >= send.at())
+                && edits.events().subList(0, send.completed()).stream()
+                        .noneMatch(event -> event instanceof GeneratedEvent.EndOffsets response
+                                && response.offsets().getOrDefault(send.partition(), 0L) > send.at());
     }
 }

@@ -24,12 +24,12 @@ import java.util.Set;
 /** Mutators of single records, after which all consumers read something other than what was sent and acknowledged. */
 final class RecordMutators {
     static final List<Mutator> ALL = List.of(
-            violation(AnomalyKind.LOST_WRITE, RecordMutators::lose),
+            violation(AnomalyKind.LOST_WRITE, edits -> edits.random().nextInt(3) > 0 ? lose(edits) : append(edits, edits.index().finalRequest())),
             violation(AnomalyKind.VANISHED_READ, RecordMutators::dropFromFinalRead),
             violation(AnomalyKind.DUPLICATE, RecordMutators::writeTwice),
             violation(AnomalyKind.PHANTOM, RecordMutators::addUnsent),
             violation(AnomalyKind.G1A, RecordMutators::failAfterAll),
-            violation(AnomalyKind.UNSEEN, RecordMutators::cutOffTail),
+            violation(AnomalyKind.UNSEEN, edits -> append(edits, edits.events().size())).as(AnomalyClass.NOTE),
             violation(AnomalyKind.TORN_TXN, RecordMutators::tear)
                     .where(shape -> shape.transactions() && shape.contract().isolation() == Isolation.READ_COMMITTED),
             new Mutator(
@@ -95,8 +95,11 @@ final class RecordMutators {
         });
     }
 
-    /** A record is acknowledged at the end of the log, but the final end offset does not include it. */
-    private static Optional<Location> cutOffTail(HistoryEditor edits) {
+    /**
+     * A record is acknowledged at the final end offset. It is lost if that happens before the final read, and otherwise
+     * only unseen.
+     */
+    private static Optional<Location> append(HistoryEditor edits, int position) {
         SendsAndReads index = edits.index();
         int finalRequest = index.finalRequest();
         return edits.atAny(List.copyOf(index.partitionsRead()), partition -> {
@@ -104,10 +107,7 @@ final class RecordMutators {
                     .offsets()
                     .get(partition);
             long value = index.freshValue();
-            edits.insert(
-                    finalRequest,
-                    edits.send(
-                            finalRequest, index.freshProcess(), partition, value, EventType.OK, OptionalLong.of(end)));
+            edits.insert(position, edits.send(position, index.freshProcess(), partition, value, EventType.OK, OptionalLong.of(end)));
             return new Location(partition, end, value);
         });
     }
@@ -144,22 +144,33 @@ final class RecordMutators {
                 && shape.contract().retention() == RecordRetention.UNLIMITED;
     }
 
-    /** A record acknowledged with acks=1 is missing, and the leader changed after the acknowledgement. */
+    /** A record is acknowledged with acks=1, the leader changes, and a later record takes its offset. */
     private static Optional<Location> loseLegally(HistoryEditor edits) {
-        List<Send> candidates = edits.index().passedByFinalReader().stream()
-                .filter(send -> leaderChangesAfter(edits.events(), send))
-                .filter(send -> hasUniqueOffset(edits.index(), send))
+        SendsAndReads index = edits.index();
+        List<Send> successors = index.passedByFinalReader().stream()
+                .filter(send -> lastLeaderChangeBefore(edits.events(), send) > 0)
                 .toList();
-        return edits.atAny(candidates, edits::lose);
+        return edits.atAny(successors, successor -> {
+            // The event before a leader change is the last report of the old leader.
+            int position = lastLeaderChangeBefore(edits.events(), successor) - 1;
+            long value = index.freshValue();
+            edits.insert(
+                    position,
+                    edits.send(position, index.freshProcess(), successor.partition(), value, EventType.OK, successor.offset()));
+            return new Location(successor.partition(), successor.at(), value);
+        });
     }
 
-    private static boolean leaderChangesAfter(List<GeneratedEvent> events, Send send) {
-        return events.subList(send.completed(), events.size()).stream()
-                        .map(event -> leader(event, send.partition()))
-                        .filter(leader -> leader > 0)
-                        .distinct()
-                        .count()
-                > 1;
+    /** Returns the position of the last report of a new leader before a send, or 0 if there is none. */
+    private static int lastLeaderChangeBefore(List<GeneratedEvent> events, Send send) {
+        for (int i = send.invoked(); i > 0; i--) {
+            int previous = leader(events.get(i - 1), send.partition());
+            int next = leader(events.get(i), send.partition());
+            if (previous > 0 && next > 0 && previous != next) {
+                return i;
+            }
+        }
+        return 0;
     }
 
     private static int leader(GeneratedEvent event, String partition) {
@@ -168,16 +179,5 @@ final class RecordMutators {
                         && state.get("leader") instanceof Integer leader
                 ? leader
                 : 0;
-    }
-
-    /** A retry may have written the record twice, and after an election another record may have its offset. */
-    private static boolean hasUniqueOffset(SendsAndReads index, Send send) {
-        boolean read = index.reads().stream()
-                .filter(r -> r.partition().equals(send.partition()))
-                .allMatch(r -> (r.value() == send.value()) == (r.offset() == send.at()));
-        return read
-                && index.sends().stream()
-                        .filter(s -> s.partition().equals(send.partition()) && s.value() != send.value())
-                        .noneMatch(s -> s.offset().isPresent() && s.at() == send.at());
     }
 }

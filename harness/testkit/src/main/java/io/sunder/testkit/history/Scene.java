@@ -3,6 +3,8 @@ package io.sunder.testkit.history;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.testkit.history.Mutator.Location;
+import java.util.TreeMap;
+import java.util.OptionalLong;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
@@ -27,6 +30,11 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * 3 join           process 3 subscribes to all partitions as a member of the scene's group
  * 3 commits a1     process 3 commits the offset of that record for the group
  * 1 process a0 a1  process 1 commits its transaction, including the offsets of the records that it read
+ * 1 timed-commit    process 1 commits, and records when it requested that
+ * 5 times-out a1    process 5 sends a record, which is written but not acknowledged
+ * 2 ends a1         process 2 receives the offset of that record as the end offset
+ * 1 leads a 2 3     the observer sees node 1 as the leader, with the listed followers in the ISR
+ * 2 lacks a0        a read of node 2 finds an empty log that ends before that record
  * </pre>
  */
 final class Scene {
@@ -36,6 +44,7 @@ final class Scene {
     private static final int VALUES_PER_PARTITION = 100;
 
     private final HistoryEditor edits;
+    private final int position;
     private final long time;
     private final int firstProcess;
     private final long firstValue;
@@ -44,9 +53,10 @@ final class Scene {
     private final Map<String, List<MicroOp.Polled>> logs = new LinkedHashMap<>();
     private final List<GeneratedEvent> events = new ArrayList<>();
 
-    private Scene(HistoryEditor edits, long time) {
+    private Scene(HistoryEditor edits, int position) {
         this.edits = edits;
-        this.time = time;
+        this.position = position;
+        this.time = edits.event(position).time();
         this.firstProcess = edits.index().freshProcess();
         this.firstValue = edits.index().freshValue();
     }
@@ -54,7 +64,7 @@ final class Scene {
     /** Inserts a scene at a position where no transaction is open, so that it does not interact with any. */
     static Scene play(HistoryEditor edits, String script) {
         int at = edits.any(edits.index().quiescentPositions());
-        Scene scene = new Scene(edits, edits.event(at).time());
+        Scene scene = new Scene(edits, at);
         script.lines().forEach(scene::playLine);
         scene.readFinally();
         edits.insert(at, scene.events);
@@ -85,8 +95,41 @@ final class Scene {
                 both(process, OperationKind.SEND, new MicroOp.Send(send.partition(), send.value()), send);
             }
             case "read" -> both(process, OperationKind.POLL, new MicroOp.Poll(), polled(records));
+            case "timed-commit" -> timedCommit(process);
+            case "times-out" -> {
+                MicroOp.Send send = sent(records.get(0));
+                events.addAll(edits.send(
+                        position, process, send.partition(), send.value(), EventType.INFO, OptionalLong.empty()));
+            }
+            case "ends" ->
+                events.addAll(edits.endOffsetRequest(position, process, partition(records.get(0)), offset(records.get(0))));
+            case "leads" -> leads(Integer.parseInt(tokens[0]), records);
+            case "lacks" -> lacks(process, Integer.parseInt(tokens[0]), records.get(0));
             default -> throw new IllegalArgumentException("no such event: " + line);
         }
+    }
+
+    private void timedCommit(int process) {
+        ArrayNode value = JSON.arrayNode();
+        committed(process, List.of()).ops().forEach(op -> op.write(value.addArray(), EventType.OK));
+        Map<String, JsonNode> fields = Map.of("commit-invoked", JSON.numberNode(position + events.size()));
+        events.add(new GeneratedEvent.Other(time, process, EventType.OK, OperationKind.TXN.json(), value, fields));
+    }
+
+    private void leads(int leader, List<String> partitionAndFollowers) {
+        List<Integer> isr = new ArrayList<>(List.of(leader));
+        partitionAndFollowers.stream().skip(1).map(Integer::valueOf).forEach(isr::add);
+        Map<String, Object> state = new TreeMap<>(Map.of("leader", leader, "epoch", 0, "isr", isr));
+        events.add(new GeneratedEvent.Observation(time, Map.of(partition(partitionAndFollowers.get(0)), state)));
+    }
+
+    private void lacks(int process, int node, String record) {
+        long end = offset(record);
+        List<String> partitions = List.of(partition(record));
+        GeneratedEvent.ReplicaView log = new GeneratedEvent.ReplicaView(end, end, end, List.of(), List.of());
+        events.add(new GeneratedEvent.ReplicaRead(time, process, EventType.INVOKE, node, partitions, Map.of()));
+        events.add(new GeneratedEvent.ReplicaRead(
+                time, process, EventType.OK, node, partitions, Map.of(partition(record), log)));
     }
 
     private void begin(int process, List<MicroOp.Send> sends) {

@@ -3,6 +3,7 @@ package io.sunder.testkit.history;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import java.util.Set;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -11,7 +12,8 @@ import java.util.Optional;
 /**
  * Mutators for transaction and consumer group anomalies, each defined as a minimal {@link Scene}. The first line of a
  * definition has the anomaly kind, its class (cycles with a write or a missed write are notes), and the record that the
- * finding must report. Without a record, any record of the scene is accepted. The other lines are the script.
+ * finding must report. Without a record, any record of the scene is accepted. With
+ * {@code offset-only}, the finding reports no value. The other lines are the script.
  */
 final class SceneMutators {
     private static final String SCENES = """
@@ -71,6 +73,32 @@ final class SceneMutators {
             1 join
             1 read a0
             1 commits a2
+
+            unstable-end-offset violation a0
+            1 begin a0
+            2 ends a1
+            1 timed-commit
+
+            incomplete-isr-member violation a0 offset-only
+            1 leads a 2 3
+            5 send a0
+            2 lacks a0
+            1 leads a 2 3
+
+            ack-below-min-isr violation a0
+            1 leads a 2 3
+            1 leads a
+            5 send a0
+            1 leads a
+            1 leads a 2 3
+
+            commit-below-min-isr violation a0
+            1 leads a 2 3
+            1 leads a
+            5 times-out a0
+            6 read a0
+            1 leads a
+            1 leads a 2 3
 
             G0 note
             1 begin a0 b1
@@ -186,8 +214,9 @@ final class SceneMutators {
                 .findFirst()
                 .orElseThrow();
         String record = tokens.length > 2 ? tokens[2] : "";
-        return Mutator.violation(
-                        kind, edits -> Optional.of(Scene.play(edits, lines[1]).location(record)))
+        boolean offsetOnly = tokens.length > 3;
+        return Mutator.violation(kind, edits -> Optional.of(Scene.play(edits, lines[1]).location(record))
+                        .map(at -> offsetOnly ? new Mutator.Location(at.partitions(), at.offsets(), Set.of()) : at))
                 .as(AnomalyClass.valueOf(tokens[1].toUpperCase(Locale.ROOT)))
                 // With read_uncommitted, records of open transactions may be read.
                 .where(shape -> shape.contract().isolation() == Isolation.READ_COMMITTED);

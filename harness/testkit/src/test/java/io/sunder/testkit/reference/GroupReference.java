@@ -10,7 +10,6 @@ import io.sunder.testkit.history.GeneratedHistory;
 import io.sunder.testkit.history.MicroOp;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -128,8 +127,9 @@ final class GroupReference {
             Position position = positions.get(event.process());
             long rebalanced = position.next == NOWHERE ? reached : position.next;
             if (rebalanced != NOWHERE) {
-                first(rebalanced, offset, false)
-                        .ifPresent(v -> checker.add(AnomalyKind.COMMIT_AHEAD, AnomalyClass.NOTE, story.home(v), v));
+                sound(rebalanced, offset, false).stream()
+                        .findFirst()
+                        .ifPresent(o -> checker.add(AnomalyKind.COMMIT_AHEAD, AnomalyClass.NOTE, o.offset(), o.value()));
             }
             positions.put(event.process(), new Position(position.next, position.last, position.event, at + 2));
         }
@@ -161,13 +161,12 @@ final class GroupReference {
         boolean back = positioned ? to < position.next : again;
         if (newest.isPresent() && to < least && (rebalanced || back)) {
             lostAt.add(at);
-            boolean allowed = checker.uncleanAfter(newest.get().ended());
-            checker.addAnomaly(AnomalyKind.LOST_COMMIT, allowed, to, 0);
+            checker.addAnomaly(AnomalyKind.LOST_COMMIT, false, to, 0);
         } else if (back) {
-            wentBack(position, to, rebalanced);
+            wentBack(to, rebalanced);
         } else {
             if (again && !lostAt.contains(position.event)) {
-                wentBack(position, to, true);
+                wentBack(to, true);
             }
             if (positioned && !rebalanced) {
                 skipped(position, position.next, to, at);
@@ -177,60 +176,38 @@ final class GroupReference {
         }
     }
 
-    private void wentBack(Position position, long to, boolean rebalanced) {
-        List<Long> values = checker.valuesAt(to);
-        long value = values.get(0);
-        if (values.size() > 1
-                || checker.atTwoOffsets(value)
-                || story.send(value).isEmpty()) {
+    private void wentBack(long to, boolean rebalanced) {
+        Occurrence record = story.lastReadAt(to);
+        if (checker.hasViolation(record)) {
             return;
         }
         if (rebalanced) {
-            checker.add(AnomalyKind.REDELIVERY, AnomalyClass.NOTE, to, value);
+            checker.add(AnomalyKind.REDELIVERY, AnomalyClass.NOTE, to, record.value());
         } else {
-            checker.addAnomaly(AnomalyKind.NONMONOTONIC_POLL, checker.uncleanAfter(position.event), to, value);
+            checker.addAnomaly(AnomalyKind.NONMONOTONIC_POLL, false, to, record.value());
         }
     }
 
     private void skipped(Position position, long from, long to, int at) {
-        Optional<Long> unreceived = first(from, to, false);
+        List<Occurrence> unreceived = sound(from, to, false);
         boolean between = from == position.next;
-        if (unreceived.isPresent()) {
-            long value = unreceived.get();
-            boolean end =
-                    checker.standing().stream().noneMatch(s -> s.offset() >= to && s.completed() < position.requested);
+        if (!unreceived.isEmpty()) {
+            boolean end = checker.standing().stream()
+                    .noneMatch(o -> o.offset() >= to && checker.seen(o) < position.requested);
             boolean lost = !between && end;
-            boolean allowed = checker.deleted(false, value, at)
-                    || checker.uncleanAfter(checker.firstRead(value))
-                    || (lost && limited && !checker.olderFound(from + 1, at))
-                    || (lost
-                            && checker.uncleanAfter(
-                                    newest(position.requested).orElseThrow().ended()));
-            checker.addAnomaly(
+            checker.addSkip(
                     lost ? AnomalyKind.LOST_COMMIT : AnomalyKind.GROUP_SKIP,
-                    allowed,
-                    story.home(value),
-                    lost ? 0 : value);
+                    unreceived,
+                    o -> checker.deleted(false, o, at) || (lost && limited && !checker.olderFound(from + 1, at)));
         } else if (between) {
-            first(from, to, true)
-                    .ifPresent(v -> checker.addAnomaly(
-                            AnomalyKind.POLL_SKIP,
-                            checker.deleted(false, v, at) || checker.uncleanAfter(checker.firstRead(v)),
-                            story.home(v),
-                            v));
+            checker.addSkip(AnomalyKind.POLL_SKIP, sound(from, to, true), o -> checker.deleted(false, o, at));
         }
     }
 
-    /**
-     * Returns the first anomaly-free value between two offsets that some member received, or that no member received.
-     */
-    private Optional<Long> first(long from, long to, boolean byMember) {
-        return story.reads.stream()
-                .map(PartitionEvents.Read::value)
-                .distinct()
-                .filter(checker::sound)
-                .filter(v ->
-                        from <= story.home(v) && story.home(v) < to && received.contains(story.home(v)) == byMember)
-                .min(Comparator.comparingLong(story::home));
+    /** Returns the sound records between two offsets that some member received, or that no member received. */
+    private List<Occurrence> sound(long from, long to, boolean byMember) {
+        return story.between(from, to)
+                .filter(o -> checker.sound(o) && received.contains(o.offset()) == byMember)
+                .toList();
     }
 }

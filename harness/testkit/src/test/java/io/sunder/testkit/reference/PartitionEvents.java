@@ -5,6 +5,8 @@ import io.sunder.histories.history.OperationKind;
 import io.sunder.testkit.history.GeneratedEvent;
 import io.sunder.testkit.history.GeneratedHistory;
 import io.sunder.testkit.history.MicroOp;
+import java.util.stream.Stream;
+import java.util.Comparator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,20 +40,18 @@ final class PartitionEvents {
     final List<Read> reads = new ArrayList<>();
     final List<EndOffsetResponse> answers = new ArrayList<>();
     final List<Session> sessions = new ArrayList<>();
-    final List<Integer> elections = new ArrayList<>();
-    final List<Integer> uncleanElections = new ArrayList<>();
+    /** All occurrences, in the order in which their values were sent. */
+    final List<Occurrence> occurrences = new ArrayList<>();
+
+    private final List<Occurrence> byOffset;
     private final Map<Integer, Integer> sessionOf = new HashMap<>();
     private final Map<Integer, Integer> open = new HashMap<>();
-    private final Map<Long, List<long[]>> sightings = new HashMap<>();
-    private final Map<Long, List<Read>> readsOf = new HashMap<>();
     private final boolean groups;
     boolean transactions;
 
     PartitionEvents(String key, GeneratedHistory history, boolean groups) {
         this.key = key;
         this.groups = groups;
-        int leader = 0;
-        List<?> isr = List.of();
         for (int i = 0; i < history.events().size(); i++) {
             GeneratedEvent event = history.events().get(i);
             if (event instanceof GeneratedEvent.Records records) {
@@ -63,19 +63,15 @@ final class PartitionEvents {
                 }
             } else if (event instanceof GeneratedEvent.EndOffsets endOffsetRequest) {
                 endOffsetRequest(i, endOffsetRequest);
-            } else if (event instanceof GeneratedEvent.Observation seen
-                    && seen.partitions().get(key) instanceof Map<?, ?> state) {
-                int next = (Integer) state.get("leader");
-                if (leader != 0 && next != leader) {
-                    elections.add(i);
-                    if (!isr.contains(next)) {
-                        uncleanElections.add(i);
-                    }
-                }
-                leader = next;
-                isr = (List<?>) state.get("isr");
             }
         }
+        Stream.concat(sends.stream().map(Send::value), reads.stream().map(Read::value))
+                .distinct()
+                .forEach(this::addOccurrences);
+        byOffset = occurrences.stream()
+                .filter(Occurrence::hasOffset)
+                .sorted(Comparator.comparingLong(Occurrence::offset).thenComparingLong(this::placed))
+                .toList();
     }
 
     private int begin(Session session) {
@@ -142,30 +138,57 @@ final class PartitionEvents {
         return sends.stream().filter(s -> s.value() == value).findFirst();
     }
 
-    List<Read> readsOf(long value) {
-        return readsOf.computeIfAbsent(
-                value, v -> reads.stream().filter(r -> r.value() == v).toList());
+    private void addOccurrences(long value) {
+        Optional<Send> send = send(value);
+        List<Read> all = reads.stream().filter(r -> r.value() == value).toList();
+        boolean early = send.isPresent() && all.stream().anyMatch(r -> r.event() < send.get().invoked());
+        List<Long> offsets = Stream.concat(
+                        send.filter(s -> s.acked() && s.offset() != UNKNOWN).map(Send::offset).stream(),
+                        all.stream().map(Read::offset))
+                .distinct()
+                .toList();
+        (offsets.isEmpty() ? List.of(UNKNOWN) : offsets)
+                .stream()
+                .map(offset -> new Occurrence(
+                        value,
+                        offset,
+                        send,
+                        all.stream().filter(r -> r.offset() == offset).toList(),
+                        offsets.size() > 1,
+                        early))
+                .sorted(Comparator.comparingLong(this::placed))
+                .forEach(occurrences::add);
     }
 
-    /** Returns all observations of a value as {event, offset}, in event order. */
-    List<long[]> sightings(long value) {
-        return sightings.computeIfAbsent(value, this::allSightings);
+    /** Orders occurrences by their first observation. Within one event, acknowledgements precede reads. */
+    private long placed(Occurrence record) {
+        long perEvent = reads.size() + 1L;
+        boolean acknowledged = record.sendSucceeded() && record.send().get().offset() == record.offset();
+        return Math.min(
+                acknowledged ? record.completed() * perEvent : Long.MAX_VALUE,
+                record.wasRead() ? record.firstRead() * perEvent + 1 + reads.indexOf(record.reads().get(0)) : Long.MAX_VALUE);
     }
 
-    private List<long[]> allSightings(long value) {
-        List<long[]> seen = new ArrayList<>();
-        send(value)
-                .filter(s -> s.acked() && s.offset() != UNKNOWN)
-                .ifPresent(s -> seen.add(new long[] {s.completed(), s.offset()
-                })); // if a transaction reads its own write, the acknowledgement comes first
-        readsOf(value).forEach(r -> seen.add(new long[] {r.event(), r.offset()}));
-        seen.sort((a, b) -> Long.compare(a[0], b[0]));
-        return seen;
+    /** Returns the occurrences of a value, in order of observation. */
+    Stream<Occurrence> of(long value) {
+        return occurrences.stream().filter(o -> o.value() == value);
     }
 
-    /** Returns the first offset at which a value was observed. */
-    long home(long value) {
-        List<long[]> seen = sightings(value);
-        return seen.isEmpty() ? UNKNOWN : seen.get(0)[1];
+    /** Returns the occurrences in a range of offsets, by offset and then in order of observation. */
+    Stream<Occurrence> between(long fromOffset, long toOffset) {
+        return byOffset.stream().filter(o -> fromOffset <= o.offset() && o.offset() < toOffset);
+    }
+
+    Stream<Occurrence> at(long offset) {
+        return between(offset, offset + 1);
+    }
+
+    /** Returns the occurrence that was read last at an offset at which there is one. */
+    Occurrence lastReadAt(long offset) {
+        return at(offset).max(Comparator.comparingInt(Occurrence::lastRead)).orElseThrow();
+    }
+
+    boolean sharesOffset(Occurrence record) {
+        return at(record.offset()).count() > 1;
     }
 }

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /** The reference for the offsets of one partition that the transactions of a group consumed. */
 final class ProcessingReference {
@@ -82,7 +81,7 @@ final class ProcessingReference {
             return Optional.empty();
         }
         if (outputs.stream()
-                .anyMatch(output -> !story(output).readsOf(output.value()).isEmpty())) {
+                .anyMatch(output -> story(output).of(output.value()).anyMatch(Occurrence::wasRead))) {
             return Optional.of(true);
         }
         boolean missing = outputs.stream().allMatch(output -> ended < latestSentRead(output.partition()));
@@ -105,23 +104,18 @@ final class ProcessingReference {
         boolean whole = there.finalComplete()
                 && history.header().contract().cleanupPolicy() == CleanupPolicy.DELETE
                 && history.header().contract().retention() == RecordRetention.UNLIMITED;
-        return there.story().sends.stream()
-                .filter(send -> whole && there.firstRead(send.value()) != PartitionEvents.NEVER)
-                .filter(send -> !there.atTwoOffsets(send.value()) && !there.sharesAnOffset(send.value()))
-                .mapToInt(PartitionEvents.Send::invoked)
+        return there.story().occurrences.stream()
+                .filter(o -> whole && o.wasRead() && !o.duplicated() && !there.story().sharesOffset(o))
+                .mapToInt(Occurrence::invoked)
                 .max()
                 .orElse(PartitionEvents.NEVER);
     }
 
     private void twice(List<Consumption> before, Consumption one) {
-        LongStream.range(one.from, one.to)
-                .filter(offset -> before.stream().anyMatch(other -> other.covers(offset)))
-                .boxed()
-                .flatMap(offset -> checker.standsAt(offset).stream())
-                .filter(value -> checker.firstRead(value) != PartitionEvents.NEVER)
+        story.between(one.from, one.to)
+                .filter(o -> o.wasRead() && before.stream().anyMatch(other -> other.covers(o.offset())))
                 .findFirst()
-                .ifPresent(value -> checker.addAnomaly(
-                        AnomalyKind.TWICE_PROCESSED, checker.uncleanAfter(one.completed), story.home(value), value));
+                .ifPresent(o -> checker.addAnomaly(AnomalyKind.TWICE_PROCESSED, false, o.offset(), o.value()));
     }
 
     private void lost(List<Consumption> group, List<Consumption> before, Consumption one) {
@@ -133,18 +127,11 @@ final class ProcessingReference {
                         .filter(first -> wentOn(first, one))
                         .map(Consumption::from)
                         .orElse(Long.MAX_VALUE));
-        story.reads.stream()
-                .map(PartitionEvents.Read::value)
-                .distinct()
+        List<Occurrence> skipped = story.between(reached, one.from)
                 .filter(checker::sound)
-                .filter(value -> reached <= story.home(value) && story.home(value) < one.from)
-                .filter(value -> with(group, Optional.empty()).stream().noneMatch(c -> c.covers(story.home(value))))
-                .min(Comparator.comparingLong(story::home))
-                .ifPresent(value -> checker.addAnomaly(
-                        AnomalyKind.LOST_PROCESSING,
-                        checker.deleted(false, value, one.completed) || checker.uncleanAfter(checker.firstRead(value)),
-                        story.home(value),
-                        value));
+                .filter(o -> with(group, Optional.empty()).stream().noneMatch(c -> c.covers(o.offset())))
+                .toList();
+        checker.addSkip(AnomalyKind.LOST_PROCESSING, skipped, o -> checker.deleted(false, o, one.completed));
     }
 
     /**
@@ -152,6 +139,6 @@ final class ProcessingReference {
      */
     private boolean wentOn(Consumption aborted, Consumption next) {
         return checker.standing().stream()
-                .anyMatch(send -> story.home(send.value()) >= next.from && send.completed() < aborted.completed);
+                .anyMatch(o -> o.offset() >= next.from && checker.seen(o) < aborted.completed);
     }
 }

@@ -6,18 +6,18 @@ import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Contract.RecordRetention;
-import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.testkit.history.GeneratedEvent;
 import io.sunder.testkit.history.GeneratedHistory;
+import io.sunder.testkit.history.MicroOp;
+import java.util.stream.Stream;
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -43,11 +43,11 @@ final class ReferenceChecker {
     private final Contract contract;
     private final List<Finding> findings = new ArrayList<>();
     private final List<Pass> passes = new ArrayList<>();
-    private final Set<Long> values = new TreeSet<>();
-    private final Map<Long, List<Long>> valuesByOffset = new HashMap<>();
-    private final Set<Long> gone = new HashSet<>();
-    /** The subset that the log's cleanup policy may have deleted. */
-    private final Set<Long> deletedOnes = new HashSet<>();
+    private final EndOffsetReference endOffsets;
+    private final Set<Occurrence> violations = new HashSet<>();
+    private final Set<Occurrence> missing = new HashSet<>();
+    /** The missing records that the log's cleanup policy cannot have deleted. */
+    private final Set<Occurrence> lost = new HashSet<>();
 
     /** The values for which another value of the same transaction, in any partition, was read after it was sent. */
     private final Set<Long> matesSeen;
@@ -63,8 +63,7 @@ final class ReferenceChecker {
         matesSeen = Transactions.matesSeen(history);
         strangers = Transactions.strangers(history, key);
         story = new PartitionEvents(key, history, contract.assignment() == Assignment.SUBSCRIBE);
-        story.sends.forEach(s -> values.add(s.value()));
-        story.reads.forEach(r -> values.add(r.value()));
+        endOffsets = new EndOffsetReference(this, history, story);
         finalAnswer = story.answers.get(story.answers.size() - 1);
         long reached = story.reads.stream()
                 .filter(r -> r.process() == finalAnswer.process() && r.event() > finalAnswer.event())
@@ -74,9 +73,7 @@ final class ReferenceChecker {
         boolean markersOnly = history.events().stream()
                         .anyMatch(row -> row instanceof GeneratedEvent.Records r && r.kind() == OperationKind.TXN)
                 && finalAnswer.endOffset() - reached - 1 <= 1_000
-                && values.stream()
-                        .flatMap(v -> story.sightings(v).stream())
-                        .noneMatch(seen -> seen[1] > reached && seen[1] < finalAnswer.endOffset());
+                && story.between(reached + 1, finalAnswer.endOffset()).findAny().isEmpty();
         finalComplete = reached + 1 >= finalAnswer.endOffset() || markersOnly;
     }
 
@@ -88,17 +85,18 @@ final class ReferenceChecker {
 
     private void run() {
         collectPasses();
-        values.forEach(this::lost);
-        values.forEach(this::vanished);
-        replaced();
-        skips();
-        conflicts();
-        values.forEach(this::origin);
-        values.forEach(this::duplicate);
+        story.occurrences.stream().filter(o -> !o.duplicated()).forEach(this::unread);
+        story.occurrences.forEach(this::replaced);
+        Set<Occurrence> displaced = conflicts();
+        values().forEach(value -> duplicate(story.of(value).toList(), displaced));
+        story.occurrences.stream().filter(Occurrence::duplicated).forEach(this::unread);
+        story.occurrences.forEach(this::vanished);
+        values().forEach(value -> story.of(value).filter(Occurrence::wasRead).findFirst().ifPresent(this::origin));
+        passes.stream().filter(pass -> !movedByGroup(pass)).forEach(this::skip);
         stepsBack();
         new GroupReference(this, history, story).run();
         sendOrder();
-        endOffsets();
+        endOffsets.run();
         new ProcessingReference(this, history, story).run();
     }
 
@@ -177,24 +175,45 @@ final class ReferenceChecker {
         return pass.session.ofGroup() && !pass.within && !pass.fresh;
     }
 
-    private boolean electedAfter(int event) {
-        return story.elections.stream().anyMatch(e -> e > event);
-    }
-
-    boolean uncleanAfter(int event) {
-        return contract.uncleanLeaderElection()
-                && story.uncleanElections.stream().anyMatch(e -> e > event);
-    }
-
-    private boolean lossAllowed(PartitionEvents.Send send) {
-        return acks(send) == Acks.NONE
-                || (acks(send) == Acks.LEADER && electedAfter(send.invoked()))
-                || uncleanAfter(send.invoked());
+    private Stream<Long> values() {
+        return story.occurrences.stream().map(Occurrence::value).distinct();
     }
 
     /** Transactions always use acks=all. */
-    private Acks acks(PartitionEvents.Send send) {
-        return send.inTransaction() ? Acks.ALL : contract.acks();
+    Acks acks(Occurrence record) {
+        return record.inTransaction() ? Acks.ALL : contract.acks();
+    }
+
+    /** Without an election, a record may be absent only if nothing promised that it was written. */
+    private boolean mayBeAbsent(Occurrence record) {
+        return acks(record) == Acks.NONE && !record.wasRead();
+    }
+
+    boolean hasViolation(Occurrence record) {
+        return violations.contains(record) || record.send().isEmpty();
+    }
+
+    boolean isLost(Occurrence record) {
+        return lost.contains(record);
+    }
+
+    /** Returns whether consumers should receive a record: one did, and it has no violation of its own. */
+    boolean sound(Occurrence record) {
+        return record.wasRead() && !record.failed() && !hasViolation(record);
+    }
+
+    private void judge(Occurrence record, boolean allowed) {
+        if (!allowed) {
+            violations.add(record);
+        }
+    }
+
+    private void markMissing(Occurrence record, boolean deleted, boolean allowed) {
+        missing.add(record);
+        if (!deleted) {
+            lost.add(record);
+        }
+        judge(record, allowed);
     }
 
     /**
@@ -202,10 +221,9 @@ final class ReferenceChecker {
      * is certain to remain. Retention deletes the oldest records, so never one above a record that a later consumer
      * reads first.
      */
-    boolean deleted(boolean within, long value, int shown) {
-        boolean limited = contract.retention() == RecordRetention.LIMITED;
-        return (contract.cleanupPolicy() == CleanupPolicy.COMPACT && (limited || newerThan(value)))
-                || (limited && !within && !olderFound(story.home(value), shown));
+    boolean deleted(boolean within, Occurrence record, int shown) {
+        return (contract.cleanupPolicy() == CleanupPolicy.COMPACT && mayCompact(record))
+                || (contract.retention() == RecordRetention.LIMITED && !within && !olderFound(record.offset(), shown));
     }
 
     boolean olderFound(long offset, int shown) {
@@ -219,314 +237,188 @@ final class ReferenceChecker {
                         .isPresent());
     }
 
-    private boolean newerThan(long value) {
-        return values.stream()
-                .filter(other -> !failed(other))
-                .anyMatch(other -> atTwoOffsets(other)
-                        || (story.home(other) == PartitionEvents.UNKNOWN
-                                ? !finalComplete
-                                        || Math.max(
-                                                        story.send(other)
-                                                                .orElseThrow()
-                                                                .invoked(),
-                                                        story.send(other)
-                                                                .orElseThrow()
-                                                                .completed())
-                                                >= finalAnswer.requested()
-                                : story.home(other) > story.home(value)));
+    private boolean mayCompact(Occurrence record) {
+        return !record.hasOffset()
+                || (record.inTransaction() && !record.sendSucceeded())
+                || story.occurrences.stream()
+                        .filter(other -> !other.failed())
+                        .anyMatch(other -> other.hasOffset()
+                                ? other.offset() > record.offset()
+                                : !finalComplete
+                                        || Math.max(other.invoked(), other.completed()) >= finalAnswer.requested());
     }
 
-    private void lost(long value) {
-        Optional<PartitionEvents.Send> send = story.send(value).filter(PartitionEvents.Send::acked);
-        if (send.isEmpty() || !story.readsOf(value).isEmpty()) {
+    private Stream<Pass> passesOver(Occurrence record) {
+        return passes.stream().filter(p -> !movedByGroup(p) && p.from < record.offset() && record.offset() < p.to);
+    }
+
+    private void unread(Occurrence record) {
+        if (!record.acknowledged() || record.wasRead() || hasViolation(record)) {
             return;
         }
-        long offset = send.get().offset();
-        boolean known = offset != PartitionEvents.UNKNOWN;
-        boolean replaced = known
-                // necessarily another value, because this one was never read
-                && story.reads.stream().anyMatch(r -> r.offset() == offset);
-        Optional<Pass> passed = passes.stream()
-                .filter(p -> known && !movedByGroup(p) && p.from < offset && offset < p.to)
-                .findFirst();
         Optional<PartitionEvents.Read> beyond = story.reads.stream()
                 .filter(r -> !story.sessions.get(r.session()).placed()
                         && !story.sessions.get(r.session()).ofGroup())
-                .max(Comparator.comparingLong(PartitionEvents.Read::offset)
-                        .thenComparing(Comparator.comparingInt(PartitionEvents.Read::event)
-                                .reversed()))
-                .filter(r -> known && r.offset() > offset);
-        boolean ended = finalComplete && send.get().completed() < finalAnswer.requested();
-        boolean allowed = lossAllowed(send.get());
-        if (replaced) {
-            loss(AnomalyKind.LOST_WRITE, allowed, offset, value);
-        } else if (passed.isPresent()) {
-            loss(allowed, deleted(passed.get().within, value, passed.get().event), offset, value);
+                .max(Comparator.comparingLong(PartitionEvents.Read::offset))
+                .filter(r -> record.hasOffset() && r.offset() > record.offset());
+        boolean ended = finalComplete && record.completed() < finalAnswer.requested();
+        boolean pastEnd = record.offset() >= finalAnswer.endOffset();
+        if (story.at(record.offset()).anyMatch(Occurrence::wasRead)) {
+            loss(record, false);
+        } else if (passesOver(record).findAny().isPresent()) {
+            loss(record, passesOver(record).limit(mayBeAbsent(record) ? 1 : passes.size()).allMatch(p -> deleted(p.within, record, p.event)));
         } else if (beyond.isPresent()) {
-            loss(allowed, deleted(false, value, beyond.get().event()), offset, value);
-        } else if (ended && known && offset >= finalAnswer.endOffset() && mayWait(send.get())) {
-            add(AnomalyKind.UNSEEN, AnomalyClass.NOTE, offset, value);
-        } else if (ended && known && offset >= finalAnswer.endOffset()) {
-            loss(AnomalyKind.UNSEEN, allowed, offset, value);
-        } else if (ended) {
-            loss(allowed, deleted(false, value, finalAnswer.event()), offset, value);
-        } else {
-            add(AnomalyKind.UNSEEN, AnomalyClass.NOTE, offset, value);
+            loss(record, deleted(false, record, beyond.get().event()));
+        } else if (ended && !(pastEnd && mayWait(record))) {
+            loss(record, !pastEnd && deleted(false, record, finalAnswer.event()));
+        } else if (!record.duplicated()) {
+            add(AnomalyKind.UNSEEN, AnomalyClass.NOTE, record.offset(), record.value());
         }
     }
 
     /** Consumers may have to wait for an open transaction, or for replication of a record acknowledged with acks=1. */
-    private boolean mayWait(PartitionEvents.Send send) {
-        return heldBack(finalAnswer, Integer.MAX_VALUE) || (acks(send) == Acks.LEADER && !electedAfter(send.invoked()));
-    }
-
-    private void loss(boolean allowed, boolean deleted, long offset, long value) {
-        if (deleted) {
-            deletedOnes.add(value);
-        }
-        loss(AnomalyKind.LOST_WRITE, allowed || deleted, offset, value);
+    private boolean mayWait(Occurrence record) {
+        return endOffsets.heldBack(finalAnswer)
+                || (acks(record) == Acks.LEADER
+                        && endOffsets
+                                .first(record.offset(), false, finalAnswer.requested())
+                                .filter(evidence -> evidence.event() > record.invoked())
+                                .isEmpty());
     }
 
     /** A partially observed transaction is torn. Its missing records are not reported as separate losses. */
-    private void loss(AnomalyKind kind, boolean allowed, long offset, long value) {
-        gone.add(value);
-        if (matesSeen.contains(value) || strangers.contains(value)) {
+    private void loss(Occurrence record, boolean deleted) {
+        boolean allowed = deleted || mayBeAbsent(record);
+        markMissing(record, deleted, allowed);
+        long value = record.value();
+        if (!matesSeen.contains(value) && !strangers.contains(value) && !(allowed && record.duplicated())) {
+            addAnomaly(allowed ? AnomalyKind.LEGAL_LOSS : AnomalyKind.LOST_WRITE, allowed, record.offset(), value);
+        }
+    }
+
+    private void replaced(Occurrence record) {
+        boolean before = record.sendSucceeded() && record.wasRead() && record.lastRead() < finalAnswer.requested();
+        if (finalComplete && before && story.lastReadAt(record.offset()).lastRead() > finalAnswer.requested()) {
+            vanished(record, false);
+        }
+    }
+
+    private void vanished(Occurrence record) {
+        if (!sound(record) || missing.contains(record)) {
             return;
         }
-        addAnomaly(allowed ? AnomalyKind.LEGAL_LOSS : kind, allowed, offset, value);
-    }
-
-    boolean atTwoOffsets(long value) {
-        return story.sightings(value).stream()
-                        .mapToLong(seen -> seen[1])
-                        .distinct()
-                        .count()
-                > 1;
-    }
-
-    boolean sharesAnOffset(long value) {
-        return story.sightings(value).stream()
-                .anyMatch(seen -> valuesAt(seen[1]).size() > 1);
-    }
-
-    /** Returns the values observed at an offset, in order of observation. */
-    List<Long> valuesAt(long offset) {
-        return valuesByOffset.computeIfAbsent(offset, this::findValuesAt);
-    }
-
-    private List<Long> findValuesAt(long offset) {
-        record Seen(long event, long value) {}
-        return values.stream()
-                .flatMap(v -> story.sightings(v).stream()
-                        .filter(seen -> seen[1] == offset)
-                        .limit(1)
-                        .map(seen -> new Seen(seen[0], v)))
-                .sorted(Comparator.comparingLong(Seen::event))
-                .map(Seen::value)
-                .toList();
-    }
-
-    /** Returns the value at an offset: the first that was read there, or else the first that was acknowledged. */
-    Optional<Long> standsAt(long offset) {
-        return story.reads.stream()
-                .filter(read -> read.offset() == offset)
-                .map(PartitionEvents.Read::value)
-                .findFirst()
-                .or(() -> valuesAt(offset).stream().findFirst());
-    }
-
-    int firstRead(long value) {
-        return story.readsOf(value).stream()
-                .mapToInt(PartitionEvents.Read::event)
-                .min()
-                .orElse(PartitionEvents.NEVER);
-    }
-
-    private int lastRead(long value) {
-        return story.readsOf(value).stream()
-                .mapToInt(PartitionEvents.Read::event)
-                .max()
-                .orElse(PartitionEvents.NEVER);
-    }
-
-    private boolean failed(long value) {
-        return story.send(value).filter(s -> s.type() == EventType.FAIL).isPresent();
-    }
-
-    boolean sound(long value) {
-        return story.send(value).isPresent()
-                && firstRead(value) != PartitionEvents.NEVER
-                && !failed(value)
-                && !atTwoOffsets(value)
-                && !sharesAnOffset(value)
-                && !gone.contains(value);
-    }
-
-    private void vanished(long value) {
-        if (!sound(value)) {
-            return;
+        List<Pass> proofs = proofsOfLoss(record);
+        if (!proofs.isEmpty()) {
+            boolean deleted = proofs.stream().allMatch(p -> deleted(p.within, record, p.event));
+            vanished(record, deleted);
+        } else if (finalComplete
+                && record.offset() >= finalAnswer.endOffset()
+                && record.lastRead() < finalAnswer.requested()) {
+            vanished(record, false);
         }
-        long offset = story.home(value);
-        boolean allowed = uncleanAfter(story.send(value).orElseThrow().invoked());
-        Optional<Pass> passed = provenGone(value, lastRead(value));
-        boolean beyond =
-                finalComplete && offset >= finalAnswer.endOffset() && lastRead(value) < finalAnswer.requested();
-        if (passed.isPresent()) {
-            gone.add(value);
-            boolean deleted = deleted(passed.get().within, value, passed.get().event);
-            if (deleted) {
-                deletedOnes.add(value);
-            }
-            addAnomaly(AnomalyKind.VANISHED_READ, allowed || deleted, offset, value);
-        } else if (beyond) {
-            gone.add(value);
-            addAnomaly(AnomalyKind.VANISHED_READ, allowed, offset, value);
-        }
+    }
+
+    private void vanished(Occurrence record, boolean deleted) {
+        markMissing(record, deleted, deleted);
+        addAnomaly(AnomalyKind.VANISHED_READ, deleted, record.offset(), record.value());
     }
 
     /**
      * A record has vanished if a consumer skipped it after a later seek to the beginning, or two other consumers did.
      */
-    private Optional<Pass> provenGone(long value, int lastRead) {
-        long offset = story.home(value);
-        Optional<Integer> first = Optional.empty();
-        for (Pass pass : passes) {
-            boolean over = !movedByGroup(pass) && pass.from < offset && offset < pass.to && !maybeShared(pass, value);
-            if (over && pass.session.fromBeginning() && pass.session.began() > lastRead) {
-                return Optional.of(pass);
-            }
-            if (over && pass.before > lastRead) {
-                if (first.filter(other -> other != pass.session.process()).isPresent()) {
-                    return Optional.of(pass);
-                }
-                first = first.or(() -> Optional.of(pass.session.process()));
-            }
-        }
-        return Optional.empty();
+    private List<Pass> proofsOfLoss(Occurrence record) {
+        List<Pass> over = passesOver(record).filter(p -> !maybeShared(p, record)).toList();
+        Predicate<Pass> restarted = p -> p.session.fromBeginning() && p.session.began() > record.lastRead();
+        List<Pass> continued = over.stream()
+                .filter(p -> !restarted.test(p) && p.before > record.lastRead())
+                .toList();
+        return over.stream()
+                .filter(p -> restarted.test(p)
+                        || (continued.contains(p) && p.session.process() != continued.get(0).session.process()))
+                .toList();
     }
 
-    private Set<Long> sharedOffsets() {
-        Set<Long> shared = new TreeSet<>();
-        values.forEach(v -> story.sightings(v).forEach(seen -> {
-            if (valuesAt(seen[1]).size() > 1) {
-                shared.add(seen[1]);
-            }
-        }));
-        return shared;
+    /**
+     * Reports one of some skipped records: the first that may not be skipped, or else the first that is not already
+     * reported as missing.
+     */
+    void addSkip(AnomalyKind kind, List<Occurrence> skipped, Predicate<Occurrence> allowed) {
+        reportable(skipped, allowed)
+                .ifPresent(o ->
+                        addAnomaly(kind, allowed.test(o), o.offset(), kind == AnomalyKind.LOST_COMMIT ? 0 : o.value()));
     }
 
-    private void replaced() {
-        for (long offset : finalComplete ? sharedOffsets() : Set.<Long>of()) {
-            List<Long> both = valuesAt(offset).subList(0, 2);
-            replaced(both.get(0), both.get(1));
-            replaced(both.get(1), both.get(0));
-        }
+    private Optional<Occurrence> reportable(List<Occurrence> skipped, Predicate<Occurrence> allowed) {
+        return Stream.concat(skipped.stream().filter(allowed.negate()), skipped.stream().filter(o -> !missing.contains(o)))
+                .findFirst();
     }
 
-    private void replaced(long value, long other) {
-        boolean acked = story.send(value).filter(PartitionEvents.Send::acked).isPresent();
-        boolean before = acked
-                && firstRead(value) != PartitionEvents.NEVER
-                && !gone.contains(value)
-                && lastRead(value) < finalAnswer.requested();
-        if (before && lastRead(other) > finalAnswer.requested()) {
-            gone.add(value);
-            addAnomaly(
-                    AnomalyKind.VANISHED_READ,
-                    uncleanAfter(story.send(value).orElseThrow().invoked()),
-                    story.home(value),
-                    value);
-        }
-    }
-
-    private void skips() {
-        for (Pass pass : passes) {
-            values.stream()
-                    .filter(v -> sound(v) && !movedByGroup(pass))
-                    .filter(v -> pass.from < story.home(v) && story.home(v) < pass.to)
-                    .min(Comparator.comparingLong(story::home))
-                    .ifPresent(v -> skip(pass, v));
-        }
-    }
-
-    private void skip(Pass pass, long value) {
+    private void skip(Pass pass) {
         AnomalyKind kind = pass.within ? AnomalyKind.INT_POLL_SKIP : AnomalyKind.POLL_SKIP;
-        if (maybeShared(pass, value)) {
-            add(kind, AnomalyClass.NOTE, story.home(value), value);
-        } else {
-            boolean allowed = deleted(pass.within, value, pass.event) || uncleanAfter(firstRead(value));
-            addAnomaly(kind, allowed, story.home(value), value);
-        }
+        List<Occurrence> skipped = story.between(pass.from + 1, pass.to).filter(this::sound).toList();
+        Predicate<Occurrence> allowed = o -> deleted(pass.within, o, pass.event);
+        reportable(skipped, allowed)
+                .filter(o -> maybeShared(pass, o))
+                .ifPresentOrElse(
+                        o -> add(kind, AnomalyClass.NOTE, o.offset(), o.value()), () -> addSkip(kind, skipped, allowed));
     }
 
     /** A record that one member skips within a poll and some member receives may have been reassigned. */
-    private boolean maybeShared(Pass pass, long value) {
+    private boolean maybeShared(Pass pass, Occurrence record) {
         return pass.within
                 && pass.session.ofGroup()
                 && history.events().stream()
                         .noneMatch(
                                 row -> row instanceof GeneratedEvent.Commit || row instanceof GeneratedEvent.Rebalance)
                 && story.reads.stream()
-                        .anyMatch(r -> r.offset() == story.home(value)
+                        .anyMatch(r -> r.offset() == record.offset()
                                 && story.sessions.get(r.session()).ofGroup());
     }
 
-    private void conflicts() {
-        for (long offset : sharedOffsets()) {
-            List<Long> both = valuesAt(offset).subList(0, 2);
-            if (both.stream().noneMatch(v -> gone.contains(v) && !deletedOnes.contains(v))) {
-                Optional<Long> unread = both.stream()
-                        .filter(v -> story.reads.stream().noneMatch(r -> r.offset() == offset && r.value() == v))
-                        .findFirst();
-                boolean allowed = unread.isPresent()
-                        ? lossAllowed(story.send(unread.get()).orElseThrow())
-                        : uncleanAfter(Math.min(earliest(both.get(0)), earliest(both.get(1))));
+    /** Reports the offsets with several values. Returns the records that legally gave way to another. */
+    private Set<Occurrence> conflicts() {
+        Set<Occurrence> displaced = new HashSet<>();
+        for (long offset : story.between(0, Long.MAX_VALUE).map(Occurrence::offset).distinct().toList()) {
+            List<Occurrence> rivals = story.at(offset)
+                    .filter(o -> !isLost(o))
+                    .sorted(Comparator.comparing(this::mayBeAbsent))
+                    .toList();
+            if (rivals.size() > 1) {
+                boolean allowed = mayBeAbsent(rivals.get(1));
+                rivals.forEach(o -> judge(o, allowed));
+                rivals.stream().skip(1).filter(o -> allowed).forEach(displaced::add);
                 addAnomaly(AnomalyKind.INCONSISTENT_OFFSETS, allowed, offset, 0);
             }
         }
+        displaced.forEach(o -> markMissing(o, false, true));
+        return displaced;
     }
 
-    private int earliest(long value) {
-        return Math.min(firstSeen(value), firstRead(value));
-    }
-
-    private int firstSeen(long value) {
-        return story.send(value)
-                .filter(PartitionEvents.Send::acked)
-                .map(PartitionEvents.Send::completed)
-                .orElseGet(() -> firstRead(value));
-    }
-
-    private void origin(long value) {
-        Optional<PartitionEvents.Send> send = story.send(value);
-        int read = firstRead(value);
-        if (read == PartitionEvents.NEVER) {
-            return;
-        }
-        if (send.isEmpty() || read < send.get().invoked()) {
-            add(AnomalyKind.PHANTOM, AnomalyClass.VIOLATION, story.home(value), value);
-        } else if (failed(value)) {
-            boolean visible = send.get().inTransaction() && contract.isolation() == Isolation.READ_UNCOMMITTED;
-            addAnomaly(AnomalyKind.G1A, visible, story.home(value), value);
+    private void duplicate(List<Occurrence> copies, Set<Occurrence> displaced) {
+        boolean allowed = (!contract.idempotence() && contract.retries())
+                || copies.stream().filter(o -> !mayBeAbsent(o)).count() < 2;
+        if (copies.size() > 1
+                && copies.stream().noneMatch(o -> violations.contains(o) || (allowed && displaced.contains(o)))) {
+            copies.forEach(o -> judge(o, allowed));
+            addAnomaly(AnomalyKind.DUPLICATE, allowed, copies.get(1).offset(), copies.get(1).value());
         }
     }
 
-    private void duplicate(long value) {
-        if (sharesAnOffset(value)) {
-            return; // the record moved, which is reported instead
+    private void origin(Occurrence record) {
+        if (record.send().isEmpty() || record.readTooEarly()) {
+            if (history.events().stream().anyMatch(ReferenceChecker::sends)) {
+                add(AnomalyKind.PHANTOM, AnomalyClass.VIOLATION, record.offset(), record.value());
+            }
+        } else if (record.failed()) {
+            boolean visible = record.inTransaction() && contract.isolation() == Isolation.READ_UNCOMMITTED;
+            judge(record, visible);
+            addAnomaly(AnomalyKind.G1A, visible, record.offset(), record.value());
         }
-        long home = story.home(value);
-        story.sightings(value).stream()
-                .filter(seen -> seen[1] != home)
-                .findFirst()
-                .ifPresent(second -> addAnomaly(
-                        AnomalyKind.DUPLICATE,
-                        !contract.idempotence()
-                                || uncleanAfter((int) Math.min(
-                                        firstRead(value) == PartitionEvents.NEVER ? firstSeen(value) : earliest(value),
-                                        second[0])),
-                        second[1],
-                        value));
+    }
+
+    private static boolean sends(GeneratedEvent event) {
+        return event instanceof GeneratedEvent.Records records
+                && records.ops().stream().anyMatch(MicroOp.Send.class::isInstance);
     }
 
     private void stepsBack() {
@@ -564,147 +456,71 @@ final class ReferenceChecker {
         if (before.event() != read.event() && read.offset() > takenBackTo(read)) {
             return;
         }
-        if (atTwoOffsets(value) || sharesAnOffset(value) || story.send(value).isEmpty()) {
+        if (story.at(read.offset()).anyMatch(o -> o.value() == value && hasViolation(o))) {
             return;
         }
         if (before.event() == read.event()) {
             add(AnomalyKind.INT_NONMONOTONIC_POLL, AnomalyClass.VIOLATION, read.offset(), value);
         } else if (!story.sessions.get(read.session()).ofGroup()) {
-            addAnomaly(AnomalyKind.NONMONOTONIC_POLL, uncleanAfter(before.event()), read.offset(), value);
+            addAnomaly(AnomalyKind.NONMONOTONIC_POLL, false, read.offset(), value);
         }
     }
 
-    /** Returns whether a send is acknowledged with a known offset and has no finding of its own. */
-    List<PartitionEvents.Send> standing() {
-        return story.sends.stream()
-                .filter(s -> s.acked() && story.home(s.value()) != PartitionEvents.UNKNOWN)
-                .filter(s -> s.offset() != PartitionEvents.UNKNOWN || acks(s) != Acks.NONE)
-                .filter(s -> firstRead(s.value()) == PartitionEvents.NEVER || firstRead(s.value()) > s.invoked())
-                .filter(s -> !gone.contains(s.value()) && !atTwoOffsets(s.value()) && !sharesAnOffset(s.value()))
+    /** Returns the records whose place in the log is known, and that have no violation of their own. */
+    List<Occurrence> standing() {
+        return story.occurrences.stream()
+                .filter(o -> o.hasOffset() && !o.failed() && !o.readTooEarly() && !isLost(o) && !hasViolation(o))
                 .toList();
     }
 
+    /** Returns the first event that shows a record in the log. With acks=0, a send succeeds before the write. */
+    int seen(Occurrence record) {
+        return Math.min(
+                isWrittenByCompletion(record) ? record.completed() : Integer.MAX_VALUE,
+                record.wasRead() ? record.firstRead() : Integer.MAX_VALUE);
+    }
+
+    private boolean isWrittenByCompletion(Occurrence record) {
+        return record.acknowledged()
+                && (acks(record) != Acks.NONE || record.send().orElseThrow().offset() != PartitionEvents.UNKNOWN);
+    }
+
     private void sendOrder() {
-        List<PartitionEvents.Send> all = standing();
-        for (PartitionEvents.Send send : all) {
-            long offset = story.home(send.value());
-            List<PartitionEvents.Send> own = all.stream()
-                    .filter(s -> s.process() == send.process())
-                    .filter(s -> all.indexOf(s) < all.indexOf(send))
+        List<Occurrence> all = standing();
+        for (int i = 0; i < all.size(); i++) {
+            Occurrence record = all.get(i);
+            List<Occurrence> own = all.subList(0, i).stream()
+                    .filter(o -> isSequential(o) && isSequential(record))
+                    .filter(o -> o.send().orElseThrow().process() == record.send().orElseThrow().process())
                     .toList();
-            boolean belowOwn = own.stream().anyMatch(s -> story.home(s.value()) > offset);
-            if (belowOwn) {
-                PartitionEvents.Send before = own.get(own.size() - 1);
-                if (story.home(before.value()) > offset && before.invoked() != send.invoked()) {
-                    addAnomaly(AnomalyKind.NONMONOTONIC_SEND, reuse(before.invoked()), offset, send.value());
+            if (own.stream().anyMatch(o -> o.offset() >= record.offset())) {
+                Occurrence before = own.get(own.size() - 1);
+                if (before.offset() > record.offset() && before.invoked() != record.invoked()) {
+                    reordered(AnomalyKind.NONMONOTONIC_SEND, before, record);
                 }
             } else {
                 all.stream()
-                        .filter(s -> s.completed() < send.invoked() && story.home(s.value()) > offset)
-                        .min(firstAcked())
-                        .ifPresent(s ->
-                                addAnomaly(AnomalyKind.REALTIME_REORDER, reuse(s.invoked()), offset, send.value()));
+                        .filter(o -> seen(o) < record.invoked() && o.offset() > record.offset())
+                        .min(Comparator.comparingInt(this::seen).thenComparingLong(Occurrence::offset))
+                        .ifPresent(o -> reordered(AnomalyKind.REALTIME_REORDER, o, record));
             }
         }
-    }
-
-    /** Orders sends by acknowledgement. Within one transaction, the highest offset comes first. */
-    private Comparator<PartitionEvents.Send> firstAcked() {
-        return Comparator.comparingInt(PartitionEvents.Send::completed)
-                .thenComparing(Comparator.<PartitionEvents.Send>comparingLong(s -> story.home(s.value()))
-                        .reversed());
-    }
-
-    private boolean reuse(int from) {
-        return (contract.acks() != Acks.ALL && electedAfter(from)) || uncleanAfter(from);
-    }
-
-    private void endOffsets() {
-        for (PartitionEvents.EndOffsetResponse response : story.answers) {
-            Optional<PartitionEvents.EndOffsetResponse> before = story.answers.stream()
-                    .filter(a -> a.process() == response.process() && a.event() < response.event())
-                    .reduce((a, b) -> b);
-            if (before.filter(a -> a.endOffset() > response.endOffset()).isPresent()) {
-                regression(before.get(), response);
-            } else if (contract.acks() == Acks.ALL) {
-                stale(response);
-            }
+        // A decrease within one transaction is not compared here, but it is a violation that can explain others.
+        List<Occurrence> rest = standing().stream().filter(o -> !o.duplicated()).toList();
+        for (int i = 1; i < rest.size(); i++) {
+            Occurrence before = rest.get(i - 1);
+            judge(rest.get(i), before.invoked() != rest.get(i).invoked() || before.offset() <= rest.get(i).offset());
         }
     }
 
-    private void regression(PartitionEvents.EndOffsetResponse before, PartitionEvents.EndOffsetResponse response) {
-        boolean explained = values.stream()
-                .filter(v -> gone.contains(v) || sharesAnOffset(v))
-                .mapToLong(story::home)
-                .anyMatch(o -> o != PartitionEvents.UNKNOWN && o >= response.endOffset() && o < before.endOffset());
-        if (!explained) {
-            addAnomaly(AnomalyKind.END_OFFSET_REGRESSION, uncleanAfter(before.event()), response.endOffset(), 0);
-        }
+    /** A send that timed out or used acks=0, or a copy, may be written after its process's next send. */
+    private boolean isSequential(Occurrence record) {
+        return isWrittenByCompletion(record) && !record.duplicated();
     }
 
-    /**
-     * Returns whether the returned end offset may be that of an open transaction's first record. That requires that
-     * no client had passed the offset, and that its record is the first of a transaction, or is unknown and was
-     * written while a transaction was open.
-     *
-     * @param beyond an event at which the log extended past the offset
-     */
-    private boolean heldBack(PartitionEvents.EndOffsetResponse response, int beyond) {
-        long end = response.endOffset();
-        boolean passed = story.reads.stream()
-                        .filter(r -> story.home(r.value()) == r.offset() && r.offset() >= end)
-                        .filter(r -> !atTwoOffsets(r.value()) && !sharesAnOffset(r.value()))
-                        .anyMatch(r -> r.event() < response.requested())
-                || story.answers.stream().anyMatch(a -> a.endOffset() > end && a.event() < response.requested());
-        if (contract.isolation() != Isolation.READ_COMMITTED || passed) {
-            return false;
-        }
-        Optional<Long> there = standsAt(end);
-        if (there.isPresent()) {
-            return story.send(there.get())
-                    .filter(s -> s.inTransaction() && s.invoked() <= Math.min(response.event(), beyond))
-                    .filter(s -> story.home(s.value()) == end && isFirst(s))
-                    .isPresent();
-        }
-        int below = sentBelow(end);
-        return story.sends.stream()
-                .filter(s -> s.inTransaction() && story.home(s.value()) == PartitionEvents.UNKNOWN)
-                .filter(s -> s.invoked() <= Math.min(response.event(), beyond))
-                .anyMatch(s -> s.type() == EventType.INFO || s.completed() > below);
-    }
-
-    private boolean isFirst(PartitionEvents.Send send) {
-        return story.sends.stream()
-                .filter(s -> s.inTransaction() && s.invoked() == send.invoked())
-                .mapToLong(s -> story.home(s.value()))
-                .noneMatch(o -> o != PartitionEvents.UNKNOWN && o < story.home(send.value()));
-    }
-
-    private int sentBelow(long end) {
-        for (long offset = end - 1; offset >= 0 && offset >= end - 8; offset--) {
-            Optional<Long> below = standsAt(offset);
-            if (below.isPresent()) {
-                return story.send(below.get())
-                        .map(PartitionEvents.Send::invoked)
-                        .orElse(PartitionEvents.NEVER);
-            }
-        }
-        return PartitionEvents.NEVER;
-    }
-
-    private void stale(PartitionEvents.EndOffsetResponse response) {
-        boolean toldBeyond = story.sends.stream()
-                .anyMatch(s -> s.acked() && s.offset() >= response.endOffset() && s.completed() < response.requested());
-        if (!toldBeyond) {
-            return;
-        }
-        standing().stream()
-                .filter(s -> s.completed() < response.requested() && story.home(s.value()) >= response.endOffset())
-                .min(firstAcked())
-                .ifPresent(s -> addAnomaly(
-                        AnomalyKind.STALE_END_OFFSET,
-                        heldBack(response, s.completed()) || uncleanAfter(s.invoked()),
-                        story.home(s.value()),
-                        s.value()));
+    private void reordered(AnomalyKind kind, Occurrence before, Occurrence record) {
+        boolean allowed = mayBeAbsent(before) || mayBeAbsent(record);
+        judge(record, allowed);
+        addAnomaly(kind, allowed, record.offset(), record.value());
     }
 }
