@@ -27,6 +27,7 @@ public final class EndOffsets {
     private final List<Regression> regressions = new ArrayList<>();
     private final List<Response> belowKnownOffsets = new ArrayList<>();
     private int size;
+    private boolean offsetsUnknown;
 
     /** Adds a response; {@code knownEndOffset} is the end of all offsets that any event had shown before the request. */
     void add(Response response, long knownEndOffset) {
@@ -38,9 +39,14 @@ public final class EndOffsets {
         if (previous != null && response.endOffset < previous.endOffset) {
             regressions.add(new Regression(previous, response));
         }
-        if (response.endOffset < knownEndOffset) {
+        if (offsetsUnknown || response.endOffset < knownEndOffset) {
             belowKnownOffsets.add(response);
         }
+    }
+
+    /** Records an acknowledgement without an offset. A later read may place its record beyond any end offset. */
+    void acknowledgedWithoutOffset() {
+        offsetsUnknown = true;
     }
 
     public boolean isEmpty() {
@@ -62,7 +68,7 @@ public final class EndOffsets {
         return regressions;
     }
 
-    /** Returns the responses that exclude an offset that some event had shown before the request. Only these can be stale. */
+    /** Returns the responses that exclude an offset that some event may have shown before the request. Only these can be stale. */
     public List<Response> belowKnownOffsets() {
         return belowKnownOffsets;
     }

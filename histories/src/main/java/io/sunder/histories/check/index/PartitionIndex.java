@@ -204,6 +204,9 @@ public final class PartitionIndex {
         records.completed(row, EventType.OK, offset, event.index());
         windows.acknowledged(event.time());
         sawEndOffset(offset + 1);
+        if (offset == Event.UNKNOWN_OFFSET) {
+            endOffsets.acknowledgedWithoutOffset();
+        }
         sendsOutOfOrder |= offset == Event.UNKNOWN_OFFSET || offset < knownEndBefore;
     }
 
