@@ -27,6 +27,9 @@ final class SimulatedCluster {
     private final Map<String, SimulatedPartition> logs = new LinkedHashMap<>();
     private final Map<String, Integer> leaders = new HashMap<>();
     private final Map<String, Integer> epochs = new HashMap<>();
+    /** Each partition's high watermark when all replicas were last reported in its ISR. They all have that prefix. */
+    private final Map<String, Long> inSyncOffsets = new HashMap<>();
+
     private Optional<Map<String, Object>> fault = Optional.empty();
     private String faultKind = "";
     private int faults;
@@ -76,6 +79,7 @@ final class SimulatedCluster {
                 .forEach(partition -> partitions.put(
                         partition, state(partition, leaders.get(partition), isr(leaders.get(partition)))));
         journal.observed(partitions);
+        logs.forEach((partition, log) -> inSyncOffsets.put(partition, log.highWatermark()));
     }
 
     private Map<String, Object> state(String partition, int leader, List<Integer> isr) {
@@ -148,7 +152,7 @@ final class SimulatedCluster {
         int old = leaders.get(log.name());
         int next = 1 + old % BROKERS;
         boolean unclean = shape.contract().uncleanLeaderElection() && random.nextBoolean();
-        long kept = unclean ? log.start() : log.highWatermark();
+        long kept = unclean ? Math.max(log.start(), inSyncOffsets.get(log.name())) : log.highWatermark();
         List<Integer> before = unclean ? List.of(old) : isr(old);
         journal.observed(Map.of(log.name(), state(log.name(), old, before)));
         epochs.merge(log.name(), 1, Integer::sum);
@@ -159,6 +163,7 @@ final class SimulatedCluster {
         }
         log.startEpoch(epochs.get(log.name()));
         journal.observed(Map.of(log.name(), state(log.name(), next, isr(next))));
+        inSyncOffsets.put(log.name(), log.highWatermark());
     }
 
     /**

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -84,9 +84,9 @@ class MultiPassCheckTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = AnomalyKind.class, mode = EnumSource.Mode.EXCLUDE, names = {"NO_PROGRESS", "HANGING_TRANSACTION", "UNAVAILABLE"})
-    void everyPlantedAnomalyGetsTheSameVerdict(AnomalyKind kind) throws Exception {
-        Mutator mutator = Mutators.of(kind).orElseThrow();
+    @MethodSource("io.sunder.testkit.history.Mutators#all")
+    void everyPlantedAnomalyGetsTheSameVerdict(Mutator mutator) throws Exception {
+        AnomalyKind kind = mutator.kind();
         int found = 0;
         for (int seed = 0; seed < 5_000 && found < HISTORIES / 100; seed++) {
             HistoryShape shape = HistoryShape.generate(seed, 200);

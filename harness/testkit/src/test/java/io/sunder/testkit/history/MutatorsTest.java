@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every kind of anomaly can be planted, and mutators are deterministic. */
 class MutatorsTest {
@@ -43,9 +43,9 @@ class MutatorsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = AnomalyKind.class, mode = EnumSource.Mode.EXCLUDE, names = {"NO_PROGRESS", "HANGING_TRANSACTION", "UNAVAILABLE"})
-    void theSameSeedPlantsTheSameAnomaly(AnomalyKind kind) {
-        Mutator mutator = Mutators.of(kind).orElseThrow();
+    @MethodSource("io.sunder.testkit.history.Mutators#all")
+    void theSameSeedPlantsTheSameAnomaly(Mutator mutator) {
+        AnomalyKind kind = mutator.kind();
         for (long seed = 0; seed < 2_000; seed++) {
             HistoryShape shape = HistoryShape.generate(seed, 200);
             if (mutator.suits(shape)) {
