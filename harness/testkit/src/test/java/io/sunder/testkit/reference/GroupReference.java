@@ -198,7 +198,7 @@ final class GroupReference {
             checker.addSkip(
                     lost ? AnomalyKind.LOST_COMMIT : AnomalyKind.GROUP_SKIP,
                     unreceived,
-                    o -> checker.deleted(false, o, at) || (lost && limited && !checker.olderFound(from + 1, at)));
+                    o -> checker.deleted(false, o, at) || (lost && limited && !checker.startFoundAtOrBelow(from + 1, at)));
         } else if (between) {
             checker.addSkip(AnomalyKind.POLL_SKIP, sound(from, to, true), o -> checker.deleted(false, o, at));
         }

@@ -114,7 +114,10 @@ final class ReferenceChecker {
     }
 
     void addAnomaly(AnomalyKind kind, boolean allowed, long offset, long value) {
-        add(kind, allowed ? AnomalyClass.ALLOWED : AnomalyClass.VIOLATION, offset, value);
+        // Generated histories do not observe the offsets topic, so they cannot rule out an unclean election there.
+        boolean undecided = kind == AnomalyKind.LOST_COMMIT && contract.uncleanLeaderElection();
+        AnomalyClass otherwise = undecided ? AnomalyClass.UNDECIDED : AnomalyClass.VIOLATION;
+        add(kind, allowed ? AnomalyClass.ALLOWED : otherwise, offset, value);
     }
 
     private void collectPasses() {
@@ -218,22 +221,22 @@ final class ReferenceChecker {
 
     /**
      * Compaction keeps the newest record of each record key. Generated records have no keys, so only the newest record
-     * is certain to remain. Retention deletes the oldest records, so never one above a record that a later consumer
+     * is certain to remain. Retention deletes the oldest records, so none at or above the one that a later consumer
      * reads first.
      */
     boolean deleted(boolean within, Occurrence record, int shown) {
         return (contract.cleanupPolicy() == CleanupPolicy.COMPACT && mayCompact(record))
-                || (contract.retention() == RecordRetention.LIMITED && !within && !olderFound(record.offset(), shown));
+                || (contract.retention() == RecordRetention.LIMITED && !within && !startFoundAtOrBelow(record.offset(), shown));
     }
 
-    boolean olderFound(long offset, int shown) {
+    boolean startFoundAtOrBelow(long offset, int shown) {
         return IntStream.range(0, story.sessions.size())
                 .filter(s -> story.sessions.get(s).fromBeginning()
                         && story.sessions.get(s).began() > shown)
                 .anyMatch(s -> story.reads.stream()
                         .filter(r -> r.session() == s)
                         .findFirst()
-                        .filter(r -> r.offset() < offset)
+                        .filter(r -> r.offset() <= offset)
                         .isPresent());
     }
 
