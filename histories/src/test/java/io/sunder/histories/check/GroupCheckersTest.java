@@ -139,6 +139,8 @@ class GroupCheckersTest extends HistoryCases {
         String back = SENT + "2: subscribe t\n%s2: read a 0=10 1=11\n%s2: read a 0=10 1=11\n" + ALL;
         String violation = "invalid nonmonotonic-poll/violation*1";
         String redelivery = "valid redelivery/note*1";
+        String offsetsTopic = "observer: __consumer_offsets-0 3 epoch=0 isr=1,2,3\n";
+        String kill = "nemesis: kill f1 begin %d\nnemesis: kill f1 witness x\nnemesis: kill f1 end b\n";
         return Stream.of(
                 historyCase("the group has no other member", violation, back.formatted("", "")),
                 historyCase("the group has another member", redelivery, back.formatted("3: subscribe t\n", "")),
@@ -189,6 +191,11 @@ class GroupCheckersTest extends HistoryCases {
                         back.formatted(
                                 "",
                                 "nemesis: isolate f1 begin 2\nnemesis: isolate f1 witness x\nnemesis: isolate f1 end 2\n")),
+                historyCase("the coordinator was killed", redelivery, back.formatted(offsetsTopic, kill.formatted(3))),
+                historyCase(
+                        "a node without a replica of the offsets topic was killed",
+                        violation,
+                        back.formatted(offsetsTopic, kill.formatted(4))),
                 historyCase(
                         "an unrelated fault does not cause a rebalance",
                         violation,

@@ -17,7 +17,7 @@ final class InternalTopic {
     }
 
     static InternalTopic consumerOffsets(PartitionEvidence partition) {
-        return new InternalTopic(partition, "__consumer_offsets");
+        return new InternalTopic(partition, ClusterTimeline.OFFSETS_TOPIC);
     }
 
     static InternalTopic transactionState(PartitionEvidence partition) {

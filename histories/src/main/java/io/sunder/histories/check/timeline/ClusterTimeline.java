@@ -19,6 +19,9 @@ import tools.jackson.databind.JsonNode;
  * been added; they can then be read from several threads.
  */
 public final class ClusterTimeline {
+    /** The topic whose leaders are the group coordinators. */
+    public static final String OFFSETS_TOPIC = "__consumer_offsets";
+
     /**
      * Recorders that did not write {@code as-of} yet built each row from responses to requests that were sent up to
      * this many rows earlier.
@@ -60,7 +63,11 @@ public final class ClusterTimeline {
             if (entry.path("exists").isBoolean() && !entry.path("exists").asBoolean()) {
                 observedPartition(field.getKey()).deleted(event.index());
             } else if (entry.has("leader")) {
-                observedPartition(field.getKey()).add(observation(entry, event, ofController), ofController);
+                Observation observation = observation(entry, event, ofController);
+                observedPartition(field.getKey()).add(observation, ofController);
+                if (field.getKey().startsWith(OFFSETS_TOPIC + "-")) {
+                    faults.addPossibleCoordinators(observation.state());
+                }
                 hasStates = true;
             }
         }

@@ -133,6 +133,7 @@ OptionalLong healInvokedEvent) {
     private final List<String> warnings = new ArrayList<>();
     private final List<String> neverReady = new ArrayList<>();
     private final List<HarnessPause> harnessPauses = new ArrayList<>();
+    private final Set<Integer> possibleCoordinators = new HashSet<>();
     private long lastDisruptionEvent = EventIndex.NONE;
 
     /** A pause of the harness, in nanoseconds since start. The cluster is not responsible for inactivity during it. */
@@ -343,11 +344,23 @@ lastDisruptionEvent = event.index();
      * evicts such members and revokes their partitions. Even a sole member then resumes from the committed offsets.
      */
     public boolean clientsDisruptedSince(long event) {
-        return lastDisruptionEvent > event || active.values().stream().anyMatch(Faults::disruptsClients);
+        return lastDisruptionEvent > event || active.values().stream().anyMatch(this::disruptsClients);
     }
 
-    private static boolean disruptsClients(RecordedFault fault) {
-        return fault.effects().any(Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE) || fault.effects().partitionsClients();
+    /** Adds the nodes of an observed state of the offsets topic. Until the first call, any node may be a coordinator. */
+    void addPossibleCoordinators(PartitionState state) {
+        possibleCoordinators.addAll(state.isr());
+        if (state.hasLeader()) {
+            possibleCoordinators.add(state.leader());
+        }
+    }
+
+    private boolean disruptsClients(RecordedFault fault) {
+        Effect[] outages = {Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE};
+        boolean stopsCoordinator = possibleCoordinators.isEmpty()
+                ? fault.effects().any(outages)
+                : possibleCoordinators.stream().anyMatch(node -> fault.effects().on(node, outages));
+        return stopsCoordinator || fault.effects().partitionsClients();
     }
 
     /** Returns the index of the last heal: {@link EventIndex#NONE} without faults, {@link EventIndex#NEVER} if one is active. */
