@@ -172,6 +172,7 @@ public final class LostWrites {
         return Ruling.permittedIf(
                 partition.evidence().acks(row) == Acks.LEADER
                         && !partition.losses().wasCommitted(row, read.requestEvent())
+                        && !partition.rules().copies().noReplicaHas(row, read.responseEvent())
                         && partition.losses().ofRecord(row, read.responseEvent()).isForbidden(),
                 "acks=1: a record is acknowledged before it is replicated, but is visible only afterwards");
     }

@@ -41,8 +41,17 @@ public final class ReplicaCopies {
         return known ? 0 : Math.max(0, partition.contract().replicationFactor() - timeline.replicas().size());
     }
 
-    /** A replica that had a committed record keeps it, unless it loses its log or follows a lossy leader. */
-    private boolean wasPolledWithout(int node, long offset, long sentEvent, long committedEvent) {
+    /** Returns whether the log of every replica was polled without a record, between its acknowledgement and an event. */
+    public boolean noReplicaHas(int row, long event) {
+        long offset = partition.records().offset(row);
+        long acknowledgedEvent = partition.records().completed(row);
+        return timeline.replicas().size() >= partition.contract().replicationFactor()
+                && timeline.replicas().stream().allMatch(node -> pollsOf(node).tailMap(acknowledgedEvent, false).values().stream()
+                        .anyMatch(poll -> poll.event() < event && poll.logEnd() <= offset));
+    }
+
+    /** Returns the observer's polls of a replica, by the event before which they were sent. */
+    private NavigableMap<Long, ReplicaReport> pollsOf(int node) {
         if (polls == null) {
             polls = new HashMap<>();
             for (ReplicaReport report : timeline.replicaReports()) {
@@ -51,7 +60,12 @@ public final class ReplicaCopies {
                 }
             }
         }
-        Map.Entry<Long, ReplicaReport> next = polls.getOrDefault(node, Collections.emptyNavigableMap()).higherEntry(committedEvent);
+        return polls.getOrDefault(node, Collections.emptyNavigableMap());
+    }
+
+    /** A replica that had a committed record keeps it, unless it loses its log or follows a lossy leader. */
+    private boolean wasPolledWithout(int node, long offset, long sentEvent, long committedEvent) {
+        Map.Entry<Long, ReplicaReport> next = pollsOf(node).higherEntry(committedEvent);
         if (next == null || next.getValue().logEnd() > offset) {
             return false;
         }
