@@ -47,6 +47,22 @@ class ReplicationGuaranteesTest extends HistoryCases {
     }
 
     @TestFactory
+    Stream<DynamicTest> faultsAfterTheLastObservation() {
+        String history = """
+                observer: a 3 epoch=7 isr=1,2,3
+                nemesis: cut f1 begin %1$s effects partition=%1$s
+                nemesis: cut f1 witness x
+                1: send a 40 @ 0
+                5: replica 1 a start=0 hw=0 end=0
+                nemesis: cut f1 end %1$s
+                2: read a 0=40
+                """;
+        return Stream.of(
+                historyCase("a cut between replicas may shrink the ISR", "valid", history.formatted("1>3")),
+                historyCase("a cut between other nodes cannot", "invalid incomplete-isr-member/violation*1", history.formatted("4>5")));
+    }
+
+    @TestFactory
     Stream<DynamicTest> theLastStableOffset() {
         String history = """
                 1: begin a 40

@@ -26,7 +26,8 @@ public final class MinIsrCommits {
         PartitionFindings found = new PartitionFindings(partition);
         int minimum = partition.evidence().minInsyncReplicas();
         List<Phase> phases = partition.timeline().phases();
-        // An ISR that is too small only selects the records. The proof is the number of replicas that can have had them.
+        // An ISR that is too small only selects the records. The proof is the number of replicas that can have had them,
+        // or the ISRs that a leader can have used.
         NavigableMap<Long, Boolean> tooSmallFrom = new TreeMap<>(Map.of(EventIndex.NONE, false));
         phases.forEach(phase -> tooSmallFrom.put(phase.observedEvent(), phase.state().hasLeader() && !phase.state().isr().isEmpty() && phase.state().isr().size() < minimum));
         if (!tooSmallFrom.containsValue(true)) {
@@ -50,13 +51,15 @@ public final class MinIsrCommits {
             return;
         }
         List<Integer> holders = partition.rules().copies().possibleHolders(row, event);
-        if (holders.size() + partition.rules().copies().unobservedHolders(row, event) < minimum) {
+        boolean tooFewCopies = holders.size() + partition.rules().copies().unobservedHolders(row, event) < minimum;
+        if (tooFewCopies || (acknowledged && partition.timeline().allLeadersHadIsrBelow(minimum, records.invoked(row), event))) {
+            String proof = tooFewCopies ? "it can only have been on the in-sync replicas " + holders : "the ISR of its leader was too small";
             found.addAnomaly(acknowledged ? AnomalyKind.ACK_BELOW_MIN_ISR : AnomalyKind.COMMIT_BELOW_MIN_ISR, Ruling.FORBIDDEN, () -> found.evidence(
                     records.offset(row),
                     row,
                     "value " + partition.value(row) + " at offset " + records.offset(row) + " of " + partition.name() + " was "
                             + (event == records.completed(row) ? "acknowledged" : "visible to consumers") + " (" + partition.at(event)
-                            + ") when it can only have been on the in-sync replicas " + holders + "; min.insync.replicas is " + minimum,
+                            + ") when " + proof + "; min.insync.replicas is " + minimum,
                     records.invoked(row),
                     event));
         }

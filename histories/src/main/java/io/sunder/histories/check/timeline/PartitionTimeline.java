@@ -1,6 +1,7 @@
 package io.sunder.histories.check.timeline;
 
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
 import java.util.Collections;
 import java.util.List;
@@ -120,11 +121,41 @@ public final class PartitionTimeline {
         return false;
     }
 
-    /** The last state of an exact history holds until the next fault. */
+    /**
+     * Returns whether every ISR that a leader can have used between two events was smaller than a size. A leader uses
+     * only the states that the controller committed for its epoch, but it may do so until it has entered a later epoch.
+     */
+    public boolean allLeadersHadIsrBelow(int size, long fromEvent, long toEvent) {
+        if (!isComplete() || phases.get(0).observedEvent() > fromEvent || phases.get(phases.size() - 1).confirmedEvent() <= toEvent) {
+            return false;
+        }
+        for (int i = phases.size() - 1; i >= 0; i--) {
+            Phase phase = phases.get(i);
+            PartitionState state = phase.state();
+            boolean large = state.hasLeader() && state.isr().size() >= size;
+            if (phase.earliestEvent() <= toEvent && (phase.afterMissedEpochs() || (large && !leftEpochBefore(phase, fromEvent)))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean leftEpochBefore(Phase phase, long event) {
+        return epochs.enteredBy(phase.state().leader(), observed.generation(phase.observedEvent()), phase.state().epoch() + 1) < event;
+    }
+
+    /** The last state of an exact history holds until the next fault that can change it. */
     private boolean isUndisturbedSinceLastReport(long event) {
         return precision == Precision.EXACT
                 && nodes.faults().stream()
-                        .noneMatch(fault -> fault.effects().any(Effect.values()) && fault.overlaps(observed.lastEvent(), event));
+                        .noneMatch(fault -> canChangeIsr(fault.effects()) && fault.overlaps(observed.lastEvent(), event));
+    }
+
+    /** Returns whether a fault affects this partition, one of its replicas, or a link between two of them. */
+    private boolean canChangeIsr(FaultEffects effects) {
+        return Stream.of(Effect.values()).anyMatch(effect -> effects.on(name, effect))
+                || replicas.stream().anyMatch(node -> effects.on(node, Effect.values())
+                        || replicas.stream().anyMatch(other -> effects.on(node + ">" + other, Effect.PARTITION)));
     }
 
     /** Returns whether a leader may have committed records without a node, between an election and an event. */

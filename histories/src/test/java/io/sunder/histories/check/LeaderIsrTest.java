@@ -1,0 +1,41 @@
+package io.sunder.histories.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.histories.verdict.AnomalyKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** In a recorded run, the controller's states bound the ISR with which a leader can have acknowledged a send. */
+class LeaderIsrTest {
+    private static final String HISTORY = """
+            {'format':'sunder-history/1','started':'2026-01-01T00:00:00Z','contract':{'min-insync-replicas':2}}
+            {'index':0,'process':'observer','type':'info','f':'controller','value':{'a':{'leader':1,'epoch':0,'isr':[1,2,3],'as-of':0}}}
+            {'index':1,'process':'observer','type':'info','f':'controller','value':{'a':{'leader':2,'epoch':1,'isr':%s,'as-of':1}}}
+            {'index':2,'process':'observer','type':'info','f':'controller','value':{'a':{'leader':2,'epoch':1,'isr':[2],'as-of':2}}}
+            {'index':3,'process':'observer','type':'info','f':'replica','value':{'a':{'replica':1,'epoch':%d,'leo':0,'hw':0,'as-of':3}}}
+            {'index':4,'process':1,'type':'invoke','f':'send','value':[['send','a',10]]}
+            {'index':5,'process':1,'type':'ok','f':'send','value':[['send','a',[0,10]]]}
+            {'index':6,'process':'observer','type':'info','f':'controller','value':{'a':{'leader':2,'epoch':1,'isr':[2],'as-of':%d}}}
+            """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            [2]   | 1 | 6 | 1 | the leader has been alone since its election
+            [2,3] | 1 | 6 | 0 | the leader may not know that the ISR has shrunk
+            [2]   | 0 | 6 | 0 | the deposed leader may have acknowledged it
+            [2]   | 1 | 4 | 0 | the ISR may have grown during the send
+            """)
+    void reportsAnAcknowledgementThatNoLeaderMayGive(
+            String firstIsr, int epochOfOldLeader, long asOfEvent, long violations, String reason, @TempDir Path directory)
+            throws IOException {
+        String history = HISTORY.formatted(firstIsr, epochOfOldLeader, asOfEvent).replace('\'', '"');
+        Path file = Files.writeString(directory.resolve("history.jsonl"), history);
+
+        assertEquals(violations, HistoryCheck.check(file).count(AnomalyKind.ACK_BELOW_MIN_ISR), reason);
+    }
+}
