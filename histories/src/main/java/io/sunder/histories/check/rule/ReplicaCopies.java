@@ -86,7 +86,7 @@ public final class ReplicaCopies {
     private Stream<Phase> exactPhases(long sentEvent, long committedEvent) {
         return timeline.phases().stream()
                 .filter(phase -> partition.history().cluster().precision() == Precision.EXACT)
-                .filter(phase -> phase.observedEvent() < sentEvent && committedEvent < phase.confirmedEvent())
+                .filter(phase -> phase.currentEvent() < sentEvent && committedEvent < phase.confirmedEvent())
                 .filter(phase -> !phase.state().isr().isEmpty());
     }
 }

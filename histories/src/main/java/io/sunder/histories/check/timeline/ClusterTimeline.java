@@ -94,7 +94,7 @@ public final class ClusterTimeline {
                         integer(entry.path("epoch")),
                         integers(entry.path("isr")),
                         integers(entry.path("elr"))),
-                integers(LegacyNames.HISTORY.field(entry, "reported-by")),
+                Optional.of(LegacyNames.HISTORY.field(entry, "reported-by")).filter(JsonNode::isArray).map(ClusterTimeline::integers),
                 entry.path("topic-id").asString(""),
                 event.index(),
                 event.time(),

@@ -46,7 +46,9 @@ public record Election(
 
     /** Returns whether the new leader was observed to be neither in the ISR nor an eligible leader replica. */
     public boolean unclean() {
-        return !isrBefore.isEmpty() && !isrBefore.contains(to) && !elrBefore.contains(to);
+        // The last member leaves the ISR for the eligible leader replicas, and loses that place too if it crashed.
+        boolean inIsr = isrBefore.contains(to) && !(afterOffline && !elrBefore.isEmpty());
+        return !isrBefore.isEmpty() && !inIsr && !elrBefore.contains(to);
     }
 
     /** Describes an observed election, for example {@code leader 1 changed to 2 at 12.400 s}. */
@@ -55,6 +57,7 @@ public record Election(
         if (from == to) {
             leaders = afterMissedEpochs ? "leader " + to + " was elected again after unobserved epochs" : "leader " + to + " was elected again";
         }
-        return leaders + (unclean() ? " (outside the ISR " + isrBefore + ")" : "") + " at " + EventTimes.seconds(observedNanos);
+        String outside = isrBefore.contains(to) ? " (outside the eligible leader replicas " + elrBefore + ")" : " (outside the ISR " + isrBefore + ")";
+        return leaders + (unclean() ? outside : "") + " at " + EventTimes.seconds(observedNanos);
     }
 }

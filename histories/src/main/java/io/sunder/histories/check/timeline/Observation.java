@@ -1,11 +1,12 @@
 package io.sunder.histories.check.timeline;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Consecutive reports of one partition state from the same source.
  *
- * @param reporters the brokers that reported the state; empty if the history does not name them
+ * @param reporters the brokers that reported the state, if the history names them
  * @param topicId the topic id, or an empty string
  * @param event index of the first report
  * @param timeNanos time of the first report
@@ -13,7 +14,12 @@ import java.util.List;
  * @param afterGap whether the source may have had other states since its previous report
  */
 record Observation(
-        PartitionState state, List<Integer> reporters, String topicId, long event, long timeNanos, long asOfEvent, boolean afterGap) {
+        PartitionState state, Optional<List<Integer>> reporters, String topicId, long event, long timeNanos, long asOfEvent, boolean afterGap) {
+    /** Returns the brokers that had the state. A report that names none describes the cluster as its leader knows it. */
+    List<Integer> knownTo() {
+        return reporters.orElse(List.of(state.leader()));
+    }
+
     boolean isRepeatedBy(Observation next) {
         return !next.afterGap && state.equals(next.state) && reporters.equals(next.reporters) && topicId.equals(next.topicId);
     }

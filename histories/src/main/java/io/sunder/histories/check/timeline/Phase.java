@@ -6,6 +6,8 @@ package io.sunder.histories.check.timeline;
  * @param earliestEvent all events below this index preceded the phase
  * @param observedEvent index of the first event that reported the state
  * @param observedNanos time of that event
+ * @param currentEvent index of the first report by the controller or, in an exact history, the leader; or
+ *     {@link EventIndex#NEVER}
  * @param confirmedEvent the phase lasted beyond all events below this index
  * @param afterMissedEpochs whether leader epochs before this phase were not observed
  */
@@ -14,13 +16,14 @@ public record Phase(
         long earliestEvent,
         long observedEvent,
         long observedNanos,
+        long currentEvent,
         long confirmedEvent,
         boolean afterMissedEpochs) {
     public boolean hasInIsr(int node) {
         return state.isr().contains(node);
     }
 
-    Phase confirmedUntil(long event) {
-        return new Phase(state, earliestEvent, observedEvent, observedNanos, Math.max(confirmedEvent, event), afterMissedEpochs);
+    Phase confirmed(long reportEvent, long untilEvent) {
+        return new Phase(state, earliestEvent, observedEvent, observedNanos, Math.min(currentEvent, reportEvent), Math.max(confirmedEvent, untilEvent), afterMissedEpochs);
     }
 }

@@ -41,29 +41,31 @@ final class Phases {
     }
 
     private static boolean isCurrent(Observation fromBrokers, Precision precision) {
-        List<Integer> reporters = fromBrokers.reporters();
-        return precision == Precision.EXACT && (reporters.isEmpty() || reporters.contains(fromBrokers.state().leader()));
+        return precision == Precision.EXACT && fromBrokers.knownTo().contains(fromBrokers.state().leader());
     }
 
     private void add(Observation observation, boolean current) {
         PartitionState state = observation.state();
         long confirmedEvent = current ? observation.asOfEvent() : EventIndex.NONE;
+        long currentEvent = current ? observation.event() : EventIndex.NEVER;
         int previousGeneration = generation;
         generation = observed.generation(observation.event());
         if (phases.isEmpty()) {
-            phases.add(new Phase(state, EventIndex.NONE, observation.event(), observation.timeNanos(), confirmedEvent, false));
+            phases.add(new Phase(state, EventIndex.NONE, observation.event(), observation.timeNanos(), currentEvent, confirmedEvent, false));
             return;
         }
         Phase last = phases.get(phases.size() - 1);
         boolean sameTopic = generation == previousGeneration;
         if (sameTopic && !observation.afterGap() && state.equals(last.state())) {
-            phases.set(phases.size() - 1, last.confirmedUntil(confirmedEvent));
+            phases.set(phases.size() - 1, last.confirmed(currentEvent, confirmedEvent));
         } else if (!sameTopic || state.epoch() < 0 || state.epoch() >= last.state().epoch()) {
             boolean missed = sameTopic && last.state().epoch() >= 0 && state.epoch() > last.state().epoch() + 1;
-            // A leader that confirms its own state does not rule out that it has been deposed.
+            // Only the new leader bounds its epoch: its predecessor may have been deposed, or even elected, without knowing.
             boolean newEpoch = sameTopic && last.state().epoch() >= 0 && state.epoch() > last.state().epoch();
-            long earliestEvent = Math.max(last.earliestEvent(), newEpoch ? epochStart(state, last.state().epoch() + 1, missed) : last.confirmedEvent());
-            phases.add(new Phase(state, earliestEvent, observation.event(), observation.timeNanos(), confirmedEvent, missed));
+            long earliestEvent = newEpoch
+                    ? Math.min(observation.event(), epochStart(state, last.state().epoch() + 1, missed))
+                    : Math.max(last.earliestEvent(), last.confirmedEvent());
+            phases.add(new Phase(state, earliestEvent, observation.event(), observation.timeNanos(), currentEvent, confirmedEvent, missed));
         }
     }
 

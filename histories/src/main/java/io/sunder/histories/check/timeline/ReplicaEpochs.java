@@ -54,11 +54,10 @@ final class ReplicaEpochs {
     /** Adds a metadata report. One without reporters describes the cluster, and is known at least to the leader. */
     private void add(Observation observation, int generation) {
         PartitionState state = observation.state();
-        boolean anonymous = observation.reporters().isEmpty();
-        for (int node : anonymous ? List.of(ALL_BROKERS) : observation.reporters()) {
+        for (int node : observation.reporters().orElse(List.of(ALL_BROKERS))) {
             epochs(stillIn, new Key(node, generation)).merge(state.epoch(), observation.asOfEvent(), Math::max);
         }
-        for (int node : anonymous ? List.of(state.leader()) : observation.reporters()) {
+        for (int node : observation.knownTo()) {
             epochs(inMetadata, new Key(node, generation)).merge(state.epoch(), observation.event(), Math::min);
         }
     }
