@@ -32,12 +32,13 @@ public final class CommittedPrefix {
     /**
      * The evidence that still counts after a truncation of committed records.
      *
-     * @param sinceEvent only sends and requests from this event on count, or all if it is {@link EventIndex#NONE}
+     * @param sinceEvent only sends from this event on count, or all if it is {@link EventIndex#NONE}
+     * @param requestedSinceEvent likewise for end offset requests
      * @param withSurvivors whether earlier records count if they survived
      */
-    record Scope(Level level, long sinceEvent, boolean withSurvivors) {
+    record Scope(Level level, long sinceEvent, long requestedSinceEvent, boolean withSurvivors) {
         static Scope all(Level level) {
-            return new Scope(level, EventIndex.NONE, true);
+            return new Scope(level, EventIndex.NONE, EventIndex.NONE, true);
         }
     }
 
@@ -78,7 +79,7 @@ public final class CommittedPrefix {
                 ofRecords.addHigher(records.offset(row) + 1, records.firstRead(row));
             }
         }
-        RisingOffsets endOffsets = partition.index().endOffsets().requestedSince(scope.sinceEvent);
+        RisingOffsets endOffsets = partition.index().endOffsets().requestedSince(scope.requestedSinceEvent);
         // A follower can keep the high watermark of a truncated log for any length of time.
         return scope.level == Level.REPLICATED && scope.sinceEvent == EventIndex.NONE
                 ? List.of(ofRecords, endOffsets, partition.index().replicas().highWatermarks())
@@ -99,8 +100,10 @@ public final class CommittedPrefix {
             survivors = new RisingOffsets();
             RowsByOffset rows = committedRows();
             for (int i = 0; i < rows.size(); i++) {
-                if (partition.survived(rows.row(i))) {
-                    survivors.addHigher(records.offset(rows.row(i)) + 1, partition.committedEvent(rows.row(i)));
+                int row = rows.row(i);
+                if (partition.survived(row)) {
+                    // Until its send completes, a retry can write a truncated record to the same offset again.
+                    survivors.addHigher(records.offset(row) + 1, Math.max(partition.committedEvent(row), records.completed(row)));
                 }
             }
         }

@@ -65,7 +65,7 @@ public final class EndOffsetBounds {
         EndOffsets.Response response = regression.response();
         boolean held = mayHoldBack(response.endOffset(), previous.event()).isPermitted();
         boolean unfenced = response.leaderEpoch() != EndOffsets.UNKNOWN_EPOCH && response.leaderEpoch() < previous.leaderEpoch();
-        return losses.ofOffset(held ? Event.UNKNOWN_OFFSET : response.endOffset(), previous.requestEvent(), previous.event(), response.event())
+        return losses.ofEndOffset(held ? Event.UNKNOWN_OFFSET : response.endOffset(), previous, response.event())
                 .or(() -> unfenced ? deposed.staleEndOffset(previous.event(), response) : Ruling.FORBIDDEN);
     }
 

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.rule;
 
+import io.sunder.histories.check.index.EndOffsets;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.CommittedPrefix.Level;
@@ -42,7 +43,20 @@ public final class Losses {
         return Ruling.anyOf((committed ? truncations.lossy() : truncations.all()).stream()
                 .filter(truncation -> truncation.covers(offset(row), records.invoked(row), detectedEvent))
                 .filter(truncation -> truncation.reversible() || !partition.survived(row))
-                .map(truncation -> truncation.removalOf(committedEvent(row, truncation.election().earliestEvent()))));
+                .map(truncation -> truncation.removalOf(committedEvent(row, truncation.election().earliestEvent()))))
+                .or(() -> committed ? beforeRestoration(row, detectedEvent) : Ruling.FORBIDDEN);
+    }
+
+    /** Rules on the removal of a record that may have been committed only after a lossy election restored it. */
+    private Ruling beforeRestoration(int row, long detectedEvent) {
+        if (truncations.lossy().isEmpty()) {
+            return Ruling.FORBIDDEN;
+        }
+        return Ruling.anyOf(truncations.all().stream()
+                .filter(truncation -> truncation.reversible() && truncation.covers(offset(row), records.invoked(row), detectedEvent))
+                .filter(truncation -> !records.inTransaction(row) && partition.committedEvent(row) > Math.min(truncation.latestEvent(), detectedEvent))
+                .filter(truncation -> records.firstSeen(row) < partition.committedEvent(row))
+                .map(Truncation::uncommitted));
     }
 
     /** Rules on a record that a replica had below its high watermark at {@code observedEvent}, and has lost since. */
@@ -125,7 +139,15 @@ public final class Losses {
         return ofOffset(offset, EventIndex.NONE, committedEvent, detectedEvent);
     }
 
-    Ruling ofOffset(long offset, long writtenAfterEvent, long committedEvent, long detectedEvent) {
+    /** Rules on the removal of an offset that the response to an end offset request showed committed. */
+    Ruling ofEndOffset(long offset, EndOffsets.Response response, long detectedEvent) {
+        return Ruling.anyOf(truncations.lossy().stream()
+                .filter(truncation -> truncation.covers(offset, EventIndex.NONE, detectedEvent))
+                .filter(truncation -> response.requestEvent() < truncation.servedUntilEvent())
+                .map(truncation -> truncation.removalOf(response.event())));
+    }
+
+    private Ruling ofOffset(long offset, long writtenAfterEvent, long committedEvent, long detectedEvent) {
         return Ruling.anyOf(truncations.lossy().stream()
                 .filter(truncation -> truncation.covers(offset, writtenAfterEvent, detectedEvent))
                 .map(truncation -> truncation.removalOf(committedEvent)));
@@ -193,6 +215,9 @@ public final class Losses {
     /** Returns an event before which no other log than the record's had data at its offset. */
     private long offsetReusedAfter(int row) {
         long offset = records.offset(row);
+        if (truncations.lossy().stream().anyMatch(truncation -> truncation.covers(offset, records.invoked(row), EventIndex.NEVER))) {
+            return EventIndex.NONE; // another log may have had committed data there, and lost it unseen
+        }
         if (partition.finalRead().filter(read -> read.targetOffset() <= offset && !partition.index().hasTransactions()).isPresent()) {
             return partition.finalRead().get().responseEvent();
         }
@@ -202,14 +227,16 @@ public final class Losses {
     /** Returns the evidence for an offset that no truncation before an event can have revoked. */
     Scope scope(Level level, long offset, long event) {
         long sinceEvent = EventIndex.NONE;
+        long requestedSinceEvent = EventIndex.NONE;
         boolean withSurvivors = level == Level.REPLICATED; // a record can survive without the marker that made it visible
         for (Truncation truncation : truncations.lossy()) {
             if (truncation.covers(offset, EventIndex.NONE, event)) {
                 sinceEvent = Math.max(sinceEvent, truncation.latestEvent());
+                requestedSinceEvent = Math.max(requestedSinceEvent, truncation.servedUntilEvent());
                 withSurvivors &= !truncation.reversible();
             }
         }
-        return sinceEvent == EventIndex.NONE ? Scope.all(level) : new Scope(level, sinceEvent, withSurvivors);
+        return sinceEvent == EventIndex.NONE ? Scope.all(level) : new Scope(level, sinceEvent, requestedSinceEvent, withSurvivors);
     }
 
     /**

@@ -118,8 +118,13 @@ final class LossyElections {
         boolean shrankUnobserved = !timeline.isComplete() && (election.afterOffline() || (election.afterMissedEpochs() && (!timeline.isCurrent() || election.after().isr().size() <= 1)));
         boolean noOtherCandidate = failed.containsAll(election.elrBefore())
                 && (lost.containsAll(isr) || (isr.contains(leader) && (failed.containsAll(isr) || shrankUnobserved)));
-        if (!noOtherCandidate || failed.size() < failuresNeeded()) {
+        if (failed.size() < failuresNeeded()) {
             return Ruling.FORBIDDEN;
+        }
+        if (!noOtherCandidate) {
+            return election.afterMissedEpochs() && failed.containsAll(isr)
+                    ? Ruling.undecided("a replica that lost data may have been the last leader, in an epoch that was not observed: " + election.describe())
+                    : Ruling.FORBIDDEN;
         }
         String data = "the data on " + lost.stream().map(node -> "broker-" + node).collect(Collectors.joining(", ")) + " was deleted or corrupted";
         if (lost.size() >= minInsyncReplicas()) {
@@ -136,7 +141,7 @@ final class LossyElections {
         boolean possible = election.afterMissedEpochs()
                 && timeline.replicas().stream()
                         .anyMatch(node -> lostData(node, election).filter(fault -> fault.endEventOrNever() < election.observedEvent()).isPresent()
-                                && allCopiesLost(node, election).isPermitted());
+                                && !allCopiesLost(node, election).isForbidden());
         return possible
                 ? Ruling.undecided("a replica that lost data may have led in an epoch that was not observed: " + election.describe())
                 : Ruling.FORBIDDEN;
@@ -201,6 +206,8 @@ final class LossyElections {
                 || timeline.elections().stream()
                         .anyMatch(earlier -> earlier.to() == node
                                 && (earlier.earliestEvent() >= fault.beginIndex() || earlier.afterOffline() || earlier.afterMissedEpochs())
+                                // A leader that only restarted is replaced if the ISR has another member.
+                                && (earlier.changesLeader() || earlier.afterOffline() || earlier.isrBefore().size() <= 1)
 && earlier.observedEvent() >= endEvent
                                 && earlier.observedEvent() < election.observedEvent());
     }

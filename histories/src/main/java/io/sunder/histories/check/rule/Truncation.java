@@ -10,6 +10,8 @@ import io.sunder.histories.history.Event;
  *
  * @param latestEvent only data that was written before this event can be affected, because the deposed leaders had
  *     stopped by then
+ * @param servedUntilEvent only requests that were sent before this event can have returned the old log's end offset. The
+ *     leader of an earlier epoch can outlast its successors
  * @param fromOffset the lowest offset that can have been removed
  * @param uncommitted the ruling on the loss of a record that only the leader acknowledged
  * @param committed the ruling on the loss of committed data
@@ -17,7 +19,7 @@ import io.sunder.histories.history.Event;
  * @param reversible whether a later election may have restored the data, so that its survival proves nothing
  */
 record Truncation(
-        Election election, long latestEvent, long fromOffset, Ruling uncommitted, Ruling committed, long inSyncUntilEvent, boolean reversible) {
+        Election election, long latestEvent, long servedUntilEvent, long fromOffset, Ruling uncommitted, Ruling committed, long inSyncUntilEvent, boolean reversible) {
     /**
      * Returns whether the truncation can have removed data.
      *

@@ -60,7 +60,9 @@ final class Truncations {
     private Truncation derive(int position) {
         Election election = timeline.elections().get(position);
         int count = timeline.elections().size();
-        boolean reversible = IntStream.range(position + 1, count).anyMatch(later -> mayRestore(later, position));
+        // An unobserved election stands for any number of elections, and one of them can reverse another.
+        boolean repeats = !election.wasObserved() && partition.contract().replicationFactor() > 1;
+        boolean reversible = IntStream.range(repeats ? position : position + 1, count).anyMatch(later -> mayRestore(later, position));
         boolean restores = IntStream.range(0, position).anyMatch(earlier -> mayRestore(position, earlier));
         long fromOffset = reversible || restores ? 0 : prefix.survivingEndOffset(election.earliestEvent());
         if (!reversible && !restores && followedPreviousLeader(position)) {
@@ -69,6 +71,7 @@ final class Truncations {
         return new Truncation(
                 election,
                 deposed.steppedDownBy(election),
+                timeline.elections().subList(0, position + 1).stream().mapToLong(deposed::steppedDownBy).max().orElseThrow(),
                 fromOffset,
                 uncommitted(election),
                 loss(position).map(Loss::ruling).orElse(Ruling.FORBIDDEN),
@@ -76,15 +79,13 @@ final class Truncations {
                 reversible);
     }
 
-    /** Returns whether the leader of a lossy election may still have had the log that an earlier one discarded. */
+    /** Returns whether the leader of a lossy election may still have had the log that an earlier election discarded. */
     private boolean mayRestore(int position, int earlierPosition) {
         Election election = timeline.elections().get(position);
         Election earlier = timeline.elections().get(earlierPosition);
-        return isLossy(position)
-                && isLossy(earlierPosition)
-                && (election.afterMissedEpochs()
-                        || timeline.since(earlier)
-                                .noneMatch(phase -> phase.observedEvent() < election.observedEvent() && phase.hasInIsr(election.to())));
+        boolean discards = isLossy(earlierPosition) || earlier.changesLeader();
+        boolean followed = election.to() == earlier.to() || deposed.fetchedBy(election.to(), earlier) < election.observedEvent();
+        return isLossy(position) && discards && (election.afterMissedEpochs() || !followed);
     }
 
     /** Returns whether the new leader's log was a prefix of the previous leader's, and not a branch of an older one. */

@@ -1,0 +1,194 @@
+package io.sunder.histories.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import org.junit.jupiter.api.Test;
+
+/** False alarms that the simulation of the built-in broker found, each with a similar history that is a real anomaly. */
+class SimulationFindingsTest extends HistoryCases {
+    @Test
+    void aLeaderCountsAnOldIsrUntilItLearnsOfTheNewOne() {
+        String history = """
+                header min-insync-replicas=2 replication-factor=3
+                observer: a 1 epoch=0 isr=1,2,3
+                observer: a 1 epoch=0 isr=1 reported-by=[%s]
+                1: send a 10 @ 0
+                observer: a 1 epoch=0 isr=1 reported-by=[1,2,3]
+                3: end a=1
+                4: assign-beginning a
+                4: read a 0=10
+                """;
+        expect("valid", history.formatted("3"));
+        expect("valid", history.formatted(""));
+        expect("invalid ack-below-min-isr/violation*1", history.formatted("1"));
+    }
+
+    @Test
+    void unobservedElectionsMayRemoveARecordAndRestoreIt() {
+        String history = """
+                header unclean-leader-election=%s replication-factor=3
+                1: send a 10 @ 0
+                5: replica 1 a start=0 hw=1 0=10
+                2: send a 11
+                2: info
+                5: replica 1 a start=0 hw=1 0=11
+                nemesis: kill f1 begin 1
+                nemesis: kill f1 witness gone
+                nemesis: kill f1 end 1
+                3: end a=1
+                4: assign-beginning a
+                4: read a 0=10
+                """;
+        expectOutcome(Outcome.UNKNOWN, history.formatted(true));
+        expectOutcome(Outcome.INVALID, history.formatted(false));
+    }
+
+    @Test
+    void aLeaderMayOutlastItsSuccessorAndServeTheEndOffsetOfATruncatedLog() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1 replication-factor=3
+                observer: a 1 epoch=0 isr=1,2,3 reported-by=[1,2,3]
+                1: send a 10 @ 0
+                observer: a 1 epoch=0 isr=1,2 reported-by=[1,2,3]
+                1: send a 11 @ 1
+                observer: a 2 epoch=1 isr=2 reported-by=[%s]
+                observer: a 3 epoch=2 isr=3 reported-by=[2,3]
+                2: end a=2
+                2: end a=1
+                4: assign-beginning a
+                4: read a 0=10
+                """;
+        expectOutcome(Outcome.VALID, history.formatted("2"));
+        expectOutcome(Outcome.INVALID, history.formatted("1,2"));
+    }
+
+    @Test
+    void anElectionMayPrecedeTheMomentThatThePreviousLeaderLearnsOfItsOwnEpoch() {
+        String history = """
+                header unclean-leader-election=%s min-insync-replicas=1 replication-factor=2
+                observer: a 1 epoch=0 isr=1,2 reported-by=[1,2]
+                1: send a 10 @ 0
+                observer: a 1 epoch=0 isr=1 reported-by=[1,2]
+                1: send a 11 @ 1
+                observer: a 1 epoch=1 isr=1 reported-by=[2]
+                2: end a=2
+                observer: a 2 epoch=2 isr=2 reported-by=[2]
+                2: end a=1
+                observer: a 1 epoch=0 isr=1 reported-by=[1]
+                4: assign-beginning a
+                4: read a 0=10
+                """;
+        expectOutcome(Outcome.VALID, history.formatted(true));
+        expectOutcome(Outcome.INVALID, history.formatted(false));
+    }
+
+    @Test
+    void aShortFinalLogDoesNotShowThatAnOffsetWasUsedOnlyOnce() {
+        String history = """
+                header acks=1 unclean-leader-election=true min-insync-replicas=1 replication-factor=3
+                observer: a 1 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                %s
+                1: send a 11 @ 0
+                2: assign-beginning a
+                2: read a 0=11
+                observer: a %s
+                observer: a 3 epoch=2 isr=3
+                3: end a=0
+                4: assign-beginning a
+                4: read
+                """;
+        String election = "2 epoch=1 isr=1,2";
+        expectOutcome(Outcome.VALID, history.formatted("observer: a " + election, election));
+        expectOutcome(Outcome.INVALID, history.formatted("observer: a 1 epoch=0 isr=1,2", "1 epoch=1 isr=1,2"));
+    }
+
+    @Test
+    void anUncleanElectionMayRestoreTheTailThatACleanOneRemoved() {
+        String history = """
+                header acks=1 unclean-leader-election=%s min-insync-replicas=1 replication-factor=2
+                observer: a 1 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                observer: a 2 epoch=1 isr=2
+                2: send a 11 @ 0
+                2: send a 12 @ 1
+                5: read a 0=11 1=12
+                observer: a 1 epoch=2 isr=1
+                3: end a=1
+                4: assign-beginning a
+                4: read a 0=10
+                """;
+        expectOutcome(Outcome.VALID, history.formatted(true));
+        expectOutcome(Outcome.INVALID, history.formatted(false));
+    }
+
+    @Test
+    void aRestartedLeaderHasNotRecoveredWhileAnotherReplicaIsInSync() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1 replication-factor=2
+                observer: a 1 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                observer: a 1 epoch=0 isr=1,2
+                nemesis: %1$s f1 begin 1
+                nemesis: %1$s f1 witness gone
+                nemesis: %1$s f1 end 1
+                observer: a 1 epoch=0 isr=1,2
+                observer: a 2 epoch=1 isr=2
+                observer: a 1 epoch=2 isr=1
+                3: end a=0
+                4: assign-beginning a
+                4: read
+                """;
+        expectOutcome(Outcome.VALID, history.formatted("wipe"));
+        expectOutcome(Outcome.INVALID, history.formatted("kill"));
+    }
+
+    @Test
+    void aWipedReplicaMayHaveBeenTheLastLeaderInAnEpochThatWasNotObserved() {
+        String history = """
+                header min-insync-replicas=2 replication-factor=3
+                observer: a 1 epoch=0 isr=1,2,3
+                1: send a 10 @ 0
+                observer: a 1 epoch=0 isr=1
+                nemesis: kill f1 begin 1
+                nemesis: kill f1 witness gone
+                nemesis: wipe f2 begin 2
+                nemesis: wipe f2 witness gone
+                nemesis: kill f1 end 1
+                nemesis: wipe f2 end 2
+                observer: a 2 epoch=%d isr=2
+                3: end a=0
+                4: assign-beginning a
+                4: read
+                """;
+        expectOutcome(Outcome.UNKNOWN, history.formatted(4));
+        expectOutcome(Outcome.INVALID, history.formatted(1));
+    }
+
+    @Test
+    void electingTheLastLeaderIsUncleanWhileAnotherReplicaIsEligible() {
+        String history = """
+                header unclean-leader-election=%s min-insync-replicas=2 replication-factor=3
+                observer: a 1 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                observer: a 1 epoch=0 isr=1 elr=[2]
+                nemesis: wipe f1 begin 1
+                nemesis: wipe f1 witness gone
+                nemesis: wipe f1 end 1
+                observer: a -1 epoch=1 isr= elr=[2]
+                observer: a 1 epoch=2 isr=1
+                3: end a=0
+                4: assign-beginning a
+                4: read
+                """;
+        expectOutcome(Outcome.VALID, history.formatted(true));
+        expectOutcome(Outcome.INVALID, history.formatted(false));
+    }
+
+    private void expectOutcome(Outcome expected, String history) {
+        Verdict verdict = verdict(history);
+        assertEquals(expected, verdict.outcome(), verdict::toPrettyJson);
+    }
+}
