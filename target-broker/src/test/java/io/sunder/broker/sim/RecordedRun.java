@@ -70,6 +70,7 @@ final class RecordedRun {
         stopClients();
         runFor(100);
         finalRead();
+        runUntil(observer::caughtUp);
         return new Result(history.text(), settings, nemesis.lostData(), nemesis.electedUncleanly());
     }
 

@@ -39,6 +39,10 @@ final class SimClient {
         return id;
     }
 
+    boolean tracksEpochs() {
+        return tracksEpochs;
+    }
+
     boolean hasLeader() {
         return leader != PartitionRegistration.NO_LEADER;
     }

@@ -71,9 +71,13 @@ final class SimConsumer {
     void watchEndOffset() {
         if (stopping) {
             finished = true;
-        } else {
-            requestEndOffset(endOffset -> client.within(200, this::watchEndOffset));
+            return;
         }
+        if (!client.tracksEpochs() && !history.hasLeaderEpochs()) {
+            // One process stands for a client that never returns to a deposed leader, unless the epochs show otherwise.
+            process = history.newProcess();
+        }
+        requestEndOffset(endOffset -> client.within(200, this::watchEndOffset));
     }
 
     /** Requests the end offset, and reads up to it from the beginning. */

@@ -68,6 +68,10 @@ final class SimHistory {
         }
     }
 
+    boolean hasLeaderEpochs() {
+        return leaderEpochs;
+    }
+
     /** Returns the field {@code leader-epochs} with the given pairs, or nothing if this history omits it. */
     String leaderEpochs(String pairs) {
         return leaderEpochs && !pairs.isEmpty() ? ",\"leader-epochs\":{" + PARTITION + ":[" + pairs + "]}" : "";

@@ -46,6 +46,7 @@ final class SimObserver {
     private final Map<Integer, Response> responses = new TreeMap<>();
     private PartitionRegistration controllerState;
     private long metadataOffset;
+    private Optional<View> published = Optional.empty();
 
     SimObserver(World world, SimHistory history, Evidence evidence, Random random) {
         this.world = world;
@@ -90,6 +91,16 @@ final class SimObserver {
         }
     }
 
+    /** Returns whether the rows show the current state. The harness does not end a run before they show the recovery. */
+    boolean caughtUp() {
+        Optional<View> current = world.state().map(View::of);
+        return switch (evidence) {
+            case CLIENTS, EXACT -> true;
+            case BROKERS -> published.equals(current);
+            case FULL -> Optional.of(View.of(controllerState)).equals(current);
+        };
+    }
+
     private void repeatExactState() {
         world.network().after(intervalMs, () -> {
             writeExactState();
@@ -129,6 +140,7 @@ final class SimObserver {
         reporters.keySet().stream()
                 .max(Comparator.comparingInt(View::epoch).thenComparingInt(view -> reporters.get(view).size()))
                 .ifPresent(view -> {
+                    published = Optional.of(view);
                     long asOfEvent = reporters.get(view).stream()
                             .mapToLong(broker -> responses.get(broker).requestEvent())
                             .min()
