@@ -25,7 +25,8 @@ import java.util.stream.IntStream;
 
 /**
  * Finds the anomalies of one partition by exhaustive search, directly from their definitions. Supports histories
- * without faults in which the final consumer requests the end offsets itself.
+ * without faults in which the final consumer requests the end offsets itself. For histories with faults, the second
+ * opinion is {@code SimulatedHistoriesTest} in the module {@code target-broker}.
  */
 final class ReferenceChecker {
     /** A range of offsets that one consumer skipped, and the circumstances. */
