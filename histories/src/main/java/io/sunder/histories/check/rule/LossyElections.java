@@ -206,8 +206,8 @@ final class LossyElections {
                 || timeline.elections().stream()
                         .anyMatch(earlier -> earlier.to() == node
                                 && (earlier.earliestEvent() >= fault.beginIndex() || earlier.afterOffline() || earlier.afterMissedEpochs())
-                                // A leader that only restarted is replaced if the ISR has another member.
-                                && (earlier.changesLeader() || earlier.afterOffline() || earlier.isrBefore().size() <= 1)
+                                // A leader that only restarted is replaced if another replica is in sync or eligible.
+                                && (earlier.changesLeader() || earlier.afterOffline() || earlier.isrBefore().size() + earlier.elrBefore().size() <= 1)
 && earlier.observedEvent() >= endEvent
                                 && earlier.observedEvent() < election.observedEvent());
     }
