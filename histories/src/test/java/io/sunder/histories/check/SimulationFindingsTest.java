@@ -187,6 +187,28 @@ class SimulationFindingsTest extends HistoryCases {
         expectOutcome(Outcome.INVALID, history.formatted(false));
     }
 
+    @Test
+    void theElectionOfADeadBrokerIsNotItsRecovery() {
+        String history = """
+                header eligible-leader-replicas=false min-insync-replicas=2 replication-factor=3
+                observer: a 1 epoch=0 isr=1,2 reported-by=[1,2,3]
+                1: send a 10 @ 0
+                observer: a 1 epoch=0 isr=1,2 reported-by=[1,2,3]
+                nemesis: wipe f1 begin 2
+                nemesis: wipe f1 witness gone
+                observer: a 1 epoch=0 isr=1,2
+                nemesis: wipe f1 end 2
+                observer: a 2 epoch=1 isr=2 reported-by=[%1$s]
+                observer: a -1 epoch=2 isr=2 reported-by=[%1$s]
+                observer: a 2 epoch=3 isr=2 reported-by=[2,3]
+                3: end a=0
+                4: assign-beginning a
+                4: read
+                """;
+        expectOutcome(Outcome.VALID, history.formatted("3"));
+        expectOutcome(Outcome.INVALID, history.formatted("2,3"));
+    }
+
     private void expectOutcome(Outcome expected, String history) {
         Verdict verdict = verdict(history);
         assertEquals(expected, verdict.outcome(), verdict::toPrettyJson);

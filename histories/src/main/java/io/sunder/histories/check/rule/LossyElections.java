@@ -209,6 +209,14 @@ final class LossyElections {
                                 // A leader that only restarted is replaced if another replica is in sync or eligible.
                                 && (earlier.changesLeader() || earlier.afterOffline() || earlier.isrBefore().size() + earlier.elrBefore().size() <= 1)
 && earlier.observedEvent() >= endEvent
-                                && earlier.observedEvent() < election.observedEvent());
+                                && earlier.observedEvent() < election.observedEvent()
+                                && !mayNeverHaveLed(earlier, election));
+    }
+
+    /** The controller can elect a dead broker until its session expires. The partition then goes offline until it returns. */
+    private boolean mayNeverHaveLed(Election earlier, Election election) {
+        return election.afterOffline()
+                && earlier.after().epoch() >= 0
+                && timeline.reportedBy(earlier.to(), earlier) > election.earliestEvent();
     }
 }
