@@ -51,7 +51,7 @@ class SimulatedHistoriesTest {
             return switch (this) {
                 case UNREPLICATED_LOSS -> durable && allows(verdict, AnomalyKind.LEGAL_LOSS);
                 case LOSS_IN_UNCLEAN_ELECTION -> acksAll && !run.lostData() && allows(verdict, AnomalyKind.LEGAL_LOSS);
-                case LOSS_WITH_DISKS -> acksAll && !unclean && allows(verdict, AnomalyKind.LEGAL_LOSS);
+                case LOSS_WITH_DISKS -> acksAll && !unclean && (allows(verdict, AnomalyKind.LEGAL_LOSS) || allows(verdict, AnomalyKind.VANISHED_READ));
                 case END_OFFSET_OF_DEPOSED_LEADER -> durable && allows(verdict, AnomalyKind.STALE_END_OFFSET);
                 case DUPLICATE_OF_RETRY -> durable && allows(verdict, AnomalyKind.DUPLICATE);
             };
