@@ -2,8 +2,12 @@ package io.sunder.histories.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** False alarms that the simulation of the built-in broker found, each with a similar history that is a real anomaly. */
@@ -207,6 +211,45 @@ class SimulationFindingsTest extends HistoryCases {
                 """;
         expectOutcome(Outcome.VALID, history.formatted("3"));
         expectOutcome(Outcome.INVALID, history.formatted("2,3"));
+    }
+
+    @Test
+    void anAcknowledgedRecordMayGiveWayToOneThatWasReadBeforeIt() {
+        String history = """
+                header unclean-leader-election=%s min-insync-replicas=1 replication-factor=2
+                observer: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                5: read a 0=10
+                observer: a 2 epoch=1 isr=2
+                2: send a 11 @ 0
+                observer: a 2 epoch=1 isr=2
+                observer: a 1 epoch=2 isr=1
+                3: end a=1
+                4: assign-beginning a
+                4: read a 0=10
+                """;
+        expectOutcome(Outcome.VALID, history.formatted(true));
+        expectOutcome(Outcome.INVALID, history.formatted(false));
+    }
+
+    @Test
+    void aDeposedLeaderMayLeaveTheIsrUnseenInARecordedHistory() throws IOException {
+        String history = """
+                header min-insync-replicas=1 replication-factor=2
+                observer: a 1 epoch=0 isr=1,2
+                observer: a 2 epoch=1 isr=1,2
+                1: send a 10 @ 0
+                2: end a=0
+                observer: a 2 epoch=1 isr=1,2
+                3: end a=1
+                4: assign-beginning a
+                4: read a 0=10
+                """;
+        expectOutcome(Outcome.INVALID, history);
+
+        Path file = HistoryText.write(directory, history);
+        Files.writeString(file, Files.readString(file).replaceFirst("\\{", "{\"started\":\"2026-01-01T00:00:00Z\","));
+        assertEquals(Outcome.VALID, HistoryCheck.check(file).outcome());
     }
 
     private void expectOutcome(Outcome expected, String history) {

@@ -131,7 +131,8 @@ public final class LostWrites {
         long detectedEvent = records.firstRead(other);
         String detail = ", but consumers read value " + partition.value(other) + " at that offset (" + partition.at(detectedEvent) + ")";
         // The other record may have been read first, from the log that an election restored.
-        Ruling ruling = partition.losses().ofRecord(row, Math.max(detectedEvent, records.completed(row)));
+        long bothSeenEvent = Math.max(detectedEvent, records.completed(row));
+        Ruling ruling = partition.losses().ofRecord(row, bothSeenEvent).or(() -> partition.losses().ofRestoration(other, row, bothSeenEvent));
         report(row, Ruling.FORBIDDEN, ruling, detectedEvent, detail);
     }
 

@@ -54,7 +54,7 @@ public final class OffsetConflicts {
         List<Integer> strictestFirst = rows.stream()
                 .sorted(Comparator.comparing((Integer row) -> partition.evidence().survived(row)).thenComparing(row -> rulings.get(row).answer()).reversed())
                 .toList();
-        Ruling ruling = rulings.get(strictestFirst.get(1)).or(() -> restored(strictestFirst.get(0), rulings.get(strictestFirst.get(0)), strictestFirst.get(1)));
+        Ruling ruling = rulings.get(strictestFirst.get(1)).or(() -> partition.losses().ofRestoration(strictestFirst.get(0), strictestFirst.get(1), detectedEvent));
         strictestFirst.forEach(row -> found.reportedRecords().add(row, ruling.anomalyClass()));
         strictestFirst.stream().skip(1).filter(row -> !ruling.isForbidden()).forEach(row -> found.reportedRecords().addMissing(row, false));
         int a = strictestFirst.get(0);
@@ -66,12 +66,6 @@ public final class OffsetConflicts {
     }
 
 
-
-    /** Rules on a survivor that made way for another record, and that a later election restored in its place. */
-    private Ruling restored(int survivor, Ruling removal, int other) {
-        Ruling restoration = partition.evidence().survived(survivor) ? partition.losses().ofRecord(other, records.lastRead(survivor)) : Ruling.FORBIDDEN;
-        return removal.isStricterThan(restoration) ? removal : restoration;
-    }
 
     private long acknowledged(int row) {
         return records.acked(row) ? records.completed(row) : Records.NONE;

@@ -47,6 +47,20 @@ public final class Losses {
                 .or(() -> committed ? beforeRestoration(row, detectedEvent) : Ruling.FORBIDDEN);
     }
 
+    /**
+     * Rules on a survivor that made way for another record, and that a later election restored in its place.
+     *
+     * @param detectedEvent index of the event that shows that both records have had the offset
+     */
+    public Ruling ofRestoration(int survivor, int other, long detectedEvent) {
+        if (!partition.survived(survivor)) {
+            return Ruling.FORBIDDEN;
+        }
+        Ruling removal = ofRecord(survivor, detectedEvent);
+        Ruling restoration = ofRecord(other, records.lastRead(survivor));
+        return removal.isStricterThan(restoration) ? removal : restoration;
+    }
+
     /** Rules on the removal of a record that may have been committed only after a lossy election restored it. */
     private Ruling beforeRestoration(int row, long detectedEvent) {
         if (truncations.lossy().isEmpty()) {

@@ -160,6 +160,10 @@ public final class PartitionTimeline {
 
     /** Returns whether a leader may have committed records without a node, between an election and an event. */
     public boolean mayHaveLeftIsr(int node, Election election, long untilEvent) {
+        // A replica can leave and rejoin between two reports of the brokers, or after the last one of the controller.
+        if (precision == Precision.LAGGING && !(isComplete() && untilEvent < phases.get(phases.size() - 1).confirmedEvent())) {
+            return true;
+        }
         return since(election)
                 .filter(phase -> phase.earliestEvent() <= untilEvent)
                 .anyMatch(phase -> (phase.state().hasLeader() && !phase.hasInIsr(node))
