@@ -72,7 +72,7 @@ class ReplicaChecksTest extends HistoryCases {
 
     @TestFactory
     Stream<DynamicTest> highWatermarks() {
-        String before = "observer: a 2 epoch=4 isr=2,3\n" + "5: replica 2 a start=0 hw=2 0=10 1=11\n";
+        String before = "observer: a 2 epoch=4 isr=2,3\n5: replica 2 a start=0 hw=2 0=10 1=11\n";
         String after = "5: replica 2 a start=0 hw=1 end=2 0=10 1=11\n";
         String kill = "nemesis: kill f1 begin 2\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 2\n";
         String back = "invalid high-watermark-regression/violation*1";

@@ -45,7 +45,7 @@ public final class OffsetConflicts {
 
     /** Only one record can have stayed at the offset. It is the one whose loss would be hardest to explain. */
     private void conflict(Records.Conflict first) {
-        List<Integer> rows = records.rowsAt(first.offset()).stream().filter(row -> !partition.reportedRecords().lost(row)).toList();
+        List<Integer> rows = records.rowsAt(first.offset()).intStream().boxed().filter(row -> !partition.reportedRecords().lost(row)).toList();
         if (rows.size() < 2) {
             return;
         }

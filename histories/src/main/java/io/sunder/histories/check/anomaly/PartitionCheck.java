@@ -159,7 +159,8 @@ public final class PartitionCheck {
     Ruling skip(int row, long position, long positionEvent, long toOffset, Gaps.Kind kind, long detectedEvent) {
         return rules.cleanup()
                 .deletion(row, kind, detectedEvent)
-                .or(() -> losses().ofPosition(position, positionEvent, detectedEvent))
+                // A consumer resets its position only between polls.
+.or(() -> kind == Gaps.Kind.WITHIN_POLL ? Ruling.FORBIDDEN : losses().ofPosition(position, positionEvent, detectedEvent))
                 // One of the two records may belong to a log that had a marker at the other's offset.
                 .or(() -> evidence.mayHaveInvisibleOffsets()
                         ? losses().ofVisibleRecord(row, detectedEvent).or(() -> losses().ofPosition(toOffset + 1, detectedEvent, EventIndex.NEVER))
