@@ -44,7 +44,8 @@ final class ImportCommand implements Runnable {
     @Option(
             names = "--read-back",
             paramLabel = "FILE",
-            description = "A file of all values in the topic, one per line; an acknowledged value that is missing is lost. May be repeated.")
+            description =
+                    "A file of all values in the topic, one per line; an acknowledged value that is missing is lost. May be repeated.")
     private List<Path> readBack = new ArrayList<>();
 
     @Option(
@@ -80,16 +81,17 @@ final class ImportCommand implements Runnable {
 
     @Override
     public void run() {
-        List<Path> all =
-                Stream.of(files, acknowledged, readBack, partialReadBack).flatMap(List::stream).toList();
+        List<Path> all = Stream.of(files, acknowledged, readBack, partialReadBack)
+                .flatMap(List::stream)
+                .toList();
         if (all.isEmpty()) {
             throw new UsageException("nothing to import; give a FILE, or --acknowledged and --read-back");
         }
         if (Collections.frequency(all, OutputFile.STANDARD) > 1) {
             throw new UsageException("standard input can be read only once");
         }
-        HistoryImport.Sources sources =
-                new HistoryImport.Sources(sources(files), sources(acknowledged), sources(readBack), sources(partialReadBack));
+        HistoryImport.Sources sources = new HistoryImport.Sources(
+                sources(files), sources(acknowledged), sources(readBack), sources(partialReadBack));
         ObjectNode contractFields = UsageException.wrapInvalid(() -> ContractJson.parseFields(NameValue.map(contract)));
         OutputFile.write(output, out -> {
             HistoryImport.Result result = HistoryImport.run(sources, contractFields, out);

@@ -82,7 +82,9 @@ public abstract class Addresses {
     }
 
     public final List<Node> controllers() {
-        return nodes.stream().filter(node -> node.role() == Node.Role.CONTROLLER).toList();
+        return nodes.stream()
+                .filter(node -> node.role() == Node.Role.CONTROLLER)
+                .toList();
     }
 
     /** Returns every directed link: those between nodes in id order, then those from clients to brokers. */

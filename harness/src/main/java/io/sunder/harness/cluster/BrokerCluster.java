@@ -179,7 +179,9 @@ public abstract class BrokerCluster implements AutoCloseable {
     /** Returns the address of each controller's listener, by node id. These addresses bypass the mesh. */
     public Map<Integer, InetSocketAddress> controllerAddresses() {
         Map<Integer, InetSocketAddress> listeners = new LinkedHashMap<>();
-        addresses.controllers().forEach(node -> listeners.put(node.id(), addresses.addressFromHarness(node, Purpose.DIRECT)));
+        addresses
+                .controllers()
+                .forEach(node -> listeners.put(node.id(), addresses.addressFromHarness(node, Purpose.DIRECT)));
         return listeners;
     }
 

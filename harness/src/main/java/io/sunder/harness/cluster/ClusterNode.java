@@ -289,8 +289,7 @@ public abstract class ClusterNode {
                 .orElse(ExitCause.SELF);
         awaitLog();
         // A process that is terminated from outside logs nothing about it.
-        Optional<String> exception =
-                cause == ExitCause.SIGNAL ? Optional.empty() : files().lastError(logSizeAtStart);
+        Optional<String> exception = cause == ExitCause.SIGNAL ? Optional.empty() : files().lastError(logSizeAtStart);
         return Optional.of(new NodeExit(cause, status, exception));
     }
 

@@ -69,7 +69,8 @@ public final class ProcessCluster extends BrokerCluster {
             for (Node node : spec.topology().hosts()) {
                 NodeFiles files = NodeFiles.of(directory, node);
                 Optional<MountedDisk> disk = Optional.ofNullable(disks.get(node));
-                processes.add(new NodeProcess(node, files, spec, commands.get(node), claim.addresses().boundBy(node), record, disk));
+                processes.add(new NodeProcess(
+                        node, files, spec, commands.get(node), claim.addresses().boundBy(node), record, disk));
             }
             return new ProcessCluster(spec, claim, record, processes);
         } catch (RuntimeException e) {

@@ -45,8 +45,13 @@ final class EpisodeGenerator {
     /** The faults of a plan at normal pace end by this time. */
     private static final int END_MS = EpisodePlan.MAX_END_MS / 2;
 
-    private static final Limits LIMITS =
-            new Limits(Duration.ofSeconds(18), Optional.empty(), Duration.ofSeconds(45), 10, Duration.ofSeconds(1), Optional.empty());
+    private static final Limits LIMITS = new Limits(
+            Duration.ofSeconds(18),
+            Optional.empty(),
+            Duration.ofSeconds(45),
+            10,
+            Duration.ofSeconds(1),
+            Optional.empty());
 
     private final String target;
     private final ClusterSettings cluster;

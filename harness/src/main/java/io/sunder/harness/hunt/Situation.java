@@ -46,12 +46,14 @@ enum Situation {
     LOG_EMPTIED(p -> p.truncations.stream().anyMatch(cut -> cut.to() == 0)),
     ISR_OF_TWO(p -> p.isrs().anyMatch(isr -> isr.size() == 2)),
     ISR_OF_ONE(p -> p.isrs().anyMatch(isr -> isr.size() == 1)),
-    LEADER_FROM_OUTSIDE_THE_ISR(p -> p.index.cluster().partition(p.partition).leaderChanges().stream().anyMatch(Election::unclean)),
+    LEADER_FROM_OUTSIDE_THE_ISR(p ->
+            p.index.cluster().partition(p.partition).leaderChanges().stream().anyMatch(Election::unclean)),
     ELECTION_WHILE_A_FRAME_IS_HELD(p -> p.electedDuring("hold")),
     ELECTION_WHILE_FRAMES_ARE_LOST(p -> p.electedDuring("drop")),
     SEND_OF_UNKNOWN_OUTCOME_IS_READ(p -> p.anyRecord((records, i) -> records.wasRead(i) && !records.acked(i))),
     ACKNOWLEDGED_RECORD_NEVER_READ(p -> p.anyRecord((records, i) -> records.acked(i) && !records.wasRead(i))),
-    GROUP_COORDINATOR_CHANGES(p -> !p.index.cluster().partition("__consumer_offsets-0").leaderChanges().isEmpty()),
+    GROUP_COORDINATOR_CHANGES(p ->
+            !p.index.cluster().partition("__consumer_offsets-0").leaderChanges().isEmpty()),
     TRANSACTION_ACROSS_AN_ELECTION(p -> p.transactionAcross(p.partition)),
     TRANSACTION_ACROSS_A_COORDINATOR_CHANGE(p -> p.transactionAcross("__transaction_state-0")),
     TRANSACTION_OF_UNKNOWN_OUTCOME(
@@ -124,7 +126,9 @@ enum Situation {
         }
 
         Stream<List<Integer>> isrs() {
-            return index.cluster().partition(partition).phases().stream().map(phase -> phase.state().isr()).filter(isr -> !isr.isEmpty());
+            return index.cluster().partition(partition).phases().stream()
+                    .map(phase -> phase.state().isr())
+                    .filter(isr -> !isr.isEmpty());
         }
 
         boolean electedDuring(String kind) {

@@ -69,8 +69,7 @@ public final class RunReport {
         findings = verdict.findings().stream()
                 .sorted(Comparator.comparing(Findings::anomalyClass).reversed())
                 .toList();
-        Set<String> all =
-                new LinkedHashSet<>(findings.stream()
+        Set<String> all = new LinkedHashSet<>(findings.stream()
                 .filter(found -> !found.kind().concernsNode())
                 .flatMap(found -> found.extents().stream())
                 .map(Extent::partition)
@@ -119,7 +118,8 @@ public final class RunReport {
                                 topic.name(),
                                 ContractOverrides.between(checked, runHeader.judgedBy(topic.name() + "-0")))))
                 .filter(topic -> !topic.getValue().isEmpty())
-                .map(topic -> Map.of("topic", topic.getKey(), "fields", topic.getValue().describe()));
+                .map(topic -> Map.of(
+                        "topic", topic.getKey(), "fields", topic.getValue().describe()));
         var firstViolation =
                 violations().flatMap(found -> extents(found).stream()).limit(1);
         var findingsWithExtents = findings.stream().map(found -> Map.of("found", found, "extents", extents(found)));
@@ -238,7 +238,8 @@ public final class RunReport {
             Optional<AnomalyExample> example = violationExamples()
                     .filter(candidate -> candidate.partition().equals(partition))
                     .findFirst();
-            ReplicaTable.of(partition, index.cluster().replicas(), disks, causes, example).ifPresent(tables::add);
+            ReplicaTable.of(partition, index.cluster().replicas(), disks, causes, example)
+                    .ifPresent(tables::add);
         }
         return tables;
     }

@@ -121,12 +121,13 @@ final class CoordinatorQueries {
         if (producerIds.isEmpty()) {
             return List.of();
         }
-        List<String> ids = await(admin.listTransactions(new ListTransactionsOptions().filterProducerIds(producerIds))
-                        .all())
-                .stream()
-                .map(TransactionListing::transactionalId)
-                .distinct()
-                .toList();
+        List<String> ids =
+                await(admin.listTransactions(new ListTransactionsOptions().filterProducerIds(producerIds))
+                                .all())
+                        .stream()
+                        .map(TransactionListing::transactionalId)
+                        .distinct()
+                        .toList();
         Collection<TransactionDescription> known =
                 await(admin.describeTransactions(ids).all()).values();
         return partitions.stream()
@@ -166,7 +167,8 @@ final class CoordinatorQueries {
         return Optional.empty();
     }
 
-    private static <T> T await(KafkaFuture<T> future) throws InterruptedException, ExecutionException, TimeoutException {
+    private static <T> T await(KafkaFuture<T> future)
+            throws InterruptedException, ExecutionException, TimeoutException {
         return future.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

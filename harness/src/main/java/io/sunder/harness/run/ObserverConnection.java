@@ -172,7 +172,11 @@ final class ObserverConnection implements Closeable {
         ends.forEach((name, end) -> requested.put(
                 PartitionNames.parse(name),
                 new FetchRequest.PartitionData(
-                        Uuid.ZERO_UUID, end.offset(), -1, 1, end.epoch().stream().boxed().findFirst())));
+                        Uuid.ZERO_UUID,
+                        end.offset(),
+                        -1,
+                        1,
+                        end.epoch().stream().boxed().findFirst())));
         Map<String, Long> highWatermarks = new HashMap<>();
         send(FetchRequest.Builder.forConsumer(FETCH_VERSION, 0, 0, requested).setMaxBytes(1), FetchResponse.class)
                 .stream()

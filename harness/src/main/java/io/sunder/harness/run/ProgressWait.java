@@ -26,7 +26,8 @@ final class ProgressWait {
     private final BooleanSupplier stopRequested;
 
     ProgressWait(Duration stallLimit, Duration recoveryLimit, Clock clock, BooleanSupplier stopRequested) {
-        this.stallTimeout = min(stallLimit.plus(MARGIN), recoveryLimit.compareTo(MAX_WAIT) > 0 ? recoveryLimit : MAX_WAIT);
+        this.stallTimeout =
+                min(stallLimit.plus(MARGIN), recoveryLimit.compareTo(MAX_WAIT) > 0 ? recoveryLimit : MAX_WAIT);
         this.recoveryLimit = recoveryLimit;
         this.clock = clock;
         this.stopRequested = stopRequested;

@@ -71,7 +71,8 @@ final class RecoveringCluster implements RecoveryWait.Subject, AutoCloseable {
         List<String> planned = run.scenario().partitions();
         Set<String> described = observer.view().partitions().keySet();
         if (!run.stop().isRequested()) {
-            missing.poll(planned.stream().filter(name -> !described.contains(name)).toList(), nanoTime());
+            missing.poll(
+                    planned.stream().filter(name -> !described.contains(name)).toList(), nanoTime());
         }
         partitions.clear();
         partitions.addAll(planned);

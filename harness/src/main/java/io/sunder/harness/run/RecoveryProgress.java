@@ -59,8 +59,11 @@ final class RecoveryProgress {
     /** Adds a sample that was taken {@code interval} after the previous one. */
     void add(Sample sample, Duration interval) {
         observedNanos += Math.min(interval.toNanos(), MAX_INTERVAL.toNanos());
-        boolean starting = sample.controller() == NodeStatus.STARTING || sample.nodes().containsValue(NodeStatus.STARTING);
-        if (starting || sample.controller() != last.controller() || !sample.nodes().equals(last.nodes())) {
+        boolean starting =
+                sample.controller() == NodeStatus.STARTING || sample.nodes().containsValue(NodeStatus.STARTING);
+        if (starting
+                || sample.controller() != last.controller()
+                || !sample.nodes().equals(last.nodes())) {
             nodesChangedNanos = observedNanos;
         }
         for (PartitionSample partition : sample.partitions()) {
@@ -73,7 +76,10 @@ final class RecoveryProgress {
     }
 
     private <K, T> void update(Map<K, Latest<T>> latest, K key, T value) {
-        latest.merge(key, new Latest<>(value, observedNanos), (old, next) -> old.value().equals(value) ? old : next);
+        latest.merge(
+                key,
+                new Latest<>(value, observedNanos),
+                (old, next) -> old.value().equals(value) ? old : next);
     }
 
     /** Returns whether no node has been starting, or has changed its state, for the limit. */

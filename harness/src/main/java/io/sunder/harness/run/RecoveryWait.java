@@ -18,8 +18,7 @@ import java.util.function.BooleanSupplier;
  * @param stopped whether the user has requested a stop
  * @param stopTimeout the maximum wait after that request
  */
-record RecoveryWait(
-        Duration limit, Duration retryTimeout, Clock clock, BooleanSupplier stopped, Duration stopTimeout) {
+record RecoveryWait(Duration limit, Duration retryTimeout, Clock clock, BooleanSupplier stopped, Duration stopTimeout) {
     static final int MAX_LIMITS = 5;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);

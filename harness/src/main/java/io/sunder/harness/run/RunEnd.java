@@ -32,7 +32,6 @@ final class RunEnd {
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(25);
 
-
     private final TestBed bed;
     private final FaultScheduler nemesis;
     private final RunningWorkload workload;
@@ -113,7 +112,9 @@ final class RunEnd {
         if (!problems.isEmpty()) {
             problems.forEach(console::note);
             journal.note("recovery", problems);
-        } else if (report.unrecovered().isEmpty() && !report.isStarting() && recovering.deletedPartitions().isEmpty()) {
+        } else if (report.unrecovered().isEmpty()
+                && !report.isStarting()
+                && recovering.deletedPartitions().isEmpty()) {
             awaitProgress();
         }
         recovering.deletedPartitions().forEach(journal::gone);

@@ -70,8 +70,8 @@ final class RunHeader {
                                 ContractOverrides.between(common, contract(topic, scenario, settings))))
                         .toList(),
                 new Expectations(
-                        scenario.limits().minAcknowledged(),
-                        OptionalLong.of(scenario.limits().unavailable().toMillis()))
+                                scenario.limits().minAcknowledged(),
+                                OptionalLong.of(scenario.limits().unavailable().toMillis()))
                         .with(progressLimits(scenario)),
                 Optional.empty());
     }
@@ -79,7 +79,9 @@ final class RunHeader {
     private static ProgressLimits progressLimits(Scenario scenario) {
         return new ProgressLimits(
                 OptionalLong.of(RunWorkload.stallLimit(scenario).toMillis()),
-                scenario.limits().maxUnavailable().stream().mapToLong(Duration::toMillis).findFirst());
+                scenario.limits().maxUnavailable().stream()
+                        .mapToLong(Duration::toMillis)
+                        .findFirst());
     }
 
     static boolean isIdempotent(Scenario scenario) {
@@ -100,7 +102,8 @@ final class RunHeader {
     private static Contract contract(TopicSpec topic, Scenario scenario, EffectiveSettings settings) {
         OptionalLong maxRecordBytes = topic.existing() || settings.externalClients()
                 ? OptionalLong.empty()
-                : OptionalLong.of((long) scenario.workload().get(Workload.RECORD_SIZE) + WorkloadRecords.MAX_OVERHEAD_BYTES);
+                : OptionalLong.of(
+                        (long) scenario.workload().get(Workload.RECORD_SIZE) + WorkloadRecords.MAX_OVERHEAD_BYTES);
         Map<String, String> initial = settings.topicConfigurations().getOrDefault(topic.name(), topic.config());
         Duration maxAge = maxRecordAge(scenario);
         try {

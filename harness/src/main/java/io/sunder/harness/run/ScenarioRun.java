@@ -162,7 +162,12 @@ public final class ScenarioRun {
 
     /** Creates the topics, and reads the cluster's capabilities and effective settings. */
     private HistoryHeader prepare(
-            TestBed bed, ClusterAdmin admin, RunTopics topics, Observer observer, RunDirectory directory, RunListener listener)
+            TestBed bed,
+            ClusterAdmin admin,
+            RunTopics topics,
+            Observer observer,
+            RunDirectory directory,
+            RunListener listener)
             throws InterruptedException {
         Target target = bed.cluster().target();
 
@@ -185,7 +190,8 @@ public final class ScenarioRun {
         Map<String, Map<String, String>> configurations = topics.configurations(scenario.topics());
         boolean eligibleLeaders = target.alwaysKeepsEligibleLeaders()
                 || (admin.supports(ApiKeys.UPDATE_FEATURES) && admin.hasEligibleLeaderReplicas());
-        List<TopicSpec> internal = InternalTopics.describe(scenario.workload().kind().coordinatorTopics(), view, topics);
+        List<TopicSpec> internal =
+                InternalTopics.describe(scenario.workload().kind().coordinatorTopics(), view, topics);
         return RunHeader.of(
                 actual,
                 directory,

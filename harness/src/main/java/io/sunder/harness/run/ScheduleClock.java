@@ -38,7 +38,8 @@ final class ScheduleClock {
      */
     void awaitFirstAcknowledgement(List<FaultSpec> faults, BooleanSupplier ready) throws InterruptedException {
         Duration first = faults.stream()
-                .flatMap(fault -> fault.anchor() instanceof Anchor.At at ? Stream.of(at.time()) : Stream.<Duration>empty())
+                .flatMap(fault ->
+                        fault.anchor() instanceof Anchor.At at ? Stream.of(at.time()) : Stream.<Duration>empty())
                 .min(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
         if (first.isZero()) {

@@ -22,8 +22,9 @@ public class ScheduleEnd implements RunListener {
     @Override
     public boolean isOver(Duration elapsed) {
         LiveRun run = live.orElseThrow();
-        Optional<Duration> lastHeal =
-                run.scenario().faults().isEmpty() ? Optional.empty() : run.nemesis().lastHeal();
+        Optional<Duration> lastHeal = run.scenario().faults().isEmpty()
+                ? Optional.empty()
+                : run.nemesis().lastHeal();
         return isOver(scenario.limits(), elapsed, lastHeal, run.progress().acknowledged());
     }
 

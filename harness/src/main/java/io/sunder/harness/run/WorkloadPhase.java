@@ -63,8 +63,8 @@ final class WorkloadPhase {
                 RunningWorkload workload = newWorkload(clients);
                 RunSignals signals = new RunSignals(workload, bed.brokers(), roles::leader);
                 FaultScheduler nemesis = newNemesis(signals);
-                RecoveringCluster recovering = new RecoveringCluster(
-                        run, bed.cluster(), observer, nodes, roles, workload::pauseSending);
+                RecoveringCluster recovering =
+                        new RecoveringCluster(run, bed.cluster(), observer, nodes, roles, workload::pauseSending);
                 SuspensionDetector suspensions = new SuspensionDetector(
                         journal::nanos, System::currentTimeMillis, run.clock(), journal::suspended)) {
             bed.startFaults().writeTo(journal::fault);
@@ -72,7 +72,9 @@ final class WorkloadPhase {
             workload.start();
             time.awaitFirstAcknowledgement(
                     scenario.faults(),
-                    () -> signals.acknowledged() > 0 || workload.failure().isPresent() || run.stop().isRequested());
+                    () -> signals.acknowledged() > 0
+                            || workload.failure().isPresent()
+                            || run.stop().isRequested());
             nemesis.start();
             listener.started(liveRun(nemesis, signals));
 

@@ -89,7 +89,13 @@ public record Scenario(
      * @param unavailable the minimum gap between a partition's acknowledgements that is reported as unavailability
      * @param maxUnavailable the gap above which the run fails, if there is such a limit
      */
-    public record Limits(Duration time, Optional<Duration> afterLastHeal, Duration recovery, int minAcknowledged, Duration unavailable, Optional<Duration> maxUnavailable) {
+    public record Limits(
+            Duration time,
+            Optional<Duration> afterLastHeal,
+            Duration recovery,
+            int minAcknowledged,
+            Duration unavailable,
+            Optional<Duration> maxUnavailable) {
         /** Returns a copy with another time limit. */
         public Limits withTime(Duration newTime) {
             return new Limits(newTime, afterLastHeal, recovery, minAcknowledged, unavailable, maxUnavailable);

@@ -53,8 +53,7 @@ public final class Reproduction {
 
     /** Returns the replays that count, and whose run directories are kept. */
     public List<TrialResult> kept() {
-        List<TrialResult> trials =
-                replays.stream().filter(symptom::counts).toList();
+        List<TrialResult> trials = replays.stream().filter(symptom::counts).toList();
         return keepAll
                 ? trials
                 : Stream.of(true, false)

@@ -199,7 +199,8 @@ public record TrialResult(
 
     /** Returns a copy that counts as a run without any symptom. */
     public TrialResult asMiss() {
-        return new TrialResult(key, Status.UNKNOWN, expected, violations, Liveness.OK, message, seconds, runPath, details);
+        return new TrialResult(
+                key, Status.UNKNOWN, expected, violations, Liveness.OK, message, seconds, runPath, details);
     }
 
     public TrialResult withSeconds(double seconds) {

@@ -81,7 +81,13 @@ public final class UpListener implements RunListener, AutoCloseable {
         return userScenario
                 .withTopics(
                         Stream.concat(userScenario.topics().stream(), copies).toList())
-                .withLimits(new Scenario.Limits(limits.time(), limits.afterLastHeal(), limits.recovery(), 1, limits.unavailable(), limits.maxUnavailable()));
+                .withLimits(new Scenario.Limits(
+                        limits.time(),
+                        limits.afterLastHeal(),
+                        limits.recovery(),
+                        1,
+                        limits.unavailable(),
+                        limits.maxUnavailable()));
     }
 
     private static String copyName(String topic) {

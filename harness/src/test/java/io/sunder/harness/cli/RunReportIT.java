@@ -162,7 +162,8 @@ class RunReportIT {
     void aNameLikeScriptStaysText() throws IOException {
         String name = "</script><script>document.body.id='broken'</script><img src=x>\\\"'";
         Path history = folder.resolve("hostile.jsonl");
-        try (InputStream in = HistorySource.of(run.resolve("history.jsonl.zst")).content().bytes()) {
+        try (InputStream in =
+                HistorySource.of(run.resolve("history.jsonl.zst")).content().bytes()) {
             Files.writeString(
                     history,
                     new String(in.readAllBytes(), StandardCharsets.UTF_8)

@@ -31,7 +31,12 @@ class MetadataLogFollowerTest {
     void createTopic() {
         first.commit(
                 new TopicRecord().setName("orders").setTopicId(ORDERS),
-                new PartitionRecord().setTopicId(ORDERS).setPartitionId(0).setLeader(1).setLeaderEpoch(0).setIsr(List.of(2, 1)));
+                new PartitionRecord()
+                        .setTopicId(ORDERS)
+                        .setPartitionId(0)
+                        .setLeader(1)
+                        .setLeaderEpoch(0)
+                        .setIsr(List.of(2, 1)));
         assertTrue(poll().afterGap());
     }
 

@@ -99,7 +99,9 @@ class FaultSchedulerTest {
         clock.runUntilMs(5000);
 
         assertEquals(List.of("0 f1 begin", "250 f1 end"), events);
-        assertEquals(Map.of("id", "f1", "targets", List.of("broker-1"), "phase", "end", "heal-invoked", 1L), value("f1 end"));
+        assertEquals(
+                Map.of("id", "f1", "targets", List.of("broker-1"), "phase", "end", "heal-invoked", 1L),
+                value("f1 end"));
     }
 
     @Test

@@ -29,7 +29,8 @@ class NodeJournalTest {
     private List<String> eventsOf(int node) {
         return events.stream()
                 .filter(event -> event.get("node").equals(node))
-                .map(event -> (event.get("incarnation") + " " + event.get("state") + " " + event.getOrDefault("cause", ""))
+                .map(event -> (event.get("incarnation") + " " + event.get("state") + " "
+                                + event.getOrDefault("cause", ""))
                         .strip())
                 .toList();
     }
@@ -56,7 +57,16 @@ class NodeJournalTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, self", "1, self", "255, self", "134, self", "137, signal", "143, signal", "3, out-of-memory", "85, runtime"})
+    @CsvSource({
+        "0, self",
+        "1, self",
+        "255, self",
+        "134, self",
+        "137, signal",
+        "143, signal",
+        "3, out-of-memory",
+        "85, runtime"
+    })
     void classifiesAnUnexpectedExitOnce(int status, String cause) {
         cluster.exit(2, status);
         journal.poll();
@@ -75,7 +85,8 @@ class NodeJournalTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 60, false, registration-timeout", "2, 59, false, self", "2, 60, true, self", "101, 60, false, self"})
+    @CsvSource({"2, 60, false, registration-timeout", "2, 59, false, self", "2, 60, true, self", "101, 60, false, self"
+    })
     void onlyABrokerThatNeverServedCanTimeOutOnRegistration(int node, int seconds, boolean served, String cause) {
         cluster.node(node).kill();
         cluster.node(node).start();

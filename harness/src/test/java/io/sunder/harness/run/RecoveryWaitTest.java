@@ -80,7 +80,8 @@ class RecoveryWaitTest {
 
     @Test
     void restartsANodeThatHasExitedOnce() throws InterruptedException {
-        RecoveryReport report = await(second -> sample(NodeStatus.SERVING, Map.of(3, NodeStatus.EXITED), List.of(1, 2), 0));
+        RecoveryReport report =
+                await(second -> sample(NodeStatus.SERVING, Map.of(3, NodeStatus.EXITED), List.of(1, 2), 0));
 
         assertThat(restarts).containsExactly(3);
         assertThat(report.nodes()).containsEntry(3, NodeStatus.EXITED);

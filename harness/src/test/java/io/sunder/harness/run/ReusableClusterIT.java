@@ -57,7 +57,8 @@ class ReusableClusterIT {
             CheckedHistory after = cluster.execute(
                     on("second"), RunDirectory.create(store, "second", Instant.now()), new UntilServed());
             assertEquals(Outcome.VALID, after.verdict().outcome());
-            assertThat(after.history().cluster().replicas().elections("second-0")).anyMatch(leader -> leader.epoch() == 0);
+            assertThat(after.history().cluster().replicas().elections("second-0"))
+                    .anyMatch(leader -> leader.epoch() == 0);
             await().atMost(TIMEOUT).until(() -> !Files.exists(data.resolve("first-0")));
         }
     }

@@ -37,7 +37,11 @@ class RunHeaderTest {
     private HistoryHeader header(String yaml, Map<String, Map<String, String>> topicConfigurations) {
         Scenario scenario = ScenarioFile.parse("s.yaml", "name: s\n" + yaml);
         RunDirectory directory = RunDirectory.create(store, "s", Instant.EPOCH);
-        return RunHeader.of(scenario, directory, new RunHeader.EffectiveSettings(topicConfigurations, internalTopics, keepsEligibleLeaders, externalClients));
+        return RunHeader.of(
+                scenario,
+                directory,
+                new RunHeader.EffectiveSettings(
+                        topicConfigurations, internalTopics, keepsEligibleLeaders, externalClients));
     }
 
     @Test
@@ -127,8 +131,12 @@ class RunHeaderTest {
     @Test
     void aClockThatIsFarAheadMakesTheDefaultRetentionEffective() {
         String skew = "faults: [{at: 1s, clock-skew: {nodes: 1, by: %s}}]";
-        assertEquals(RecordRetention.UNLIMITED, header(skew.formatted("10m")).contract().retention());
-        assertEquals(RecordRetention.LIMITED, header(skew.formatted("12000m")).contract().retention());
+        assertEquals(
+                RecordRetention.UNLIMITED,
+                header(skew.formatted("10m")).contract().retention());
+        assertEquals(
+                RecordRetention.LIMITED,
+                header(skew.formatted("12000m")).contract().retention());
     }
 
     @Test

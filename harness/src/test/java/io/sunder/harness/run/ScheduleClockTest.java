@@ -11,9 +11,11 @@ class ScheduleClockTest {
     private static List<Long> start(String firstFaultAt, long firstAckSeconds) throws InterruptedException {
         VirtualClock clock = new VirtualClock(now -> {});
         ScheduleClock schedule = new ScheduleClock(clock::elapsed, clock);
-        String scenario = "{name: s, faults: [{at: 9s, pause: 2, for: 1s}, {at: " + firstFaultAt + ", pause: 1, for: 1s}]}";
+        String scenario =
+                "{name: s, faults: [{at: 9s, pause: 2, for: 1s}, {at: " + firstFaultAt + ", pause: 1, for: 1s}]}";
         schedule.awaitFirstAcknowledgement(
-                ScenarioFile.parse("s", scenario).faults(), () -> clock.elapsed().toSeconds() >= firstAckSeconds);
+                ScenarioFile.parse("s", scenario).faults(),
+                () -> clock.elapsed().toSeconds() >= firstAckSeconds);
         return List.of(clock.elapsed().toSeconds(), schedule.elapsed().toSeconds());
     }
 

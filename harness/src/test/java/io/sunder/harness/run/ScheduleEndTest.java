@@ -25,21 +25,25 @@ class ScheduleEndTest {
 
     @Test
     void continuesWhileAFaultIsPendingOrAcknowledgementsAreMissing() {
-        assertThat(ScheduleEnd.isOver(LIMITS, ofSeconds(59), Optional.empty(), 100)).isFalse();
+        assertThat(ScheduleEnd.isOver(LIMITS, ofSeconds(59), Optional.empty(), 100))
+                .isFalse();
         assertThat(ScheduleEnd.isOver(LIMITS, ofSeconds(59), HEALED_AT_10, 99)).isFalse();
     }
 
     @Test
     void neverExceedsTheTimeLimit() {
-        assertThat(ScheduleEnd.isOver(LIMITS, ofSeconds(60), Optional.empty(), 0)).isTrue();
-        assertThat(ScheduleEnd.isOver(LIMITS, ofSeconds(60), Optional.of(ofSeconds(59)), 100)).isTrue();
+        assertThat(ScheduleEnd.isOver(LIMITS, ofSeconds(60), Optional.empty(), 0))
+                .isTrue();
+        assertThat(ScheduleEnd.isOver(LIMITS, ofSeconds(60), Optional.of(ofSeconds(59)), 100))
+                .isTrue();
     }
 
     @Test
     void runsToTheTimeLimitByDefault() {
         Limits limits = ScenarioFile.parse("s", "{name: s, time-limit: 60s}").limits();
 
-        assertThat(ScheduleEnd.isOver(limits, ofSeconds(59), HEALED_AT_10, 1000)).isFalse();
+        assertThat(ScheduleEnd.isOver(limits, ofSeconds(59), HEALED_AT_10, 1000))
+                .isFalse();
     }
 
     @Test

@@ -49,9 +49,7 @@ class DefectScenariosTest {
     @Test
     void everyDefectNamesAKnownAnomaly() throws IOException {
         for (PlantedDefect defect : catalogue().defects()) {
-            assertTrue(
-                    AnomalyKind.named(defect.anomaly()).isPresent(),
-                    defect.id());
+            assertTrue(AnomalyKind.named(defect.anomaly()).isPresent(), defect.id());
         }
     }
 

@@ -62,7 +62,15 @@ class ReproductionTest {
     @Test
     void aReplayThatTestedNothingIsNotAMiss() throws InterruptedException {
         TrialResult vacuous = new TrialResult(
-                VALID.key(), Status.UNKNOWN, Status.VALID, Map.of(), new Liveness(0, true, false), "", 0, "", List.of());
+                VALID.key(),
+                Status.UNKNOWN,
+                Status.VALID,
+                Map.of(),
+                new Liveness(0, true, false),
+                "",
+                0,
+                "",
+                List.of());
         Reproduction reproduction =
                 replay(new Reproduction(Outcome.INVALID, List.of(AnomalyKind.LOST_WRITE), false), LOST, vacuous);
         assertTrue(reproduction.summary().startsWith("reproduced lost-write: 1 of 1"), reproduction.summary());

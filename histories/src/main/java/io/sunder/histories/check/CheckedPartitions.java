@@ -42,14 +42,12 @@ public record CheckedPartitions(List<Findings> findings, List<String> crashes, L
     static CheckedPartitions of(HistoryIndex history, Checkers.Result checked, IntPredicate partitions) {
         List<PartitionSummary> summaries = IntStream.range(0, history.partitionCount())
                 .filter(partitions)
-                .mapToObj(partition ->
-                        summary(history, partition))
+                .mapToObj(partition -> summary(history, partition))
                 .toList();
         return new CheckedPartitions(checked.report().findings(history), checked.crashes(), summaries);
     }
 
-    private static PartitionSummary summary(
-            HistoryIndex history, int partition) {
+    private static PartitionSummary summary(HistoryIndex history, int partition) {
         return new PartitionSummary(
                 partition,
                 history.partition(partition).name(),
@@ -59,8 +57,7 @@ public record CheckedPartitions(List<Findings> findings, List<String> crashes, L
                 Optional.of(history.partition(partition).windows())
                         .filter(SendWindows::attempted)
                         .map(windows -> windows.availability(
-                                history.unavailableLimitMs(),
-                                history.faults().harnessPauses())));
+                                history.unavailableLimitMs(), history.faults().harnessPauses())));
     }
 
     /** Merges the results for disjoint sets of partitions, in the order that a single {@link Report} would have. */

@@ -53,9 +53,9 @@ final class Checkers {
             new PartitionChecker("lost writes", LostWrites::check),
             new PartitionChecker("transactions of unknown outcome", UnknownOutcomes::check),
             new PartitionChecker("replaced reads", VanishedReads::checkReplaced),
-new PartitionChecker("offset conflicts", OffsetConflicts::check),
-new PartitionChecker("lost copies", LostWrites::checkDuplicated),
-new PartitionChecker("vanished reads", VanishedReads::check),
+            new PartitionChecker("offset conflicts", OffsetConflicts::check),
+            new PartitionChecker("lost copies", LostWrites::checkDuplicated),
+            new PartitionChecker("vanished reads", VanishedReads::check),
             new PartitionChecker("dirty reads", DirtyReads::check),
             new PartitionChecker("poll order", PollOrder::check),
             new PartitionChecker("groups", GroupOrder::check),
@@ -63,9 +63,9 @@ new PartitionChecker("vanished reads", VanishedReads::check),
             new PartitionChecker("hanging transactions", HangingTransactions::check),
             new PartitionChecker("send order", SendOrder::check),
             new PartitionChecker("end offsets", EndOffsetOrder::check),
-new PartitionChecker("last stable offsets", UnstableEndOffsets::check),
-new PartitionChecker("the minimum ISR", MinIsrCommits::check),
-new PartitionChecker("ISR members", IsrMembers::check),
+            new PartitionChecker("last stable offsets", UnstableEndOffsets::check),
+            new PartitionChecker("the minimum ISR", MinIsrCommits::check),
+            new PartitionChecker("ISR members", IsrMembers::check),
             new PartitionChecker("replica high watermarks", ReplicaRegressions::highWatermarks),
             new PartitionChecker("replica truncations", ReplicaRegressions::truncations),
             new PartitionChecker("replica agreement", ReplicaAgreement::check),
@@ -97,8 +97,7 @@ new PartitionChecker("ISR members", IsrMembers::check),
      *     none
      */
     static Result run(HistoryIndex history, Supplier<Report> reports, IntPredicate partitions, boolean transactions) {
-        PartitionCheck.Scope scope =
-                new PartitionCheck.Scope(history, reports);
+        PartitionCheck.Scope scope = new PartitionCheck.Scope(history, reports);
         List<ReportedRecords> reportedRecords = IntStream.range(0, history.partitionCount())
                 .mapToObj(partition -> new ReportedRecords())
                 .toList();

@@ -49,7 +49,6 @@ public final class HistoryCheck {
         }
     }
 
-
     private static final int MAX_LISTED = 10;
 
     private HistoryCheck() {}
@@ -159,8 +158,6 @@ public final class HistoryCheck {
                 warnings(history));
         return ClusterHealth.check(history).addTo(verdict);
     }
-
-
 
     private static List<String> warnings(HistoryIndex history) {
         List<String> warnings = new ArrayList<>(history.summary().warnings());

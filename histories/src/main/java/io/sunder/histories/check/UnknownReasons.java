@@ -42,7 +42,9 @@ final class UnknownReasons {
                 .truncation()
                 .ifPresent(reason -> unknown.add(Kind.HISTORY_TRUNCATED, "the history is truncated: " + reason));
         history.faults().clientProblems().forEach(problem -> unknown.add(Kind.CLIENT_FAILED, problem));
-        history.faults().alarms().forEach(alarm -> unknown.add(Kind.VERIFIER_ALARM, "the tool reported a problem in " + alarm));
+        history.faults()
+                .alarms()
+                .forEach(alarm -> unknown.add(Kind.VERIFIER_ALARM, "the tool reported a problem in " + alarm));
         unknown.traffic();
         unknown.faults();
         if (history.header().map(header -> header.expectations().finalRead()).orElse(false)) {
@@ -92,7 +94,9 @@ final class UnknownReasons {
 
     /** Reports the stalls that are not violations. The run's own list is less specific, so it is only a fallback. */
     private void stalls(CheckedPartitions checked) {
-        List<Stall> stalls = checked.partitions().stream().flatMap(partition -> partition.stalls().stream()).toList();
+        List<Stall> stalls = checked.partitions().stream()
+                .flatMap(partition -> partition.stalls().stream())
+                .toList();
         stalls.stream()
                 .filter(stall -> !stall.isViolation())
                 .limit(MAX_LISTED)
@@ -170,8 +174,13 @@ final class UnknownReasons {
     private void undecided(List<Findings> findings) {
         for (Findings found : findings) {
             if (found.anomalyClass() == AnomalyClass.UNDECIDED) {
-                String missing = found.examples().stream().flatMap(example -> example.clause().stream()).findFirst().orElse("evidence is missing");
-                add(Kind.UNDECIDED_ANOMALY, found.count() + " " + found.kind().json() + " cannot be decided: " + missing);
+                String missing = found.examples().stream()
+                        .flatMap(example -> example.clause().stream())
+                        .findFirst()
+                        .orElse("evidence is missing");
+                add(
+                        Kind.UNDECIDED_ANOMALY,
+                        found.count() + " " + found.kind().json() + " cannot be decided: " + missing);
             }
         }
     }

@@ -107,8 +107,7 @@ final class ChaosWorkload extends ClientLog {
                 case "err", "time" -> ended(EventType.INFO, arguments);
                 case "log" -> log(arguments);
                 case "event" -> sink -> sink.fault(String.join(" ", arguments), "");
-                case "violation" ->
-                    sink -> sink.alarm("violation " + String.join(" ", arguments));
+                case "violation" -> sink -> sink.alarm("violation " + String.join(" ", arguments));
                 default ->
                     throw new MalformedEventException("has the unknown action '" + action + "': only logs of the"
                             + " workloads reads_writes, rw_subscribe and tx_subscribe can be imported");

@@ -33,7 +33,8 @@ import tools.jackson.databind.node.ObjectNode;
  * imply, and the header and each event without records have a line of their own.
  */
 final class CsvExport implements Rows.Handler {
-    private static final ObjectReader TREES = Rows.MAPPER.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectReader TREES =
+            Rows.MAPPER.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private final RowWriter out;
     private final PartitionIds partitions = new PartitionIds();
@@ -139,11 +140,13 @@ final class CsvExport implements Rows.Handler {
     }
 
     private long offsetOf(int send, int partition, long value) {
-        boolean inOrder = send < event.sends() && event.sendPartition(send) == partition && event.sendValue(send) == value;
+        boolean inOrder =
+                send < event.sends() && event.sendPartition(send) == partition && event.sendValue(send) == value;
         return inOrder ? event.sendOffset(send) : event.offsetOfSent(partition, value);
     }
 
-    private CsvRow row(String direction, int partition, long offset, long value, OpenOperation operation, boolean completed) {
+    private CsvRow row(
+            String direction, int partition, long offset, long value, OpenOperation operation, boolean completed) {
         return new CsvRow(
                 direction,
                 partitions.name(partition),

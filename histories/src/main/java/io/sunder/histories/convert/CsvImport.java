@@ -88,13 +88,17 @@ final class CsvImport extends ImportFormat {
                 case CsvRow.SEND, CsvRow.READ -> {
                     // Building the events here reports an invalid number with its line.
                     CsvRow.invocation(List.of(row));
-                    if (CsvRow.completion(List.of(row)).isEmpty() && row.operation().equals(CsvRow.READ)) {
+                    if (CsvRow.completion(List.of(row)).isEmpty()
+                            && row.operation().equals(CsvRow.READ)) {
                         throw new MalformedEventException("a read must have a complete-index");
                     }
-                    operations.computeIfAbsent(row.invokeEvent(), event -> new ArrayList<>(1)).add(row);
+                    operations
+                            .computeIfAbsent(row.invokeEvent(), event -> new ArrayList<>(1))
+                            .add(row);
                 }
-                default -> throw new MalformedEventException("operation must be send, read, event or header, found '"
-                        + ImportFormats.excerpt(row.operation()) + "'");
+                default ->
+                    throw new MalformedEventException("operation must be send, read, event or header, found '"
+                            + ImportFormats.excerpt(row.operation()) + "'");
             }
         }
 
@@ -160,7 +164,8 @@ final class CsvImport extends ImportFormat {
         private HistoryImport.Result writeRecords(HistorySource source, ObjectNode contractOverrides, RowWriter out) {
             ImportNotes notes = new ImportNotes();
             notes.note("the file has no column details, so it lacks the contract, assignments, end offsets and faults");
-            boolean assignedOnce = contractOverrides.path("assignment").asString("").equals("assign");
+            boolean assignedOnce =
+                    contractOverrides.path("assignment").asString("").equals("assign");
             Set<Long> reassigned = assignedOnce ? Set.of() : pollsAfterPossibleAssignment();
             if (!reassigned.isEmpty()) {
                 notes.warn(
@@ -169,7 +174,9 @@ final class CsvImport extends ImportFormat {
                                 + " assignment; if there was none, import with --contract assignment=assign");
             }
             ObjectNode written = ImportedEvents.header("csv", List.of(source), contractOverrides);
-            if (operations.values().stream().flatMap(List::stream).noneMatch(row -> row.operation().equals(CsvRow.SEND))) {
+            if (operations.values().stream()
+                    .flatMap(List::stream)
+                    .noneMatch(row -> row.operation().equals(CsvRow.SEND))) {
                 written.withObject("expect").put("sends", false);
             }
             out.row(written);
@@ -196,12 +203,13 @@ final class CsvImport extends ImportFormat {
             Set<Long> invocations = new HashSet<>();
             List<CsvRow> reads = operations.values().stream()
                     .flatMap(List::stream)
-                    .filter(row -> row.operation().equals(CsvRow.READ) && !row.offset().isEmpty())
+                    .filter(row ->
+                            row.operation().equals(CsvRow.READ) && !row.offset().isEmpty())
                     .sorted(Comparator.comparingLong(row -> Long.parseLong(row.invokeEvent())))
                     .toList();
             Map<String, NavigableSet<Long>> offsets = new HashMap<>();
-            reads.forEach(row ->
-                    offsets.computeIfAbsent(row.partition(), name -> new TreeSet<>()).add(Long.parseLong(row.offset())));
+            reads.forEach(row -> offsets.computeIfAbsent(row.partition(), name -> new TreeSet<>())
+                    .add(Long.parseLong(row.offset())));
             Map<List<String>, CsvRow> positions = new HashMap<>();
             for (CsvRow row : reads) {
                 CsvRow previous = positions.put(List.of(row.process(), row.partition()), row);

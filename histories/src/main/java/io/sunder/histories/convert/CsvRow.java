@@ -58,7 +58,18 @@ record CsvRow(
 
     CsvRow withDetails(String json) {
         return new CsvRow(
-                operation, partition, offset, value, outcome, process, f, invokeEvent, completeEvent, invokeNanos, completeNanos, json);
+                operation,
+                partition,
+                offset,
+                value,
+                outcome,
+                process,
+                f,
+                invokeEvent,
+                completeEvent,
+                invokeNanos,
+                completeNanos,
+                json);
     }
 
     /** Returns the number of lines that the row occupies. */
@@ -68,7 +79,19 @@ record CsvRow(
 
     /** Returns the line, with its newline. */
     String text() {
-        return Stream.of(operation, partition, offset, value, outcome, process, f, invokeEvent, completeEvent, invokeNanos, completeNanos, details)
+        return Stream.of(
+                        operation,
+                        partition,
+                        offset,
+                        value,
+                        outcome,
+                        process,
+                        f,
+                        invokeEvent,
+                        completeEvent,
+                        invokeNanos,
+                        completeNanos,
+                        details)
                 .map(CsvRow::quoted)
                 .collect(Collectors.joining(",", "", "\n"));
     }
@@ -88,12 +111,24 @@ record CsvRow(
             return Optional.empty();
         }
         if (fields.size() != REQUIRED_COLUMNS && fields.size() != REQUIRED_COLUMNS + 1) {
-            throw new MalformedEventException("expected the columns " + COLUMNS + ",details; found " + fields.size() + " column(s)");
+            throw new MalformedEventException(
+                    "expected the columns " + COLUMNS + ",details; found " + fields.size() + " column(s)");
         }
         fields.add("");
         Iterator<String> next = fields.iterator();
         return Optional.of(new CsvRow(
-                next.next(), next.next(), next.next(), next.next(), next.next(), next.next(), next.next(), next.next(), next.next(), next.next(), next.next(), next.next()));
+                next.next(),
+                next.next(),
+                next.next(),
+                next.next(),
+                next.next(),
+                next.next(),
+                next.next(),
+                next.next(),
+                next.next(),
+                next.next(),
+                next.next(),
+                next.next()));
     }
 
     /** Returns the fields of the next line, or none at the end of the file. */
@@ -185,7 +220,8 @@ record CsvRow(
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw new MalformedEventException(description + " must be an integer, found '" + ImportFormats.excerpt(text) + "'");
+            throw new MalformedEventException(
+                    description + " must be an integer, found '" + ImportFormats.excerpt(text) + "'");
         }
     }
 }

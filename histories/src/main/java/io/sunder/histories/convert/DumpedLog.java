@@ -23,7 +23,8 @@ final class DumpedLog extends ClientLog {
     private static final String DUMPING = "Dumping ";
     private static final Pattern SEGMENT =
             Pattern.compile("Dumping (.*[/\\\\])?(.+-\\d+)(?:\\.[^/\\\\]*)?[/\\\\]\\d+\\.log");
-    private static final Pattern OTHER_FILE = Pattern.compile("Dumping .*(?:\\d{20}\\.(?!log$)[\\w.]+|checkpoint|metadata)");
+    private static final Pattern OTHER_FILE =
+            Pattern.compile("Dumping .*(?:\\d{20}\\.(?!log$)[\\w.]+|checkpoint|metadata)");
     private static final Pattern START = Pattern.compile("(?:Log s|S)tarting offset: (\\d+)");
     private static final Pattern BATCH = Pattern.compile("baseOffset: (?<first>\\d+) lastOffset: (?<last>\\d+)"
             + " count: (?<count>\\d+) .*?producerId: (?<producer>-?\\d+) .*?partitionLeaderEpoch: (?<epoch>-?\\d+)"

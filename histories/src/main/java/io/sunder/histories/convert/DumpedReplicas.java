@@ -38,7 +38,8 @@ final class DumpedReplicas {
 
     private static boolean hasChecksums(DumpedReplica log) {
         return log.records().stream()
-                .anyMatch(record -> record.content() == Content.CHECKSUM || record.content() == Content.MARKER_CHECKSUM);
+                .anyMatch(
+                        record -> record.content() == Content.CHECKSUM || record.content() == Content.MARKER_CHECKSUM);
     }
 
     /**

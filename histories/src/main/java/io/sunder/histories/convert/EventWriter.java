@@ -100,7 +100,12 @@ final class EventWriter implements ImportListener {
             return;
         }
         if (outcome != EventType.FAIL && index.isAborted(ended.partition, ended.value)) {
-            out.event(ended.process, EventType.FAIL, "send", ImportedEvents.send(ended.partition, ended.value), error(ABORTED));
+            out.event(
+                    ended.process,
+                    EventType.FAIL,
+                    "send",
+                    ImportedEvents.send(ended.partition, ended.value),
+                    error(ABORTED));
             return;
         }
         ArrayNode operations = outcome == EventType.OK

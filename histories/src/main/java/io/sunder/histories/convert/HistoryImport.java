@@ -46,7 +46,11 @@ public final class HistoryImport {
      * @param readBack lists of values that were read, one per line; together they are a complete read
      * @param partialReadBack lists of values that were read, which may lack values that exist
      */
-    public record Sources(List<HistorySource> files, List<HistorySource> acknowledged, List<HistorySource> readBack, List<HistorySource> partialReadBack) {
+    public record Sources(
+            List<HistorySource> files,
+            List<HistorySource> acknowledged,
+            List<HistorySource> readBack,
+            List<HistorySource> partialReadBack) {
         public Sources {
             files = List.copyOf(files);
             acknowledged = List.copyOf(acknowledged);
@@ -133,7 +137,8 @@ public final class HistoryImport {
             throw source.error(1, "is not a plain list, but " + known.description());
         });
         if (format == ValueList.ACKNOWLEDGED && firstLines.stream().allMatch(ToolNotices::matches)) {
-            throw source.error(0, "contains no acknowledged value, so there is nothing to check; expected one value per line");
+            throw source.error(
+                    0, "contains no acknowledged value, so there is nothing to check; expected one value per line");
         }
         return new Log(source, format, firstLines);
     }

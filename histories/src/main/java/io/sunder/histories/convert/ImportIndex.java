@@ -92,7 +92,8 @@ final class ImportIndex implements ImportListener {
         }
         boolean otherName = omitsTopic && !topics.isEmpty() && !topics.contains(topic);
         return otherName || (omitsValues && !keepsOffsets)
-                ? Optional.of(new ImportIndex(compacted, otherName ? topics.iterator().next() : topic, omitsValues))
+                ? Optional.of(
+                        new ImportIndex(compacted, otherName ? topics.iterator().next() : topic, omitsValues))
                 : Optional.empty();
     }
 
@@ -105,7 +106,8 @@ final class ImportIndex implements ImportListener {
                 omitsValues = true;
                 notes.warn(
                         ImportNotes.Warning.DUMPED_VALUES_NOT_COMPARED,
-                        "the dump of " + partition + " does not show values as the clients log them, so only its offsets"
+                        "the dump of " + partition
+                                + " does not show values as the clients log them, so only its offsets"
                                 + " are compared with theirs");
                 return;
             }
@@ -197,7 +199,9 @@ final class ImportIndex implements ImportListener {
 
     /** Returns the partition for a value of a plain list: the one in which it was observed, or else the first. */
     String partitionOf(String value) {
-        return observed.partitionsWith(value).findFirst().orElseGet(() -> partitions().get(0));
+        return observed.partitionsWith(value)
+                .findFirst()
+                .orElseGet(() -> partitions().get(0));
     }
 
     /** Returns the partition of a failed send: the one from which it was read, or else the topic's first partition. */

@@ -40,7 +40,8 @@ final class ImportNotes {
         if (alarms.size() == MAX_ALARMS) {
             omittedAlarms++;
         } else {
-            alarms.add(file + ": " + (text.length() > MAX_ALARM_LENGTH ? text.substring(0, MAX_ALARM_LENGTH) + "..." : text));
+            alarms.add(file + ": "
+                    + (text.length() > MAX_ALARM_LENGTH ? text.substring(0, MAX_ALARM_LENGTH) + "..." : text));
         }
     }
 
@@ -67,7 +68,8 @@ final class ImportNotes {
     /** Returns all messages for the user. */
     List<String> messages() {
         List<String> messages = new ArrayList<>();
-        alarms().forEach(alarm -> messages.add("the tool itself reported a problem, so the history cannot be valid: " + alarm));
+        alarms().forEach(alarm ->
+                messages.add("the tool itself reported a problem, so the history cannot be valid: " + alarm));
         warnings.values().forEach(warning -> messages.add("warning: " + warning));
         notes.forEach((note, count) -> messages.add(count > 1 ? count + " times: " + note : note));
         return messages;

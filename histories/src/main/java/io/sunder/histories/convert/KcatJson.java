@@ -38,11 +38,10 @@ final class KcatJson extends ClientLog {
             String partition = line.topicPartition();
             String value = line.value("payload", offset);
             long nanos = line.hasNumber("ts") ? line.number("ts") * Entry.NANOS_PER_MS : Entry.UNTIMED;
-            return Entry.read(
-                    Math.max(nanos, Entry.UNTIMED), name(), sink -> {
-                        sink.recordKey(partition, offset, line.recordKey());
-                        polls.read(sink, partition, offset, value);
-                    });
+            return Entry.read(Math.max(nanos, Entry.UNTIMED), name(), sink -> {
+                sink.recordKey(partition, offset, line.recordKey());
+                polls.read(sink, partition, offset, value);
+            });
         });
     }
 }

@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
  * as the value. Records with other names come from other producers. There is one topic, which most lines omit.
  */
 final class KgoVerifier extends ClientLog {
-    private static final Pattern LINE = Pattern.compile("time=\"([^\"]+)\" level=(\\w+) msg=(?:\"(.*)\"|(\\S+))(?: .*)?");
+    private static final Pattern LINE =
+            Pattern.compile("time=\"([^\"]+)\" level=(\\w+) msg=(?:\"(.*)\"|(\\S+))(?: .*)?");
     private static final Pattern WRITING = Pattern.compile("Writing partition (\\d+) at (\\d+)");
     private static final Pattern WROTE = Pattern.compile("Wrote partition (\\d+) at (\\d+)");
     private static final Pattern ELSEWHERE =
@@ -32,8 +33,8 @@ final class KgoVerifier extends ClientLog {
     private static final Pattern BAD_READ =
             Pattern.compile("Bad read at offset (\\d+) on partition .*/(\\d+)\\. +Expect '(.*?)', found '(.*)'.*");
     /** The checks that the tool logs below the level fatal: those of older versions, its counter, and its client's. */
-    private static final Pattern ALARM = Pattern.compile("(?:Bad read|Out of order) .*|.* lost records; .*"
-            + "|Validator status: .*\"invalid_reads\\\\?\":[1-9].*");
+    private static final Pattern ALARM = Pattern.compile(
+            "(?:Bad read|Out of order) .*|.* lost records; .*" + "|Validator status: .*\"invalid_reads\\\\?\":[1-9].*");
 
     private static final Set<String> FATAL_LEVELS = Set.of("fatal", "panic");
     private static final String CONSUMER = "consumer";
@@ -105,8 +106,9 @@ final class KgoVerifier extends ClientLog {
             String offset = bad.group(1);
             String partition = bad.group(2);
             unnamed.remove(partition + "@" + offset);
-            Optional<Entry> read =
-                    lastRead.equals(partition + "@" + offset) ? Optional.empty() : read(partition, offset, bad.group(4));
+            Optional<Entry> read = lastRead.equals(partition + "@" + offset)
+                    ? Optional.empty()
+                    : read(partition, offset, bad.group(4));
             return Entry.of(nanos, sink -> {
                 read.ifPresent(content -> content.report().accept(sink));
                 sink.expected(topicPartition(partition), Long.parseLong(offset), offset);

@@ -78,7 +78,8 @@ final class MergedLogs {
     /** Writes the history. {@code contractOverrides} takes precedence over contract fields derived from the logs. */
     static HistoryImport.Result run(List<Log> logs, ObjectNode contractOverrides, RowWriter out) throws IOException {
         Contract contract = ContractJson.read(contractOverrides, Contract.strictest());
-        return new MergedLogs(logs, contract.cleanupPolicy() != Contract.CleanupPolicy.DELETE, out).run(contractOverrides);
+        return new MergedLogs(logs, contract.cleanupPolicy() != Contract.CleanupPolicy.DELETE, out)
+                .run(contractOverrides);
     }
 
     private HistoryImport.Result run(ObjectNode contractOverrides) throws IOException {
@@ -143,7 +144,8 @@ final class MergedLogs {
                 index.note(log.source().name() + ": " + open.skippedLines()
                         + " line(s) are not about records and were skipped");
             }
-            open.compressionProblem().ifPresent(problem -> index.note(log.source().name() + ": " + problem));
+            open.compressionProblem()
+                    .ifPresent(problem -> index.note(log.source().name() + ": " + problem));
             if (open.isTruncated()) {
                 index.note(log.source().name() + ": the last line is truncated and was ignored");
             }
@@ -210,7 +212,8 @@ final class MergedLogs {
         if (lists.isEmpty()) {
             return;
         }
-        ReadBackEvents events = new ReadBackEvents(index, out, lists.stream().anyMatch(list -> list.format() == ValueList.READ));
+        ReadBackEvents events =
+                new ReadBackEvents(index, out, lists.stream().anyMatch(list -> list.format() == ValueList.READ));
         for (Log list : lists) {
             events.startList();
             list.report(events);

@@ -53,8 +53,8 @@ final class ReadBackEvents implements ImportListener {
     }
 
     private void declareComplete(EventType type) {
-        declaringProcess.ifPresent(declaring ->
-                out.event(declaring, type, OperationKind.READ_COMPLETE.json(), ImportedEvents.strings(index.partitions())));
+        declaringProcess.ifPresent(declaring -> out.event(
+                declaring, type, OperationKind.READ_COMPLETE.json(), ImportedEvents.strings(index.partitions())));
     }
 
     private void poll() {

@@ -95,8 +95,11 @@ final class UnloggedSends implements ImportListener {
     public void listedAsRead(String consumer, String value) {
         listedReads
                 .next(value)
-                .ifPresent(match ->
-                        observed(match.partition(), NO_OFFSET, match.value(), index.sends().omitsSendsInFlight()));
+                .ifPresent(match -> observed(
+                        match.partition(),
+                        NO_OFFSET,
+                        match.value(),
+                        index.sends().omitsSendsInFlight()));
     }
 
     /**
@@ -130,7 +133,8 @@ final class UnloggedSends implements ImportListener {
         expectedOffsets.forEach((record, offset) -> {
             if (claim(record.partition(), record.value())) {
                 long process = invoke(record.partition(), record.value(), "");
-                out.event(process, EventType.OK, "send", ImportedEvents.sent(record.partition(), offset, record.value()));
+                out.event(
+                        process, EventType.OK, "send", ImportedEvents.sent(record.partition(), offset, record.value()));
             }
         });
         long before = out.count();

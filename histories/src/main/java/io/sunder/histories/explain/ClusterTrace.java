@@ -27,7 +27,8 @@ final class ClusterTrace implements HistoryVisitor {
     @Override
     public void nemesis(Event event) {
         event.value()
-                .filter(value -> List.of("begin", "end").contains(value.path("phase").asString("")))
+                .filter(value ->
+                        List.of("begin", "end").contains(value.path("phase").asString("")))
                 .ifPresent(value -> add(
                         event,
                         Kind.FAULT,
@@ -40,7 +41,10 @@ final class ClusterTrace implements HistoryVisitor {
         event.value().ifPresent(value -> {
             if (event.f().equals("node")) {
                 String cause = value.has("cause") ? " (" + value.path("cause").asString("") + ")" : "";
-                add(event, Kind.CLUSTER, "node " + value.path("node") + " " + value.path("state").asString("") + cause);
+                add(
+                        event,
+                        Kind.CLUSTER,
+                        "node " + value.path("node") + " " + value.path("state").asString("") + cause);
             } else if (event.f().equals(RecoveryReport.F)) {
                 add(event, Kind.CLUSTER, "the wait for recovery ends");
             }

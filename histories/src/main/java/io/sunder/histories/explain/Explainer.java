@@ -52,11 +52,13 @@ public final class Explainer {
 
     /** Explains the findings about nodes and progress that refer to an event, if there are any. */
     private static Optional<Explanation> withoutRecord(Path file, HistoryIndex historyIndex, long event) {
-        Verdict verdict = HistoryCheck.examine(file, historyIndex, finding -> false).verdict();
+        Verdict verdict =
+                HistoryCheck.examine(file, historyIndex, finding -> false).verdict();
         List<Finding> findings = verdict.findings().stream()
                 .filter(found -> found.kind().concernsNode() || found.kind() == AnomalyKind.NO_PROGRESS)
                 .flatMap(found -> found.examples().stream()
-                        .filter(example -> example.events().contains(event) && example.offset().isEmpty())
+                        .filter(example -> example.events().contains(event)
+                                && example.offset().isEmpty())
                         .map(example -> new Finding(found.kind(), found.anomalyClass(), example)))
                 .toList();
         return findings.stream().findFirst().map(first -> {

@@ -30,7 +30,7 @@ final class RecordFinder {
         int partition = partition(partitionName);
         Records records = historyIndex.partition(partition).records();
         IntLinkedOpenHashSet rows = new IntLinkedOpenHashSet();
-records.rowsAt(offset).forEach(row -> rows.add(records.original(row)));
+        records.rowsAt(offset).forEach(row -> rows.add(records.original(row)));
         if (rows.isEmpty()) {
             throw new NoSuchRecordException("nothing was acknowledged or read at offset " + offset + " of "
                     + partitionName + "; " + nearest(records, offset));

@@ -129,7 +129,8 @@ final class RecordTimeline {
     }
 
     private String uncleanSuffix(long event) {
-        for (Election change : historyIndex.cluster().partition(subject.partitionName()).leaderChanges()) {
+        for (Election change :
+                historyIndex.cluster().partition(subject.partitionName()).leaderChanges()) {
             if (change.observedEvent() == event && change.unclean()) {
                 return ", elected from outside the ISR";
             }

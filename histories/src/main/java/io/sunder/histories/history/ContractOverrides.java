@@ -67,7 +67,8 @@ public final class ContractOverrides {
     /** Returns the fields with their values as text, in which an int and a long of one value are equal. */
     private Map<String, String> text() {
         Map<String, String> text = new LinkedHashMap<>();
-        fields.properties().forEach(field -> text.put(field.getKey(), field.getValue().asString("")));
+        fields.properties()
+                .forEach(field -> text.put(field.getKey(), field.getValue().asString("")));
         return text;
     }
 

@@ -33,7 +33,9 @@ public enum ExitCause {
 
     /** Returns the cause with this {@link #json()} name, or empty if there is none. */
     public static Optional<ExitCause> named(String json) {
-        return Arrays.stream(values()).filter(cause -> cause.json().equals(json)).findFirst();
+        return Arrays.stream(values())
+                .filter(cause -> cause.json().equals(json))
+                .findFirst();
     }
 
     /** Returns a clause about the node, for example {@code it ran out of memory}. */

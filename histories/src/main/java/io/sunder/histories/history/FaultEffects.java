@@ -186,7 +186,8 @@ public final class FaultEffects {
 
     /** Returns whether a partition effect applies to anything other than links between two nodes. */
     public boolean partitionsClients() {
-        return affected.getOrDefault(Effect.PARTITION, List.of()).stream().anyMatch(link -> !LINK.matcher(link).matches());
+        return affected.getOrDefault(Effect.PARTITION, List.of()).stream()
+                .anyMatch(link -> !LINK.matcher(link).matches());
     }
 
     /** Returns the ids of the nodes to which an effect applies. */

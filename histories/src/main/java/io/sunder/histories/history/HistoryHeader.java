@@ -272,7 +272,12 @@ public record HistoryHeader(
      * @param progress the limits on stalls and unavailability
      */
     public record Expectations(
-            long minAcknowledged, OptionalLong unavailableLimitMs, boolean finalRead, boolean sends, boolean complete, ProgressLimits progress) {
+            long minAcknowledged,
+            OptionalLong unavailableLimitMs,
+            boolean finalRead,
+            boolean sends,
+            boolean complete,
+            ProgressLimits progress) {
         public Expectations {
             if (minAcknowledged < 1) {
                 throw new IllegalArgumentException("min-acknowledged must be at least 1, got " + minAcknowledged);

@@ -221,7 +221,8 @@ public final class HistoryRecorder implements AutoCloseable {
 
     /** Records the invocation or completion of a producer's initialization of its transactional id. */
     public long initTransactions(EventType type, int process, String transactionalId, @Nullable String error) {
-        return append(error(startEvent(process, type, OperationKind.INIT_TRANSACTIONS).put(encoded(transactionalId)), error));
+        return append(
+                error(startEvent(process, type, OperationKind.INIT_TRANSACTIONS).put(encoded(transactionalId)), error));
     }
 
     /** Records the invocation or completion of a request for open transactions. Only an {@code OK} lists any. */

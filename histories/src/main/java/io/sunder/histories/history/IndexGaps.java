@@ -29,7 +29,8 @@ final class IndexGaps {
     Optional<String> warning() {
         return gaps == 0 || slice
                 ? Optional.empty()
-                : Optional.of("index has " + gaps + " gap(s): " + missing + " event(s) are missing, starting with event "
-                        + firstMissingEvent + "; the verdict covers only the events that are present");
+                : Optional.of(
+                        "index has " + gaps + " gap(s): " + missing + " event(s) are missing, starting with event "
+                                + firstMissingEvent + "; the verdict covers only the events that are present");
     }
 }

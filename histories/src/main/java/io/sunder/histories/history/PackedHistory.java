@@ -227,7 +227,8 @@ public final class PackedHistory {
                 entries.add(new TransactionEntry(outline.number(), outline.number(), ENTRY_TYPES[outline.integer()]));
             }
             logs.setTransactions(chosen.test(partitions.name(id)) ? entries : List.of());
-            logs.endLog(id, outline.number(), outline.number(), outline.number() != 0, outline.number(), event.records());
+            logs.endLog(
+                    id, outline.number(), outline.number(), outline.number() != 0, outline.number(), event.records());
         }
     }
 

@@ -81,7 +81,8 @@ public final class PolledRecords {
             line.put(',').putString("leader-epochs").put(':').put('{');
             for (Slot slot : used) {
                 if (!slot.epochs.isEmpty()) {
-                    slot.epochs.write(line.next().put(encoded.apply(slot.partition)).put(':'));
+                    slot.epochs.write(
+                            line.next().put(encoded.apply(slot.partition)).put(':'));
                 }
             }
             line.put('}');

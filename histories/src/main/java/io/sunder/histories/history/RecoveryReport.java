@@ -73,7 +73,10 @@ public record RecoveryReport(
                 return name + " (not in any broker's metadata)";
             }
             return name + " (leader " + (leader.isPresent() ? leader.getAsInt() : "none") + ", ISR "
-                    + replicas.stream().filter(ReplicaStatus::inSync).map(ReplicaStatus::node).toList() + " of "
+                    + replicas.stream()
+                            .filter(ReplicaStatus::inSync)
+                            .map(ReplicaStatus::node)
+                            .toList() + " of "
                     + replicas.stream().map(ReplicaStatus::node).toList() + ")";
         }
 

@@ -39,7 +39,13 @@ public final class ReplicaLogRead {
     /** Starts the log of a partition, with its start offset, high watermark and log end offset. */
     public ReplicaLogRead log(String partition, long start, long highWatermark, long end) {
         logs.add(new Log(
-                Objects.requireNonNull(partition), start, highWatermark, end, new LongPairs(), new LongPairs(), new ArrayList<>()));
+                Objects.requireNonNull(partition),
+                start,
+                highWatermark,
+                end,
+                new LongPairs(),
+                new LongPairs(),
+                new ArrayList<>()));
         return this;
     }
 

@@ -52,10 +52,14 @@ public enum AnomalyKind {
     G2_REALTIME("G2-realtime", "a G2 cycle that includes a real-time dependency"),
     HIGH_WATERMARK_REGRESSION("high-watermark-regression", "a replica's high watermark decreased without a restart"),
     COMMITTED_TRUNCATION("committed-truncation", "a replica lost records that were below its high watermark"),
-    REPLICA_DIVERGENCE("replica-divergence", "a replica's committed records differ from another replica's, or from what clients saw"),
+    REPLICA_DIVERGENCE(
+            "replica-divergence",
+            "a replica's committed records differ from another replica's, or from what clients saw"),
     INCOMPLETE_ISR_MEMBER("incomplete-isr-member", "a member of the ISR lacks committed records"),
-    ACK_BELOW_MIN_ISR("ack-below-min-isr", "a send with acks=all was acknowledged with fewer copies than min.insync.replicas"),
-    COMMIT_BELOW_MIN_ISR("commit-below-min-isr", "the high watermark passed a record with fewer copies than min.insync.replicas"),
+    ACK_BELOW_MIN_ISR(
+            "ack-below-min-isr", "a send with acks=all was acknowledged with fewer copies than min.insync.replicas"),
+    COMMIT_BELOW_MIN_ISR(
+            "commit-below-min-isr", "the high watermark passed a record with fewer copies than min.insync.replicas"),
     EPOCH_REGRESSION("epoch-regression", "the leader epochs in a replica's log decrease"),
     EPOCH_FORK("epoch-fork", "one leader epoch has two leaders"),
     NODE_EXIT("node-exit", "a node exited although Sunder did not terminate it"),

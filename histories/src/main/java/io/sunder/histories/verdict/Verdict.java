@@ -139,7 +139,7 @@ public record Verdict(
 
     /**
      * The periods in which a partition acknowledged no send. A window starts with an attempt, or with the previous
-     * acknowledgement if other sends are in flight, and ends with the next acknowledgement. 
+     * acknowledgement if other sends are in flight, and ends with the next acknowledgement.
      *
      * @param longestMs the length of the longest window in milliseconds, even if it is not listed
      * @param windows the windows longer than {@link Verdict#unavailableLimitMs()}, by time

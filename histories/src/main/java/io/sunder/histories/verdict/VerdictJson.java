@@ -40,7 +40,10 @@ public final class VerdictJson {
         verdict.claim().ifPresent(claim -> node.set("claim", ContractJson.write(claim)));
         verdict.topicContracts()
                 .forEach((topic, contract) -> node.withObjectProperty("topic-contracts")
-                        .set(topic, ContractOverrides.between(verdict.contract(), contract).toJson()));
+                        .set(
+                                topic,
+                                ContractOverrides.between(verdict.contract(), contract)
+                                        .toJson()));
         anomalies(node.putObject("anomalies"), verdict.findings());
         strings(node.putArray("unknown"), verdict.unknownMessages());
         if (!verdict.unknown().isEmpty()) {

@@ -106,7 +106,8 @@ public final class VerdictText {
         verdict.topicContracts().forEach((topic, contract) -> {
             if (!topic.startsWith("__")) {
                 line("  topic " + topic + " has its own contract: "
-                        + ContractOverrides.between(verdict.contract(), contract).describe());
+                        + ContractOverrides.between(verdict.contract(), contract)
+                                .describe());
             }
         });
     }
@@ -158,7 +159,8 @@ public final class VerdictText {
     /** Prints the distribution of the findings over partitions, faults and elections. */
     private void distribution(Findings found) {
         if (found.byPartition().size() > 1 || found.extents().isEmpty()) {
-            line((found.kind().concernsNode() ? "      by node: " : "      by partition: ") + counts(found.byPartition()));
+            line((found.kind().concernsNode() ? "      by node: " : "      by partition: ")
+                    + counts(found.byPartition()));
         }
         if (found.context().values().stream().anyMatch(count -> count < found.contextSampleSize())) {
             String of =

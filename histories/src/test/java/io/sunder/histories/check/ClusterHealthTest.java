@@ -88,35 +88,48 @@ class ClusterHealthTest {
         assertEquals("not-recovered", judge(leaderless));
         assertEquals(
                 "no-progress violation",
-                judge(leaderless.replace("\"partitions\":[", "\"partitions\":[{\"partition\":\"b\",\"recovered\":true},")));
+                judge(leaderless.replace(
+                        "\"partitions\":[", "\"partitions\":[{\"partition\":\"b\",\"recovered\":true},")));
     }
 
     @Test
     void findingsReachTheVerdictAndTheFilter() {
         Path file = HistoryText.write(directory, READ + STARTED + "node: 2 exited self\n" + STALLED);
-        HistoryCheck.CheckedHistory checked = HistoryCheck.examine(file, found -> found.kind() == AnomalyKind.NODE_EXIT);
+        HistoryCheck.CheckedHistory checked =
+                HistoryCheck.examine(file, found -> found.kind() == AnomalyKind.NODE_EXIT);
         assertEquals(Verdict.Outcome.INVALID, checked.verdict().outcome());
         assertEquals(1, checked.verdict().count(AnomalyKind.NODE_EXIT));
         assertEquals(1, checked.verdict().count(AnomalyKind.NO_PROGRESS));
-        assertEquals(List.of("node-2"), checked.matches().stream().map(found -> found.example().partition()).toList());
+        assertEquals(
+                List.of("node-2"),
+                checked.matches().stream()
+                        .map(found -> found.example().partition())
+                        .toList());
     }
 
     @Test
     void anUndecidedExitAndAProseNoteMakeTheVerdictUnknown() {
         assertUnknown(UnknownReason.Kind.NODE_EXITED, STARTED + "node: 2 exited signal\n");
-        assertUnknown(UnknownReason.Kind.NOT_RECOVERED, "nemesis: recovery recovery note broker-2 exited unexpectedly\n");
+        assertUnknown(
+                UnknownReason.Kind.NOT_RECOVERED, "nemesis: recovery recovery note broker-2 exited unexpectedly\n");
     }
 
     private void assertUnknown(UnknownReason.Kind kind, String events) {
         Verdict verdict = HistoryCheck.check(HistoryText.write(directory, READ + events));
         assertEquals(Verdict.Outcome.UNKNOWN, verdict.outcome());
-        assertEquals(1, verdict.unknown().stream().filter(reason -> reason.kind() == kind).count());
+        assertEquals(
+                1,
+                verdict.unknown().stream()
+                        .filter(reason -> reason.kind() == kind)
+                        .count());
     }
 
     private String judge(String history) {
         ClusterHealth health = ClusterHealth.check(HistoryIndex.of(HistoryText.write(directory, history)));
         List<String> results = new ArrayList<>();
-        health.findings().forEach(found -> results.add(found.kind().json() + " " + found.anomalyClass().json()));
+        health.findings()
+                .forEach(found -> results.add(
+                        found.kind().json() + " " + found.anomalyClass().json()));
         health.unknown().forEach(reason -> results.add(reason.kind().json()));
         return String.join(", ", results);
     }

@@ -71,7 +71,7 @@ class ContractTest extends LossCases {
                         LOST),
                 loss("acks=1 with an unclean election", "acks=1 unclean-leader-election=true", UNCLEAN, LEGAL),
                 historyCase("compaction", LEGAL, "header cleanup-policy=compact\n" + HOLE.formatted("")),
-historyCase("an election leaves no hole", LOST, "header acks=1\n" + HOLE.formatted(CLEAN)),
+                historyCase("an election leaves no hole", LOST, "header acks=1\n" + HOLE.formatted(CLEAN)),
                 historyCase(
                         "a requested unclean election occurs between the read of a record and its retry",
                         "valid duplicate/allowed*1",
@@ -410,7 +410,8 @@ historyCase("an election leaves no hole", LOST, "header acks=1\n" + HOLE.formatt
                 .examples()
                 .get(0);
         assertTrue(
-                example.explanation().contains("value 11 was read in event 7 at 0.007 s, and first observed at offset 1"),
+                example.explanation()
+                        .contains("value 11 was read in event 7 at 0.007 s, and first observed at offset 1"),
                 example::explanation);
         assertTrue(example.events().contains(7L), example::toString);
     }

@@ -20,17 +20,65 @@ class DeposedLeadersTest extends HistoryCases {
                 4: read a 0=40 1=41
                 """;
         return Stream.of(
-                historyCase("nothing shows that it knew", "valid stale-end-offset/allowed*1", history.formatted("observer: a 1 epoch=8 isr=1,2", "@3600s", "#")),
-                historyCase("the election is observed only after the response", "valid stale-end-offset/allowed*1", history.formatted("#", "#", "@60s\nobserver: a 1 epoch=8 isr=1,2")),
-                historyCase("the old epoch is observed after the record was committed", "invalid stale-end-offset/violation*1", history.formatted("#", "observer: a 3 epoch=7 isr=1,2,3", "observer: a 1 epoch=8 isr=1,2")),
-                historyCase("only the old leader reports the old epoch", "valid stale-end-offset/allowed*1", history.formatted("#", "observer: a 3 epoch=7 isr=1,2,3 reported-by=[3]", "observer: a 1 epoch=8 isr=1,2")),
-                historyCase("it stayed in the ISR, so it fetched the record", "invalid stale-end-offset/violation*1", history.formatted("observer: a 1 epoch=8 isr=1,2,3", "#", "#")),
-                historyCase("it reported the new epoch", "invalid stale-end-offset/violation*1", history.formatted("observer: a 1 epoch=8 isr=1,2 reported-by=[1,3]", "#", "#")),
-                historyCase("it rejoined the ISR", "invalid stale-end-offset/violation*1", history.formatted("observer: a 1 epoch=8 isr=1,2", "observer: a 1 epoch=8 isr=1,2,3", "#")),
-                historyCase("it was restarted after the election", "invalid stale-end-offset/violation*1", history.formatted("observer: a 1 epoch=8 isr=1,2", "nemesis: kill f1 begin 3\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 3", "#")),
-                historyCase("it was restarted before the election", "valid stale-end-offset/allowed*1", history.formatted("nemesis: kill f1 begin 3\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 3\nobserver: a 1 epoch=8 isr=1,2", "#", "#")),
-                historyCase("it was paused during the request", "invalid stale-end-offset/violation*1", history.formatted("observer: a 1 epoch=8 isr=1,2", "nemesis: pause f1 begin 3\nnemesis: pause f1 witness gone\n#", "nemesis: pause f1 end 3")),
-                historyCase("it was resumed before the request", "valid stale-end-offset/allowed*1", history.formatted("observer: a 1 epoch=8 isr=1,2", "nemesis: pause f1 begin 3\nnemesis: pause f1 witness gone\nnemesis: pause f1 end 3", "#")));
+                historyCase(
+                        "nothing shows that it knew",
+                        "valid stale-end-offset/allowed*1",
+                        history.formatted("observer: a 1 epoch=8 isr=1,2", "@3600s", "#")),
+                historyCase(
+                        "the election is observed only after the response",
+                        "valid stale-end-offset/allowed*1",
+                        history.formatted("#", "#", "@60s\nobserver: a 1 epoch=8 isr=1,2")),
+                historyCase(
+                        "the old epoch is observed after the record was committed",
+                        "invalid stale-end-offset/violation*1",
+                        history.formatted("#", "observer: a 3 epoch=7 isr=1,2,3", "observer: a 1 epoch=8 isr=1,2")),
+                historyCase(
+                        "only the old leader reports the old epoch",
+                        "valid stale-end-offset/allowed*1",
+                        history.formatted(
+                                "#",
+                                "observer: a 3 epoch=7 isr=1,2,3 reported-by=[3]",
+                                "observer: a 1 epoch=8 isr=1,2")),
+                historyCase(
+                        "it stayed in the ISR, so it fetched the record",
+                        "invalid stale-end-offset/violation*1",
+                        history.formatted("observer: a 1 epoch=8 isr=1,2,3", "#", "#")),
+                historyCase(
+                        "it reported the new epoch",
+                        "invalid stale-end-offset/violation*1",
+                        history.formatted("observer: a 1 epoch=8 isr=1,2 reported-by=[1,3]", "#", "#")),
+                historyCase(
+                        "it rejoined the ISR",
+                        "invalid stale-end-offset/violation*1",
+                        history.formatted("observer: a 1 epoch=8 isr=1,2", "observer: a 1 epoch=8 isr=1,2,3", "#")),
+                historyCase(
+                        "it was restarted after the election",
+                        "invalid stale-end-offset/violation*1",
+                        history.formatted(
+                                "observer: a 1 epoch=8 isr=1,2",
+                                "nemesis: kill f1 begin 3\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 3",
+                                "#")),
+                historyCase(
+                        "it was restarted before the election",
+                        "valid stale-end-offset/allowed*1",
+                        history.formatted(
+                                "nemesis: kill f1 begin 3\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 3\nobserver: a 1 epoch=8 isr=1,2",
+                                "#",
+                                "#")),
+                historyCase(
+                        "it was paused during the request",
+                        "invalid stale-end-offset/violation*1",
+                        history.formatted(
+                                "observer: a 1 epoch=8 isr=1,2",
+                                "nemesis: pause f1 begin 3\nnemesis: pause f1 witness gone\n#",
+                                "nemesis: pause f1 end 3")),
+                historyCase(
+                        "it was resumed before the request",
+                        "valid stale-end-offset/allowed*1",
+                        history.formatted(
+                                "observer: a 1 epoch=8 isr=1,2",
+                                "nemesis: pause f1 begin 3\nnemesis: pause f1 witness gone\nnemesis: pause f1 end 3",
+                                "#")));
     }
 
     @TestFactory
@@ -47,10 +95,25 @@ class DeposedLeadersTest extends HistoryCases {
                 8: read a 0=40 1=41
                 """;
         return Stream.of(
-                historyCase("an acknowledgement with acks=1 is none", "valid", history.formatted("observer: a 3 epoch=7 isr=1,2,3", "#")),
-                historyCase("a read", "invalid stale-end-offset/violation*1", history.formatted("observer: a 3 epoch=7 isr=1,2,3", "6: read a 0=40 1=41")),
-                historyCase("another client's end offset", "invalid stale-end-offset/violation*1", history.formatted("observer: a 3 epoch=7 isr=1,2,3", "6: end a=2")),
-                historyCase("a replica's high watermark", "invalid stale-end-offset/violation*1", history.formatted("observer: a 3 epoch=7 isr=1,2,3", "6: replica 2 a start=0 hw=2 0=40 1=41")),
-                historyCase("without an observer, a deposed leader cannot be ruled out", "unknown stale-end-offset/undecided*1", history.formatted("#", "6: end a=2")));
+                historyCase(
+                        "an acknowledgement with acks=1 is none",
+                        "valid",
+                        history.formatted("observer: a 3 epoch=7 isr=1,2,3", "#")),
+                historyCase(
+                        "a read",
+                        "invalid stale-end-offset/violation*1",
+                        history.formatted("observer: a 3 epoch=7 isr=1,2,3", "6: read a 0=40 1=41")),
+                historyCase(
+                        "another client's end offset",
+                        "invalid stale-end-offset/violation*1",
+                        history.formatted("observer: a 3 epoch=7 isr=1,2,3", "6: end a=2")),
+                historyCase(
+                        "a replica's high watermark",
+                        "invalid stale-end-offset/violation*1",
+                        history.formatted("observer: a 3 epoch=7 isr=1,2,3", "6: replica 2 a start=0 hw=2 0=40 1=41")),
+                historyCase(
+                        "without an observer, a deposed leader cannot be ruled out",
+                        "unknown stale-end-offset/undecided*1",
+                        history.formatted("#", "6: end a=2")));
     }
 }

@@ -44,7 +44,9 @@ class EffectiveSettingsTest {
         event("2", "info", "send", "[['send','a-0',99]]");
         read(5, 1, 4);
 
-        assertEquals(DELETED, check("'contract':{'retention-bytes':400,'max-record-bytes':100},'expect':{'final-read':false}"));
+        assertEquals(
+                DELETED,
+                check("'contract':{'retention-bytes':400,'max-record-bytes':100},'expect':{'final-read':false}"));
     }
 
     @Test
@@ -79,7 +81,11 @@ class EffectiveSettingsTest {
     @Test
     void anAgeIsUndecidedAfterAClockSkew() throws Exception {
         sends(0, 2);
-        event("'nemesis'", "info", "clock-skew", "{'id':'f1','phase':'begin','targets':['1'],'effects':{'clock-skew':[1]}}");
+        event(
+                "'nemesis'",
+                "info",
+                "clock-skew",
+                "{'id':'f1','phase':'begin','targets':['1'],'effects':{'clock-skew':[1]}}");
         event("'nemesis'", "info", "clock-skew", "{'id':'f1','phase':'end','witness':'seen'}");
         finalRead(1, 2);
 
@@ -104,7 +110,8 @@ class EffectiveSettingsTest {
 
         assertEquals(DELETED, check(header.formatted("a")));
         assertEquals(LOST, check(header.formatted("b")));
-        assertEquals(Set.of("b"), verdict(header.formatted("b")).topicContracts().keySet());
+        assertEquals(
+                Set.of("b"), verdict(header.formatted("b")).topicContracts().keySet());
     }
 
     @Test
@@ -119,7 +126,9 @@ class EffectiveSettingsTest {
         duplicate("send", ",'idempotence':false");
 
         assertEquals("valid duplicate/allowed*1", check("'contract':{'idempotence':true}"));
-        assertEquals("invalid duplicate/violation*1", check("'contract':{'idempotence':false},'claim':{'idempotence':true}"));
+        assertEquals(
+                "invalid duplicate/violation*1",
+                check("'contract':{'idempotence':false},'claim':{'idempotence':true}"));
     }
 
     @Test
@@ -172,7 +181,8 @@ class EffectiveSettingsTest {
 
     private void event(String process, String type, String f, String value) {
         String time = timed ? ",'time':" + nowMs++ * 1_000_000 : "";
-        events.add("{'index':" + events.size() + time + ",'process':" + process + ",'type':'" + type + "','f':'" + f + "','value':" + value + "}");
+        events.add("{'index':" + events.size() + time + ",'process':" + process + ",'type':'" + type + "','f':'" + f
+                + "','value':" + value + "}");
     }
 
     private String check(String headerFields) throws IOException, InterruptedException {
@@ -183,7 +193,9 @@ class EffectiveSettingsTest {
         String text = "{'format':'sunder-history/1'," + headerFields + "}\n" + String.join("\n", events) + "\n";
         Path file = Files.writeString(directory.resolve("history.jsonl"), text.replace('\'', '"'));
         Verdict verdict = HistoryCheck.check(file);
-        assertEquals(verdict, MultiPassCheck.check(HistorySource.of(file), Findings.DEFAULT_EXAMPLES, directory, 1, line -> {}));
+        assertEquals(
+                verdict,
+                MultiPassCheck.check(HistorySource.of(file), Findings.DEFAULT_EXAMPLES, directory, 1, line -> {}));
         return verdict;
     }
 }

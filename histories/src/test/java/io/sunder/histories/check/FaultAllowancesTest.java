@@ -10,20 +10,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 class FaultAllowancesTest extends HistoryCases {
 
-
     private static final String LOST = "invalid lost-write/violation*1";
-
-
-
-
-
-
-
-
-
-
-
-
 
     /** Value 11 is acknowledged with acks=1 and then lost. The leader changes at 12 s. */
     private static final String BY_LEADER_ALONE = """

@@ -31,9 +31,15 @@ class LeaderIsrTest {
             [2]   | 1 | 4 | 0 | the ISR may have grown during the send
             """)
     void reportsAnAcknowledgementThatNoLeaderMayGive(
-            String firstIsr, int epochOfOldLeader, long asOfEvent, long violations, String reason, @TempDir Path directory)
+            String firstIsr,
+            int epochOfOldLeader,
+            long asOfEvent,
+            long violations,
+            String reason,
+            @TempDir Path directory)
             throws IOException {
-        String history = HISTORY.formatted(firstIsr, epochOfOldLeader, asOfEvent).replace('\'', '"');
+        String history =
+                HISTORY.formatted(firstIsr, epochOfOldLeader, asOfEvent).replace('\'', '"');
         Path file = Files.writeString(directory.resolve("history.jsonl"), history);
 
         assertEquals(violations, HistoryCheck.check(file).count(AnomalyKind.ACK_BELOW_MIN_ISR), reason);

@@ -21,7 +21,8 @@ abstract class LossCases extends HistoryCases {
             """;
 
     /** As {@link #LOSS}, but offset 1 stays empty. */
-    static final String HOLE = LOSS.replace("12 @ 1", "12 @ 2").replace("a=2", "a=3").replace("1=12", "2=12");
+    static final String HOLE =
+            LOSS.replace("12 @ 1", "12 @ 2").replace("a=2", "a=3").replace("1=12", "2=12");
 
     static final String LOST = "invalid lost-write/violation*1";
     static final String LEGAL = "valid legal-loss/allowed*1";

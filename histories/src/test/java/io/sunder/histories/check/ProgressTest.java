@@ -44,7 +44,8 @@ class ProgressTest {
         Verdict verdict = HistoryCheck.check(file);
         assertEquals(
                 verdict.toJson(),
-                MultiPassCheck.check(HistorySource.of(file), Findings.DEFAULT_EXAMPLES, directory, 1, message -> {}).toJson());
+                MultiPassCheck.check(HistorySource.of(file), Findings.DEFAULT_EXAMPLES, directory, 1, message -> {})
+                        .toJson());
         return Stream.concat(
                         verdict.violations().stream().map(found -> found.kind().json()),
                         verdict.unknown().stream().map(reason -> reason.kind().json()))
@@ -59,7 +60,9 @@ class ProgressTest {
         assertEquals("stalled", check(START + FAULT + rounds(20, failing)));
         assertEquals("stalled", check(START + FAULT + rounds(6, SEND_A + failing)));
         assertEquals("", check(START + FAULT + rounds(1, SEND_A + failing)));
-        assertEquals("stalled", check(START + FAULT + rounds(20, SEND_A) + "2: send b 1\n2: fail\n@400s\n2: send b 2\n2: fail\n"));
+        assertEquals(
+                "stalled",
+                check(START + FAULT + rounds(20, SEND_A) + "2: send b 1\n2: fail\n@400s\n2: send b 2\n2: fail\n"));
         assertEquals("", check(START + rounds(20, SEND_A + failing) + FAULT));
         assertEquals("", check(START + FAULT + rounds(20, SEND_A + failing) + "2: send b 99 @ 1\n8: read b 1=99\n"));
     }
@@ -108,7 +111,10 @@ class ProgressTest {
         String records = IntStream.rangeClosed(1, 50)
                 .mapToObj(i -> SEND_A.replace("#", Integer.toString(i)))
                 .collect(Collectors.joining());
-        assertEquals("", check(START + records + "2: assign-beginning a\n2: read a 0=0\n" + rounds(20, "2: poll\n2: ok\n2: read a #=#\n")));
+        assertEquals(
+                "",
+                check(START + records + "2: assign-beginning a\n2: read a 0=0\n"
+                        + rounds(20, "2: poll\n2: ok\n2: read a #=#\n")));
     }
 
     @Test
@@ -155,8 +161,8 @@ class ProgressTest {
         String inSync = Stream.of("a", "b", "__transaction_state-0", "__consumer_offsets-0")
                 .map(name -> "observer: " + name + " 2 epoch=4 isr=2,3\n")
                 .collect(Collectors.joining());
-        return "header max-stall-ms=120000 unclean-leader-election=true\n" + inSync + START + before + "observer: " + partition
-                + " 1 epoch=5 isr=1\n" + after;
+        return "header max-stall-ms=120000 unclean-leader-election=true\n" + inSync + START + before + "observer: "
+                + partition + " 1 epoch=5 isr=1\n" + after;
     }
 
     @Test
@@ -167,7 +173,8 @@ class ProgressTest {
         assertEquals("hanging-transaction", check(uncleanElection("", "b", ""), orphan));
         assertEquals("hanging-transaction", check(uncleanElection("", "__consumer_offsets-0", ""), orphan));
 
-        String unobserved = "header max-stall-ms=120000 unclean-leader-election=true\nobserver: a 2 epoch=4 isr=2,3\n" + START + FAULT;
+        String unobserved = "header max-stall-ms=120000 unclean-leader-election=true\nobserver: a 2 epoch=4 isr=2,3\n"
+                + START + FAULT;
         assertEquals("undecided-anomaly", check(unobserved, orphan));
     }
 

@@ -46,7 +46,10 @@ class ReplicaChecksTest extends HistoryCases {
                         "a log that starts later",
                         "valid",
                         SENT + "5: replica 1 a start=1 hw=2 1=11\n5: replica 2 a start=0 hw=2 0=10 1=11\n"),
-                historyCase("a read during a fault is compared with what clients saw", diverged, SENT + fault + other + end),
+                historyCase(
+                        "a read during a fault is compared with what clients saw",
+                        diverged,
+                        SENT + fault + other + end),
                 historyCase("read after the last fault ended", diverged, SENT + fault + end + other),
                 historyCase(
                         "an unclean election that is allowed",
@@ -54,7 +57,8 @@ class ReplicaChecksTest extends HistoryCases {
                         UNCLEAN + ISR + SENT + UNCLEAN_ELECTION + other + FINAL),
                 historyCase(
                         "unclean elections are enabled, but none was observed",
-                        diverged, UNCLEAN + ISR + SENT + other + FINAL),
+                        diverged,
+                        UNCLEAN + ISR + SENT + other + FINAL),
                 historyCase("compaction cannot remove the newest record", diverged, COMPACT + SENT + lacking + FINAL),
                 historyCase(
                         "compaction may remove an older record",
@@ -85,13 +89,24 @@ class ReplicaChecksTest extends HistoryCases {
                 historyCase(
                         "after a restart of another node", back, SENT + before + kill.replace(" 2\n", " 3\n") + after),
                 historyCase("restarted long before", back, SENT + kill + "@60s\n" + before + after),
-                historyCase("a pause is no restart", back, SENT + before + kill.replace("kill", "pause") + "observer: a 2 epoch=4 isr=2,3\n" + after),
+                historyCase(
+                        "a pause is no restart",
+                        back,
+                        SENT + before + kill.replace("kill", "pause") + "observer: a 2 epoch=4 isr=2,3\n" + after),
                 historyCase(
                         "a new leader lags: a note",
                         "valid high-watermark-regression/note*1",
                         "observer: a 2 epoch=4 isr=2,3\n" + SENT + before + "observer: a 3 epoch=5 isr=2,3\n" + after),
                 historyCase(
-                        "an unclean election that is allowed", "valid high-watermark-regression/allowed*1", UNCLEAN + ISR + SENT + before.substring(before.indexOf("5: ")) + UNCLEAN_ELECTION + after + FINAL));
+                        "an unclean election that is allowed",
+                        "valid high-watermark-regression/allowed*1",
+                        UNCLEAN
+                                + ISR
+                                + SENT
+                                + before.substring(before.indexOf("5: "))
+                                + UNCLEAN_ELECTION
+                                + after
+                                + FINAL));
     }
 
     @TestFactory
@@ -130,7 +145,8 @@ class ReplicaChecksTest extends HistoryCases {
                 historyCase(
                         "an unclean election that is allowed",
                         "valid vanished-read/allowed*1 committed-truncation/allowed*1",
-                        UNCLEAN + ISR + SENT + before + UNCLEAN_ELECTION + "1: send a 99 @ 1\n" + changed + FINAL.replace("1=11", "1=99")),
+                        UNCLEAN + ISR + SENT + before + UNCLEAN_ELECTION + "1: send a 99 @ 1\n" + changed
+                                + FINAL.replace("1=11", "1=99")),
                 historyCase(
                         "an unclean election that is not allowed",
                         truncated,
@@ -180,7 +196,8 @@ class ReplicaChecksTest extends HistoryCases {
                         "valid vanished-read/allowed*1 high-watermark-regression/allowed*1",
                         UNCLEAN + history.formatted(sent + elected).replace("hw=1 end=2 0=10 1=12", "hw=1 0=10")),
                 historyCase(
-                        "the record survived the election, and the new leader's high watermark lags", "valid high-watermark-regression/allowed*1",
+                        "the record survived the election, and the new leader's high watermark lags",
+                        "valid high-watermark-regression/allowed*1",
                         UNCLEAN + ISR + SENT + elected
                                 + "5: replica 2 a start=0 hw=2 0=10 1=11\n5: replica 2 a start=0 hw=1 0=10" + FINAL),
                 historyCase(
@@ -190,8 +207,13 @@ class ReplicaChecksTest extends HistoryCases {
                                 + "5: replica 2 a start=0 hw=2 0=10 1=11\n5: replica 2 a start=0 hw=2 0=10 1=99"
                                 + FINAL),
                 historyCase(
-                        "the record was sent after the old leader knew", "invalid vanished-read/violation*1 high-watermark-regression/allowed*1 committed-truncation/violation*1", UNCLEAN + history.formatted(INFORMED + sent)),
-                historyCase("unclean elections are not allowed", invalid.replace("regression/violation", "regression/note"), history.formatted(sent + elected)));
+                        "the record was sent after the old leader knew",
+                        "invalid vanished-read/violation*1 high-watermark-regression/allowed*1 committed-truncation/violation*1",
+                        UNCLEAN + history.formatted(INFORMED + sent)),
+                historyCase(
+                        "unclean elections are not allowed",
+                        invalid.replace("regression/violation", "regression/note"),
+                        history.formatted(sent + elected)));
     }
 
     /**

@@ -22,11 +22,24 @@ class ReplicationGuaranteesTest extends HistoryCases {
                 8: read a 0=40
                 """;
         return Stream.of(
-                historyCase("the leader acknowledges alone", "invalid ack-below-min-isr/violation*1", history.formatted("acks=all", "3", "observer: a 3 epoch=7 isr=3")),
+                historyCase(
+                        "the leader acknowledges alone",
+                        "invalid ack-below-min-isr/violation*1",
+                        history.formatted("acks=all", "3", "observer: a 3 epoch=7 isr=3")),
                 historyCase("the ISR may have grown before the send", "valid", history.formatted("acks=all", "3", "#")),
-                historyCase("the ISR has its minimum size", "valid", history.formatted("acks=all", "2,3", "observer: a 3 epoch=7 isr=2,3")),
-                historyCase("the high watermark advances", "invalid commit-below-min-isr/violation*1", history.formatted("acks=1", "3", "observer: a 3 epoch=7 isr=3")),
-                historyCase("it may, without eligible leader replicas", "valid", history.formatted("acks=1 eligible-leader-replicas=false", "3", "observer: a 3 epoch=7 isr=3")));
+                historyCase(
+                        "the ISR has its minimum size",
+                        "valid",
+                        history.formatted("acks=all", "2,3", "observer: a 3 epoch=7 isr=2,3")),
+                historyCase(
+                        "the high watermark advances",
+                        "invalid commit-below-min-isr/violation*1",
+                        history.formatted("acks=1", "3", "observer: a 3 epoch=7 isr=3")),
+                historyCase(
+                        "it may, without eligible leader replicas",
+                        "valid",
+                        history.formatted(
+                                "acks=1 eligible-leader-replicas=false", "3", "observer: a 3 epoch=7 isr=3")));
     }
 
     @TestFactory
@@ -40,7 +53,10 @@ class ReplicationGuaranteesTest extends HistoryCases {
                 2: read a 0=40 1=41
                 """;
         return Stream.of(
-                historyCase("a member lacks an acknowledged record", "invalid incomplete-isr-member/violation*1", history.formatted("end=1 0=40", "1,2,3")),
+                historyCase(
+                        "a member lacks an acknowledged record",
+                        "invalid incomplete-isr-member/violation*1",
+                        history.formatted("end=1 0=40", "1,2,3")),
                 historyCase("only its high watermark lags", "valid", history.formatted("end=2 0=40 1=41", "1,2,3")),
                 historyCase("its log end offset is unknown", "valid", history.formatted("0=40", "1,2,3")),
                 historyCase("it may have left the ISR before", "valid", history.formatted("end=1 0=40", "2,3")));
@@ -59,7 +75,10 @@ class ReplicationGuaranteesTest extends HistoryCases {
                 """;
         return Stream.of(
                 historyCase("a cut between replicas may shrink the ISR", "valid", history.formatted("1>3")),
-                historyCase("a cut between other nodes cannot", "invalid incomplete-isr-member/violation*1", history.formatted("4>5")));
+                historyCase(
+                        "a cut between other nodes cannot",
+                        "invalid incomplete-isr-member/violation*1",
+                        history.formatted("4>5")));
     }
 
     @TestFactory
@@ -71,7 +90,10 @@ class ReplicationGuaranteesTest extends HistoryCases {
                 2: read a 0=40
                 """;
         return Stream.of(
-                historyCase("it passes an open transaction", "invalid unstable-end-offset/violation*1", history.formatted("1", "3")),
+                historyCase(
+                        "it passes an open transaction",
+                        "invalid unstable-end-offset/violation*1",
+                        history.formatted("1", "3")),
                 historyCase("the commit had been requested", "valid", history.formatted("2", "1")),
                 historyCase("it stays at the open transaction", "valid", history.formatted("0", "3")));
     }
@@ -83,8 +105,14 @@ class ReplicationGuaranteesTest extends HistoryCases {
                 2: read a %s
                 """;
         return Stream.of(
-                historyCase("one lands before a record that was acknowledged earlier", "invalid realtime-reorder/violation*1", history.formatted("1: send a 40 @ 1\n3: send a 41\n3: info", "0=41 1=40")),
-                historyCase("one lands after a later record", "valid", history.formatted("3: send a 41\n3: info\n1: send a 40 @ 0", "0=40 1=41")));
+                historyCase(
+                        "one lands before a record that was acknowledged earlier",
+                        "invalid realtime-reorder/violation*1",
+                        history.formatted("1: send a 40 @ 1\n3: send a 41\n3: info", "0=41 1=40")),
+                historyCase(
+                        "one lands after a later record",
+                        "valid",
+                        history.formatted("3: send a 41\n3: info\n1: send a 40 @ 0", "0=40 1=41")));
     }
 
     @TestFactory
@@ -99,13 +127,16 @@ class ReplicationGuaranteesTest extends HistoryCases {
                 8: read %s
                 """;
         return Stream.of(
-                historyCase("the other partition continues without its record", "invalid torn-txn/violation*1", history.formatted("3: send b 42 @ 0", "1", "a 0=40, b 0=42")),
+                historyCase(
+                        "the other partition continues without its record",
+                        "invalid torn-txn/violation*1",
+                        history.formatted("3: send b 42 @ 0", "1", "a 0=40, b 0=42")),
                 historyCase("no record is visible", "valid", history.formatted("3: send b 42 @ 0", "1", "b 0=42")));
     }
 
     @TestFactory
     Stream<DynamicTest> aHistoryWithoutSends() {
-        return Stream.of(
-                historyCase("it has gaps, and no phantoms", "unknown int-poll-skip/note*1", "2: assign a\n2: read a 5=40 7=41"));
+        return Stream.of(historyCase(
+                "it has gaps, and no phantoms", "unknown int-poll-skip/note*1", "2: assign a\n2: read a 5=40 7=41"));
     }
 }

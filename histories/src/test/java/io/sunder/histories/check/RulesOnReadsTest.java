@@ -38,7 +38,8 @@ class RulesOnReadsTest extends RuleTest {
                 THREE + ALL + "5: replica 2 a start=0 hw=2 0=10 1=11 2=98\n" + kill
                         + "5: replica 2 a start=0 hw=1 end=3 0=10 1=11 2=12\n");
         expect(
-                "invalid high-watermark-regression/violation*1", "observer: a 2 epoch=0 isr=1,2,3\n" + THREE + ALL
+                "invalid high-watermark-regression/violation*1",
+                "observer: a 2 epoch=0 isr=1,2,3\n" + THREE + ALL
                         + "5: replica 2 a start=0 hw=2 0=10 1=11 2=98\n5: replica 2 a start=0 hw=1 end=3 0=10 1=11 2=12\n");
     }
 

@@ -29,14 +29,36 @@ class TruncationsTest extends HistoryCases {
                 8: read a 0=40 1=41 2=43 3=44
                 """;
         return Stream.of(
-                historyCase("the removed record may vanish", "valid vanished-read/allowed*1", history.formatted("#", "#")),
-                historyCase("its reader may go back", "valid vanished-read/allowed*1 nonmonotonic-poll/allowed*1", history.formatted("#", "2: read a 2=43")),
-                historyCase("a reader below the removed range may not go back", "invalid vanished-read/allowed*1 nonmonotonic-poll/violation*1", history.formatted("6: read a 0=40 1=41", "6: read a 0=40")),
-                historyCase("a reader of the new log may not go back to the reused offset", "invalid vanished-read/allowed*1 nonmonotonic-poll/violation*1", history.formatted("#", "6: assign a\n6: read a 2=43 3=44\n6: read a 2=43")),
-                historyCase("a reader may not skip a record that survived", "invalid vanished-read/allowed*1 poll-skip/violation*1", history.formatted("6: read a 0=40", "6: read a 2=43")),
-                historyCase("an end offset may not exclude what survived", "invalid vanished-read/allowed*1 stale-end-offset/violation*1", history.formatted("#", "5: end a=1")),
-                historyCase("a replica may keep the old log until it rejoins", "valid vanished-read/allowed*1", history.formatted("5: replica 3 a start=0 hw=3 0=40 1=41 2=42", "#")),
-                historyCase("a replica in the ISR may not keep it", "invalid vanished-read/allowed*1 replica-divergence/violation*1", history.formatted("#", "5: replica 3 a start=0 hw=4 0=40 1=41 2=42 3=44")));
+                historyCase(
+                        "the removed record may vanish", "valid vanished-read/allowed*1", history.formatted("#", "#")),
+                historyCase(
+                        "its reader may go back",
+                        "valid vanished-read/allowed*1 nonmonotonic-poll/allowed*1",
+                        history.formatted("#", "2: read a 2=43")),
+                historyCase(
+                        "a reader below the removed range may not go back",
+                        "invalid vanished-read/allowed*1 nonmonotonic-poll/violation*1",
+                        history.formatted("6: read a 0=40 1=41", "6: read a 0=40")),
+                historyCase(
+                        "a reader of the new log may not go back to the reused offset",
+                        "invalid vanished-read/allowed*1 nonmonotonic-poll/violation*1",
+                        history.formatted("#", "6: assign a\n6: read a 2=43 3=44\n6: read a 2=43")),
+                historyCase(
+                        "a reader may not skip a record that survived",
+                        "invalid vanished-read/allowed*1 poll-skip/violation*1",
+                        history.formatted("6: read a 0=40", "6: read a 2=43")),
+                historyCase(
+                        "an end offset may not exclude what survived",
+                        "invalid vanished-read/allowed*1 stale-end-offset/violation*1",
+                        history.formatted("#", "5: end a=1")),
+                historyCase(
+                        "a replica may keep the old log until it rejoins",
+                        "valid vanished-read/allowed*1",
+                        history.formatted("5: replica 3 a start=0 hw=3 0=40 1=41 2=42", "#")),
+                historyCase(
+                        "a replica in the ISR may not keep it",
+                        "invalid vanished-read/allowed*1 replica-divergence/violation*1",
+                        history.formatted("#", "5: replica 3 a start=0 hw=4 0=40 1=41 2=42 3=44")));
     }
 
     @TestFactory
@@ -52,9 +74,18 @@ class TruncationsTest extends HistoryCases {
                 8: read a %s
                 """;
         return Stream.of(
-                historyCase("a retry may write two copies", "valid duplicate/allowed*1", history.formatted("idempotence=false", "#", "0=40 1=40")),
-                historyCase("neither copy may vanish", "invalid vanished-read/violation*1 duplicate/allowed*1", history.formatted("idempotence=false", "#", "1=40")),
-                historyCase("an unclean election does not explain two surviving copies", "invalid duplicate/violation*1", history.formatted("unclean-leader-election=true", "observer: a 1 epoch=8 isr=1", "0=40 1=40")));
+                historyCase(
+                        "a retry may write two copies",
+                        "valid duplicate/allowed*1",
+                        history.formatted("idempotence=false", "#", "0=40 1=40")),
+                historyCase(
+                        "neither copy may vanish",
+                        "invalid vanished-read/violation*1 duplicate/allowed*1",
+                        history.formatted("idempotence=false", "#", "1=40")),
+                historyCase(
+                        "an unclean election does not explain two surviving copies",
+                        "invalid duplicate/violation*1",
+                        history.formatted("unclean-leader-election=true", "observer: a 1 epoch=8 isr=1", "0=40 1=40")));
     }
 
     @TestFactory
@@ -68,8 +99,15 @@ class TruncationsTest extends HistoryCases {
                 8: read a %s
                 """;
         return Stream.of(
-                historyCase("an acks=1 loss depends on an election", "unknown lost-write/undecided*1", history.formatted("1", "0", "1", "0=41")),
-                historyCase("a hole does not", "invalid lost-write/violation*1", history.formatted("1", "1", "2", "1=41")),
-                historyCase("nor does an acks=all loss", "invalid lost-write/violation*1", history.formatted("all", "0", "1", "0=41")));
+                historyCase(
+                        "an acks=1 loss depends on an election",
+                        "unknown lost-write/undecided*1",
+                        history.formatted("1", "0", "1", "0=41")),
+                historyCase(
+                        "a hole does not", "invalid lost-write/violation*1", history.formatted("1", "1", "2", "1=41")),
+                historyCase(
+                        "nor does an acks=all loss",
+                        "invalid lost-write/violation*1",
+                        history.formatted("all", "0", "1", "0=41")));
     }
 }

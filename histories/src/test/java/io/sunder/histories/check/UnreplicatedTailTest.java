@@ -33,7 +33,8 @@ class UnreplicatedTailTest extends HistoryCases {
         "2, 5, 0", // it still does
         "1, 4, 0" // the leader was polled before the acknowledgement
     })
-    void isLostIfAllReplicasWerePolledWithoutIt(long leaderEndOffset, long asOfEvent, long lostWrites) throws IOException {
+    void isLostIfAllReplicasWerePolledWithoutIt(long leaderEndOffset, long asOfEvent, long lostWrites)
+            throws IOException {
         String poll = "\"epoch\":0,\"leo\":%d,\"hw\":1,\"as-of\":%d";
         List<String> lines = new ArrayList<>(HistoryText.lines(HISTORY));
         lines.replaceAll(line -> line.replace("\"role\":\"leader\"", poll.formatted(leaderEndOffset, asOfEvent))

@@ -41,9 +41,13 @@ class CsvImportTest {
     @TestFactory
     Stream<DynamicTest> everyExampleKeepsItsVerdict() throws IOException {
         return ExportTest.examples().stream()
-                .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> assertEquals(
-                        HistoryCheck.check(file).toJson().replace(file.getFileName().toString(), "imported.jsonl"),
-                        run(csv(file)).verdict().toJson())));
+                .map(file -> DynamicTest.dynamicTest(
+                        file.getFileName().toString(),
+                        () -> assertEquals(
+                                HistoryCheck.check(file)
+                                        .toJson()
+                                        .replace(file.getFileName().toString(), "imported.jsonl"),
+                                run(csv(file)).verdict().toJson())));
     }
 
     @Test
@@ -63,7 +67,9 @@ class CsvImportTest {
     void recordsAloneShowALoss() throws IOException {
         String first = "read,q-0,0,10,ok,2,poll,6,7,6,7\n";
 
-        assertEquals("invalid, 1 lost-write", run(SENDS + first + "read,q-0,2,12,ok,2,poll,20,21,8,9\n").result());
+        assertEquals(
+                "invalid, 1 lost-write",
+                run(SENDS + first + "read,q-0,2,12,ok,2,poll,20,21,8,9\n").result());
     }
 
     @Test
@@ -74,6 +80,8 @@ class CsvImportTest {
         Verdict omitted = run(reads + "read,q-0,0,10,ok,2,poll,10,11,8,9\n").verdict();
         assertEquals("valid", ImportRun.summary(omitted));
         assertEquals(1, omitted.warnings().size(), omitted::toJson);
-        assertEquals("invalid, 1 nonmonotonic-poll", run(reads + "read,q-0,0,10,ok,2,poll,8,9,8,9\n").result());
+        assertEquals(
+                "invalid, 1 nonmonotonic-poll",
+                run(reads + "read,q-0,0,10,ok,2,poll,8,9,8,9\n").result());
     }
 }

@@ -26,7 +26,11 @@ class DumpEvidenceTest {
     }
 
     private static DumpText interleavedTransactions() {
-        return dump().transactional(0, 4, "kept").transactional(1, 5, "dropped").commit(2, 4).abort(3, 5).plain(4);
+        return dump().transactional(0, 4, "kept")
+                .transactional(1, 5, "dropped")
+                .commit(2, 4)
+                .abort(3, 5)
+                .plain(4);
     }
 
     @Test
@@ -35,12 +39,17 @@ class DumpEvidenceTest {
 
         assertEquals("invalid, 1 G1a", run(interleavedTransactions(), consumer).result());
         assertEquals("invalid, 1 G1a", run(consumer, interleavedTransactions()).result());
-        assertEquals("valid", run(consumer, interleavedTransactions()).contract("isolation", "read_uncommitted").result());
+        assertEquals(
+                "valid",
+                run(consumer, interleavedTransactions())
+                        .contract("isolation", "read_uncommitted")
+                        .result());
     }
 
     @Test
     void passingAbortedRecordsAndMarkersIsNoFindingAtAll() throws IOException {
-        Verdict verdict = run(interleavedTransactions(), console("0=kept", "4=v4")).verdict();
+        Verdict verdict =
+                run(interleavedTransactions(), console("0=kept", "4=v4")).verdict();
 
         assertEquals("valid", ImportRun.summary(verdict));
         assertEquals(List.of(), verdict.findings());
@@ -50,29 +59,43 @@ class DumpEvidenceTest {
     void passingACommittedRecordIsASkip() throws IOException {
         DumpText log = dump().plain(0).transactional(1, 4, "t").commit(2, 4).plain(3);
 
-        assertEquals("invalid, 1 int-poll-skip", run(log, console("0=v0", "3=v3")).result());
+        assertEquals(
+                "invalid, 1 int-poll-skip", run(log, console("0=v0", "3=v3")).result());
     }
 
     @Test
     void aSkipIsFoundWhereAPollIsAssumedToEnd() throws IOException {
         long[] offsets = LongStream.range(0, 600).toArray();
-        String[] read = Arrays.stream(offsets).filter(n -> n != 500).mapToObj(n -> n + "=v" + n).toArray(String[]::new);
+        String[] read = Arrays.stream(offsets)
+                .filter(n -> n != 500)
+                .mapToObj(n -> n + "=v" + n)
+                .toArray(String[]::new);
 
-        assertEquals("invalid, 1 int-poll-skip", run(dump().plain(offsets), console(read)).result());
+        assertEquals(
+                "invalid, 1 int-poll-skip",
+                run(dump().plain(offsets), console(read)).result());
     }
 
     @Test
     void aRecordOfAnOpenTransactionMayBeReadOrNot() throws IOException {
         DumpText log = dump().plain(0).transactional(1, 4, "t").plain(2);
 
-        assertEquals("valid", run(log, kcat(0, 0, "", "v0") + kcat(0, 1, "", "t") + kcat(0, 2, "", "v2")).result());
-        assertEquals("valid", run(log, kcat(0, 0, "", "v0") + kcat(0, 2, "", "v2")).result());
+        assertEquals(
+                "valid",
+                run(log, kcat(0, 0, "", "v0") + kcat(0, 1, "", "t") + kcat(0, 2, "", "v2"))
+                        .result());
+        assertEquals(
+                "valid", run(log, kcat(0, 0, "", "v0") + kcat(0, 2, "", "v2")).result());
     }
 
     @Test
     void aConsumerMayReadOnlyAPartOfTheDumpOrMoreThanIt() throws IOException {
-        assertEquals("valid", run(dump().plain(0, 1, 2, 3), console("1=v1", "2=v2")).result());
-        assertEquals("valid", run(dump("/d/stock-0", 2).plain(2), console("1=v1", "2=v2", "3=v3")).result());
+        assertEquals(
+                "valid", run(dump().plain(0, 1, 2, 3), console("1=v1", "2=v2")).result());
+        assertEquals(
+                "valid",
+                run(dump("/d/stock-0", 2).plain(2), console("1=v1", "2=v2", "3=v3"))
+                        .result());
     }
 
     @Test
@@ -80,7 +103,8 @@ class DumpEvidenceTest {
         DumpText first = dump().transactional(0, 4, "dropped");
         DumpText second = dump("/var/kafka/stock-0", 1).abort(1, 4);
 
-        assertEquals("invalid, 1 G1a", run(second, kcat(0, 0, "", "dropped"), first).result());
+        assertEquals(
+                "invalid, 1 G1a", run(second, kcat(0, 0, "", "dropped"), first).result());
     }
 
     @Test
@@ -94,32 +118,47 @@ class DumpEvidenceTest {
 
     @Test
     void anAbortedAttemptAndItsRepetitionAreNoDuplicate() throws IOException {
-        DumpText log = dump().transactional(0, 4, "pay").abort(1, 4).transactional(2, 4, "pay").commit(3, 4);
+        DumpText log = dump().transactional(0, 4, "pay")
+                .abort(1, 4)
+                .transactional(2, 4, "pay")
+                .commit(3, 4);
 
         assertEquals("valid", run(log, kcat(0, 2, "", "pay")).result());
-        assertEquals("valid", run(log, kcat(0, 2, "", "pay")).acknowledged("pay").result());
+        assertEquals(
+                "valid", run(log, kcat(0, 2, "", "pay")).acknowledged("pay").result());
         assertEquals(
                 "invalid, 1 G1a",
-                run(log, kcat(0, 0, "", "pay") + kcat(0, 2, "", "pay")).acknowledged("pay").result());
+                run(log, kcat(0, 0, "", "pay") + kcat(0, 2, "", "pay"))
+                        .acknowledged("pay")
+                        .result());
     }
 
     @Test
     void aProducersLogIsCheckedAgainstTheDump() throws IOException {
         assertEquals("valid", run(producer(3, 1), dump().plain(0, 1, 2)).result());
         assertTrue(run(producer(3, 1), dump().plain(0, 2)).result().startsWith("invalid, 1 lost-write"));
-        assertTrue(run(producer(2, 1), dump().plain(0).record(1, "other")).result().startsWith("invalid, 1 lost-write"));
-        assertEquals("invalid, 1 duplicate", run(producer(2, 1), dump().plain(0, 1).record(2, "v1")).result());
+        assertTrue(
+                run(producer(2, 1), dump().plain(0).record(1, "other")).result().startsWith("invalid, 1 lost-write"));
+        assertEquals(
+                "invalid, 1 duplicate",
+                run(producer(2, 1), dump().plain(0, 1).record(2, "v1")).result());
         assertEquals("unknown", run(producer(3, 1), dump().plain(0, 1)).result(), "later segments may be omitted");
     }
 
     @Test
     void aDumpWithoutValuesStillShowsOffsets() throws IOException {
-        String log = dump().plain(0, 1, 2).transactional(3, 4, "t").commit(4, 4).plain(5).withoutRecords();
+        String log = dump().plain(0, 1, 2)
+                .transactional(3, 4, "t")
+                .commit(4, 4)
+                .plain(5)
+                .withoutRecords();
 
-        Verdict verdict = run(log, console("0=v0", "1=v1", "2=v2", "3=t", "5=v5")).verdict();
+        Verdict verdict =
+                run(log, console("0=v0", "1=v1", "2=v2", "3=t", "5=v5")).verdict();
         assertEquals("valid", ImportRun.summary(verdict));
         assertTrue(verdict.warnings().toString().contains("only its offsets are compared"), verdict::toJson);
-        assertEquals("invalid, 1 int-poll-skip", run(log, console("0=v0", "2=v2")).result());
+        assertEquals(
+                "invalid, 1 int-poll-skip", run(log, console("0=v0", "2=v2")).result());
     }
 
     @Test
@@ -137,7 +176,9 @@ class DumpEvidenceTest {
                 + dump().plain(0, 1, 2).toString().indent(4)
                 + "[2026-01-05 10:00:00,001] WARN Something happened (kafka.Log)\n";
 
-        assertEquals("invalid, 1 int-poll-skip", run(pasted, console("0=v0", "2=v2").indent(2)).result());
+        assertEquals(
+                "invalid, 1 int-poll-skip",
+                run(pasted, console("0=v0", "2=v2").indent(2)).result());
     }
 
     @Test
@@ -149,12 +190,15 @@ class DumpEvidenceTest {
 
     @Test
     void anOmittedSegmentDoesNotContradictClientsOrReplicas() throws IOException {
-        String partial = dump().plain(0).toString() + dump("/var/kafka/stock-0", 3).plain(3, 4);
+        String partial =
+                dump().plain(0).toString() + dump("/var/kafka/stock-0", 3).plain(3, 4);
         String consumer = console("0=v0", "1=v1", "2=v2", "3=v3", "4=v4");
 
         assertEquals("valid", run(partial, consumer).result());
         assertEquals("valid", run(partial, consumer, producer(5, 1)).result());
-        assertEquals("valid", run(partial, dump("/other/stock-0", 0).plain(0, 1, 2, 3, 4)).result());
+        assertEquals(
+                "valid",
+                run(partial, dump("/other/stock-0", 0).plain(0, 1, 2, 3, 4)).result());
     }
 
     @Test
@@ -162,9 +206,20 @@ class DumpEvidenceTest {
         String consumer = kcat(0, 0, "k", "v0") + kcat(0, 1, "k", "v1") + kcat(0, 2, "j", "v2");
         DumpText cleaned = dump().keyed(1, "k", "v1").keyed(2, "j", "v2");
 
-        assertEquals("valid", run(cleaned, consumer).contract("cleanup-policy", "compact").result());
-        assertEquals("valid", run(cleaned.withoutRecords(), consumer).contract("cleanup-policy", "compact").result());
-        assertEquals("valid", run(cleaned, consumer).acknowledged("v0", "v1", "v2").contract("cleanup-policy", "compact").result());
+        assertEquals(
+                "valid",
+                run(cleaned, consumer).contract("cleanup-policy", "compact").result());
+        assertEquals(
+                "valid",
+                run(cleaned.withoutRecords(), consumer)
+                        .contract("cleanup-policy", "compact")
+                        .result());
+        assertEquals(
+                "valid",
+                run(cleaned, consumer)
+                        .acknowledged("v0", "v1", "v2")
+                        .contract("cleanup-policy", "compact")
+                        .result());
         assertEquals("invalid, 1 vanished-read", run(cleaned, consumer).result());
     }
 
@@ -173,17 +228,27 @@ class DumpEvidenceTest {
         String consumer = kcat(0, 0, "k", "old") + kcat(0, 1, "k", "dropped") + kcat(0, 3, "j", "x");
         DumpText cleaned = dump().keyed(0, "k", "old").abort(2, 4).keyed(3, "j", "x");
 
-        assertEquals("valid", run(cleaned, consumer).contract("cleanup-policy", "compact").contract("isolation", "read_uncommitted").result());
+        assertEquals(
+                "valid",
+                run(cleaned, consumer)
+                        .contract("cleanup-policy", "compact")
+                        .contract("isolation", "read_uncommitted")
+                        .result());
     }
 
     @Test
     void aDumpWithoutValuesDoesNotContradictAProducer() throws IOException {
-        assertEquals("valid", run(producer(3, 1), dump().plain(0, 1, 2).withoutRecords(), console("0=v0", "1=v1", "2=v2")).result());
+        assertEquals(
+                "valid",
+                run(producer(3, 1), dump().plain(0, 1, 2).withoutRecords(), console("0=v0", "1=v1", "2=v2"))
+                        .result());
     }
 
     @Test
     void aSingleDumpVerifiesNothing() throws IOException {
         assertEquals("unknown", run(dump().plain(0, 1)).result());
-        assertEquals("unknown", run(dump().plain(0), dump("/var/kafka/stock-0", 1).plain(1)).result());
+        assertEquals(
+                "unknown",
+                run(dump().plain(0), dump("/var/kafka/stock-0", 1).plain(1)).result());
     }
 }

@@ -9,7 +9,8 @@ final class DumpText {
     private final StringBuilder text = new StringBuilder();
 
     private DumpText(String partitionPath, long startOffset) {
-        text.append("Dumping %s/%020d.log\nLog starting offset: %d\n".formatted(partitionPath, startOffset, startOffset));
+        text.append(
+                "Dumping %s/%020d.log\nLog starting offset: %d\n".formatted(partitionPath, startOffset, startOffset));
     }
 
     /** Starts the first segment of {@code stock-0}. */

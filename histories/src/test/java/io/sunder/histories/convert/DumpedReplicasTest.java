@@ -24,8 +24,11 @@ class DumpedReplicasTest {
 
     /** Returns the result for two dumps, which must not depend on their order. */
     private String compare(String cleanupPolicy, Object one, Object other) throws IOException {
-        String result = run(one, other).contract("cleanup-policy", cleanupPolicy).result();
-        assertEquals(result, run(other, one).contract("cleanup-policy", cleanupPolicy).result());
+        String result =
+                run(one, other).contract("cleanup-policy", cleanupPolicy).result();
+        assertEquals(
+                result,
+                run(other, one).contract("cleanup-policy", cleanupPolicy).result());
         return result;
     }
 
@@ -36,10 +39,18 @@ class DumpedReplicasTest {
     @ParameterizedTest
     @ValueSource(strings = {"delete", "compact"})
     void markersMustBeEqual(String policy) throws IOException {
-        assertEquals("valid", compare(policy, transaction().abort(1, 4), transaction().abort(1, 4)));
-        assertEquals(DIVERGENCE, compare(policy, transaction().commit(1, 4), transaction().abort(1, 4)));
-        assertEquals(DIVERGENCE, compare(policy, transaction().commit(1, 4), transaction().commit(1, 5)));
-        assertEquals(DIVERGENCE, compare(policy, transaction().commit(1, 4), transaction().keyed(1, "j", "x")));
+        assertEquals(
+                "valid",
+                compare(policy, transaction().abort(1, 4), transaction().abort(1, 4)));
+        assertEquals(
+                DIVERGENCE,
+                compare(policy, transaction().commit(1, 4), transaction().abort(1, 4)));
+        assertEquals(
+                DIVERGENCE,
+                compare(policy, transaction().commit(1, 4), transaction().commit(1, 5)));
+        assertEquals(
+                DIVERGENCE,
+                compare(policy, transaction().commit(1, 4), transaction().keyed(1, "j", "x")));
     }
 
     @ParameterizedTest
@@ -47,7 +58,10 @@ class DumpedReplicasTest {
     void aMarkerMustNotBeMissingWhileItsRecordsRemain(String policy) throws IOException {
         assertEquals(
                 DIVERGENCE,
-                compare(policy, transaction().abort(1, 4).keyed(2, "j", "x"), transaction().keyed(2, "j", "x")));
+                compare(
+                        policy,
+                        transaction().abort(1, 4).keyed(2, "j", "x"),
+                        transaction().keyed(2, "j", "x")));
     }
 
     @ParameterizedTest
@@ -60,7 +74,10 @@ class DumpedReplicasTest {
     void markersDifferEvenWithoutRecordData() throws IOException {
         assertEquals(
                 DIVERGENCE,
-                compare("delete", transaction().commit(1, 4).withoutRecords(), transaction().abort(1, 4).withoutRecords()));
+                compare(
+                        "delete",
+                        transaction().commit(1, 4).withoutRecords(),
+                        transaction().abort(1, 4).withoutRecords()));
     }
 
     @Test
@@ -76,12 +93,19 @@ class DumpedReplicasTest {
     void aReplicaThatMissedACleanedAbortMarkerCommitsTheRecordsLater() throws IOException {
         DumpText leader = dump().transactional(2, 4, "j", "x").commit(3, 4);
 
-        assertEquals(DIVERGENCE, compare("compact", leader, transaction().transactional(2, 4, "j", "x").commit(3, 4)));
+        assertEquals(
+                DIVERGENCE,
+                compare(
+                        "compact",
+                        leader,
+                        transaction().transactional(2, 4, "j", "x").commit(3, 4)));
     }
 
     @Test
     void aReplicaThatMissedACleanedMarkerKeepsTheTransactionOpen() throws IOException {
-        assertEquals(DIVERGENCE, compare("compact", dump().keyed(2, "j", "x"), transaction().keyed(2, "j", "x")));
+        assertEquals(
+                DIVERGENCE,
+                compare("compact", dump().keyed(2, "j", "x"), transaction().keyed(2, "j", "x")));
     }
 
     @Test
@@ -100,23 +124,32 @@ class DumpedReplicasTest {
         DumpText missedTombstone = dump().keyed(0, "k", "old").keyed(2, "j", "x");
 
         assertEquals(DIVERGENCE, compare("compact", missedTombstone, dump().keyed(2, "j", "x")));
-        assertEquals(DIVERGENCE, compare("compact", missedTombstone, dump().tombstone(1, "k").keyed(2, "j", "x")));
+        assertEquals(
+                DIVERGENCE,
+                compare("compact", missedTombstone, dump().tombstone(1, "k").keyed(2, "j", "x")));
     }
 
     @Test
     void theTombstoneMayLieBeyondTheEndOfTheReplicaThatLags() throws IOException {
         DumpText lagging = dump().keyed(0, "k", "old").keyed(1, "j", "x");
 
-        assertEquals("valid", compare("compact", lagging, dump().keyed(1, "j", "x").keyed(3, "i", "y")));
-        assertEquals("valid", compare("compact", lagging, dump().keyed(1, "j", "x").keyed(2, "k", "new")));
-        assertEquals(DIVERGENCE, compare("compact", lagging, dump().keyed(1, "j", "x").keyed(2, "i", "y")));
+        assertEquals(
+                "valid", compare("compact", lagging, dump().keyed(1, "j", "x").keyed(3, "i", "y")));
+        assertEquals(
+                "valid", compare("compact", lagging, dump().keyed(1, "j", "x").keyed(2, "k", "new")));
+        assertEquals(
+                DIVERGENCE,
+                compare("compact", lagging, dump().keyed(1, "j", "x").keyed(2, "i", "y")));
     }
 
     @Test
     void anAbortedRecordDoesNotReplaceTheValueOfItsKey() throws IOException {
-        DumpText complete = dump().keyed(0, "k", "old").transactional(1, 4, "k", "t").abort(2, 4);
+        DumpText complete =
+                dump().keyed(0, "k", "old").transactional(1, 4, "k", "t").abort(2, 4);
 
-        assertEquals("valid", compare("compact", complete, dump().keyed(0, "k", "old").abort(2, 4)));
+        assertEquals(
+                "valid",
+                compare("compact", complete, dump().keyed(0, "k", "old").abort(2, 4)));
         assertEquals(DIVERGENCE, compare("compact", complete, dump().abort(2, 4)));
     }
 
@@ -126,8 +159,14 @@ class DumpedReplicasTest {
 
         assertEquals(
                 DIVERGENCE,
-                run(consumer, dump().keyed(0, "k", "old").keyed(2, "j", "x")).contract("cleanup-policy", "compact").result());
-        assertEquals("valid", run(consumer, dump().keyed(2, "j", "x")).contract("cleanup-policy", "compact").result());
+                run(consumer, dump().keyed(0, "k", "old").keyed(2, "j", "x"))
+                        .contract("cleanup-policy", "compact")
+                        .result());
+        assertEquals(
+                "valid",
+                run(consumer, dump().keyed(2, "j", "x"))
+                        .contract("cleanup-policy", "compact")
+                        .result());
     }
 
     @Test
@@ -136,10 +175,14 @@ class DumpedReplicasTest {
 
         assertEquals(
                 "valid",
-                run(early, dump().keyed(1, "j", "x").keyed(3, "i", "y")).contract("cleanup-policy", "compact").result());
+                run(early, dump().keyed(1, "j", "x").keyed(3, "i", "y"))
+                        .contract("cleanup-policy", "compact")
+                        .result());
         assertEquals(
                 DIVERGENCE,
-                run(early, dump().keyed(1, "j", "x").keyed(2, "i", "y")).contract("cleanup-policy", "compact").result());
+                run(early, dump().keyed(1, "j", "x").keyed(2, "i", "y"))
+                        .contract("cleanup-policy", "compact")
+                        .result());
     }
 
     @Test
@@ -147,8 +190,13 @@ class DumpedReplicasTest {
         DumpText committed = dump("/var/kafka/stock-0", 1).commit(1, 4);
         DumpText aborted = dump("/var/kafka/stock-0", 1).abort(1, 4);
 
-        assertEquals("valid", run(transaction(), committed, transaction(), committed).result());
-        assertEquals(DIVERGENCE, run(transaction(), transaction(), committed, aborted).result());
-        assertEquals(DIVERGENCE, run("" + transaction() + committed + transaction() + aborted).result());
+        assertEquals(
+                "valid", run(transaction(), committed, transaction(), committed).result());
+        assertEquals(
+                DIVERGENCE,
+                run(transaction(), transaction(), committed, aborted).result());
+        assertEquals(
+                DIVERGENCE,
+                run("" + transaction() + committed + transaction() + aborted).result());
     }
 }

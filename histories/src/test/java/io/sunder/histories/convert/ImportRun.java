@@ -84,15 +84,17 @@ final class ImportRun {
 
     /** Returns a line of {@code kcat -J} for the topic {@code stock}. The value {@code null} is a tombstone. */
     static String kcat(int partition, long offset, String key, String value) {
-        return "{\"topic\":\"stock\",\"partition\":" + partition + ",\"offset\":" + offset + ",\"ts\":" + (1000 + offset)
-                + ",\"key\":\"" + key + "\",\"payload\":" + (value.equals("null") ? value : '"' + value + '"') + "}\n";
+        return "{\"topic\":\"stock\",\"partition\":" + partition + ",\"offset\":" + offset + ",\"ts\":"
+                + (1000 + offset) + ",\"key\":\"" + key + "\",\"payload\":"
+                + (value.equals("null") ? value : '"' + value + '"') + "}\n";
     }
 
     /** Returns the verifiable producer's lines for the values {@code v0}, {@code v1} and so on, in rotation. */
     static String producer(int values, int partitions) {
         return IntStream.range(0, values)
                 .mapToObj(n -> "{\"timestamp\":" + (1000 + n) + ",\"name\":\"producer_send_success\",\"key\":null,"
-                        + "\"value\":\"v" + n + "\",\"topic\":\"stock\",\"partition\":" + n % partitions + ",\"offset\":"
+                        + "\"value\":\"v" + n + "\",\"topic\":\"stock\",\"partition\":" + n % partitions
+                        + ",\"offset\":"
                         + n / partitions + "}\n")
                 .collect(Collectors.joining());
     }

@@ -153,8 +153,8 @@ class ImportTest {
     @Test
     void theContractOfOneTopicMayBeGiven() {
         var fields = ContractJson.parseFields(Map.of("acks", "1", "totals:retention-bytes", "107374182400"));
-        HistoryHeader header = HistoryHeader.ofJson(ImportedEvents.header(
-                "jepsen", List.of(HistorySource.of(Path.of("history.edn"))), fields));
+        HistoryHeader header = HistoryHeader.ofJson(
+                ImportedEvents.header("jepsen", List.of(HistorySource.of(Path.of("history.edn"))), fields));
         assertEquals(Acks.LEADER, header.judgedBy("totals-3").acks());
         assertEquals(
                 100L << 30,

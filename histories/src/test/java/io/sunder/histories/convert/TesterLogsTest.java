@@ -201,7 +201,10 @@ class TesterLogsTest {
         assertEquals("1 fail" + value, ended.get(1));
         assertEquals("1 ok" + value, ended.get(2));
         assertTrue(ended.get(3).contains("{\"target-0\":[[19467,\"w1/1/3308\"]]}"), ended::toString);
-        assertEquals(List.of("the tool itself reported a problem, so the history cannot be valid: workload.log: violation seen twice"), found.notes());
+        assertEquals(
+                List.of(
+                        "the tool itself reported a problem, so the history cannot be valid: workload.log: violation seen twice"),
+                found.notes());
         HistoryException thrown = assertThrows(
                 HistoryException.class, () -> ImportedLogs.of(folder, "workload.log", log + "3\t1\ttx\t7\n"));
         assertTrue(thrown.getMessage().contains("line 16: belongs to the workload tx_single"), thrown::getMessage);

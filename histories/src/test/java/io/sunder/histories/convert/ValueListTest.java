@@ -30,21 +30,33 @@ class ValueListTest {
 
     @Test
     void aMissingValueIsLostWhereverItWas() throws IOException {
-        assertEquals("valid", run().acknowledged("a", "b c", "", "7").readBack("7\r", "a", "b c").result());
-        assertEquals("invalid, 1 lost-write", run().acknowledged("a", "b", "c").readBack("a", "c").result());
-        assertEquals("invalid, 2 lost-write", run().acknowledged("a", "b", "c").readBack("a").result());
-        assertEquals("invalid, 2 lost-write", run().acknowledged("a", "b").readBack().result());
+        assertEquals(
+                "valid",
+                run().acknowledged("a", "b c", "", "7")
+                        .readBack("7\r", "a", "b c")
+                        .result());
+        assertEquals(
+                "invalid, 1 lost-write",
+                run().acknowledged("a", "b", "c").readBack("a", "c").result());
+        assertEquals(
+                "invalid, 2 lost-write",
+                run().acknowledged("a", "b", "c").readBack("a").result());
+        assertEquals(
+                "invalid, 2 lost-write", run().acknowledged("a", "b").readBack().result());
     }
 
     @Test
     void aPartialReadProvesNoLoss() throws IOException {
-        assertEquals("unknown", run().acknowledged("a", "b", "c").partialReadBack("a", "c").result());
+        assertEquals(
+                "unknown",
+                run().acknowledged("a", "b", "c").partialReadBack("a", "c").result());
         assertEquals("valid", run().acknowledged("a").partialReadBack("a").result());
     }
 
     @Test
     void valuesAreMatchedToThePartitionsOfAProducer() throws IOException {
-        assertEquals("valid", run(producer(4, 2)).readBack("v1", "v3", "v0", "v2").result());
+        assertEquals(
+                "valid", run(producer(4, 2)).readBack("v1", "v3", "v0", "v2").result());
         Verdict verdict = run(producer(4, 2)).readBack("v1", "v0", "v2").verdict();
         assertEquals("invalid, 1 lost-write", ImportRun.summary(verdict));
         assertEquals("stock-1", verdict.violations().get(0).examples().get(0).partition());
@@ -52,8 +64,13 @@ class ValueListTest {
 
     @Test
     void valuesAreMatchedToThePartitionsOfAConsumer() throws IOException {
-        assertEquals("valid", run(kcat(3, 0, "", "a") + kcat(5, 0, "", "b")).acknowledged("b", "a").result());
-        assertEquals("valid", run(producer(2, 2), "Offset:0\tv1\nOffset:0\tv0\n").result());
+        assertEquals(
+                "valid",
+                run(kcat(3, 0, "", "a") + kcat(5, 0, "", "b"))
+                        .acknowledged("b", "a")
+                        .result());
+        assertEquals(
+                "valid", run(producer(2, 2), "Offset:0\tv1\nOffset:0\tv0\n").result());
     }
 
     @Test
@@ -65,32 +82,48 @@ class ValueListTest {
 
     @Test
     void severalListsAreOneRead() throws IOException {
-        assertEquals("valid", run().acknowledged("a", "b", "c").readBack("a", "b").readBack("b", "c").result());
+        assertEquals(
+                "valid",
+                run().acknowledged("a", "b", "c")
+                        .readBack("a", "b")
+                        .readBack("b", "c")
+                        .result());
     }
 
     @Test
     void aValueThatWasSentOnceAndReadTwiceIsADuplicate() throws IOException {
-        assertEquals("invalid, 1 duplicate", run().acknowledged("a", "b").readBack("a", "b", "a").result());
+        assertEquals(
+                "invalid, 1 duplicate",
+                run().acknowledged("a", "b").readBack("a", "b", "a").result());
     }
 
     @Test
     void equalValuesAreCounted() throws IOException {
-        Verdict verdict = run().acknowledged("on", "off", "on").readBack("on", "on", "off").verdict();
+        Verdict verdict = run().acknowledged("on", "off", "on")
+                .readBack("on", "on", "off")
+                .verdict();
 
         assertEquals("valid", ImportRun.summary(verdict));
         assertTrue(verdict.warnings().toString().contains("values are not unique"), verdict::toJson);
-        assertEquals("invalid, 1 lost-write", run().acknowledged("on", "off", "on").readBack("on", "off").result());
+        assertEquals(
+                "invalid, 1 lost-write",
+                run().acknowledged("on", "off", "on").readBack("on", "off").result());
     }
 
     @Test
     void equalPayloadsWithoutAKnownSendGiveAWarning() throws IOException {
         String consumer = kcat(0, 0, "lamp", "on") + kcat(0, 1, "fan", "on") + kcat(0, 2, "lamp", "on");
 
-        for (Verdict verdict : List.of(run(consumer, consumer).verdict(), run().readBack("on", "on").verdict())) {
+        for (Verdict verdict : List.of(
+                run(consumer, consumer).verdict(), run().readBack("on", "on").verdict())) {
             assertEquals("valid", ImportRun.summary(verdict));
             assertTrue(verdict.warnings().toString().contains("not unique, for example 'on'"), verdict::toJson);
         }
-        assertEquals("invalid, 1 duplicate", run(kcat(0, 0, "", "on") + kcat(0, 1, "", "on")).acknowledged("on").result());
+        assertEquals(
+                "invalid, 1 duplicate",
+                run(kcat(0, 0, "", "on") + kcat(0, 1, "", "on"))
+                        .acknowledged("on")
+                        .result());
     }
 
     @ParameterizedTest
@@ -105,28 +138,49 @@ class ValueListTest {
                 "Processed a total of 2 messages"
             })
     void noticesOfToolsAreNotRecords(String notice) throws IOException {
-        assertEquals(List.of(), run().acknowledged(notice, "a").readBack("a").verdict().findings());
-        assertEquals("valid", run(notice + "\n" + console("0=a") + notice + "\n" + console("1=b")).result());
+        assertEquals(
+                List.of(),
+                run().acknowledged(notice, "a").readBack("a").verdict().findings());
+        assertEquals(
+                "valid",
+                run(notice + "\n" + console("0=a") + notice + "\n" + console("1=b"))
+                        .result());
     }
 
     @Test
     void anyTextBeforeTheFirstRecordOfTheConsoleConsumerIsSkipped() throws IOException {
-        assertEquals("valid", run("Defaulted container \"kafka\" out of: kafka\n" + console("0=a")).result());
+        assertEquals(
+                "valid",
+                run("Defaulted container \"kafka\" out of: kafka\n" + console("0=a"))
+                        .result());
     }
 
     @Test
     void listsWithoutTimesHaveNoAvailability() throws IOException {
         assertEquals(Map.of(), run().acknowledged("a").readBack("a").verdict().availability());
-        assertEquals(Map.of(), run(kcat(0, 0, "", "a") + kcat(0, 5000, "", "b")).acknowledged("a").verdict().availability());
-        assertEquals(Set.of("stock-0"), run(producer(2, 1)).readBack("v0", "v1").verdict().availability().keySet());
+        assertEquals(
+                Map.of(),
+                run(kcat(0, 0, "", "a") + kcat(0, 5000, "", "b"))
+                        .acknowledged("a")
+                        .verdict()
+                        .availability());
+        assertEquals(
+                Set.of("stock-0"),
+                run(producer(2, 1))
+                        .readBack("v0", "v1")
+                        .verdict()
+                        .availability()
+                        .keySet());
     }
 
     @Test
     void unusableListsAreRefused() throws IOException {
         assertRefused("contains no acknowledged value", run().acknowledged().readBack("a"));
-        assertRefused("contains no acknowledged value", run().acknowledged(" ", "").readBack("a"));
+        assertRefused(
+                "contains no acknowledged value", run().acknowledged(" ", "").readBack("a"));
         assertRefused("is not a plain list, but output of kcat", run().acknowledged(kcat(0, 0, "", "a")));
-        assertRefused("value a is listed as acknowledged twice", run(console("0=a")).acknowledged("a", "a"));
+        assertRefused(
+                "value a is listed as acknowledged twice", run(console("0=a")).acknowledged("a", "a"));
     }
 
     private static void assertRefused(String reason, ImportRun run) {

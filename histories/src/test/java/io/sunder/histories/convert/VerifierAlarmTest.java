@@ -43,13 +43,17 @@ class VerifierAlarmTest {
 
         assertEquals("invalid, 1 G1a", run(alarm).result());
         assertEquals("invalid, 1 G1a", run(GOOD_READ + consumed + alarm).result());
-        assertEquals("invalid, 1 G1a", run(kgo("debug", "Consumed key-3 on p=2 at o=8") + alarm).result());
+        assertEquals(
+                "invalid, 1 G1a",
+                run(kgo("debug", "Consumed key-3 on p=2 at o=8") + alarm).result());
         assertEquals("invalid, 1 G1a", run(written, consumed + alarm).result());
     }
 
     @Test
     void anotherRecordAtAnAcknowledgedOffsetIsALoss() throws IOException {
-        assertEquals("invalid, 1 lost-write", run(GOOD_READ + badRead("error", "000000.000000000000000031")).result());
+        assertEquals(
+                "invalid, 1 lost-write",
+                run(GOOD_READ + badRead("error", "000000.000000000000000031")).result());
     }
 
     @ParameterizedTest
@@ -69,12 +73,17 @@ class VerifierAlarmTest {
     void ordinaryMessagesAreNoAlarm() throws IOException {
         String status = kgo("info", "Validator status: {\\\"invalid_reads\\\":0,\\\"out_of_scope_invalid_reads\\\":4}");
 
-        assertEquals("valid", run(GOOD_READ + status + kgo("error", "Transaction error timeout")).result());
+        assertEquals(
+                "valid",
+                run(GOOD_READ + status + kgo("error", "Transaction error timeout"))
+                        .result());
     }
 
     @Test
     void aViolationOfAChaosWorkloadIsQuoted() throws IOException {
-        assertQuoted("violation out of order", run("4\t6\tread\t0\t3\tw1\t1\n4\t1\tviolation\tout of order\n").verdict());
+        assertQuoted(
+                "violation out of order",
+                run("4\t6\tread\t0\t3\tw1\t1\n4\t1\tviolation\tout of order\n").verdict());
     }
 
     @Test

@@ -29,8 +29,8 @@ class MissingPartsTest {
 
     private static String events(long... indexes) {
         return Arrays.stream(indexes)
-                .mapToObj(index ->
-                        "{\"index\":" + index + ",\"process\":\"nemesis\",\"type\":\"info\",\"f\":\"x\",\"value\":null}\n")
+                .mapToObj(index -> "{\"index\":" + index
+                        + ",\"process\":\"nemesis\",\"type\":\"info\",\"f\":\"x\",\"value\":null}\n")
                 .collect(Collectors.joining());
     }
 

@@ -41,8 +41,8 @@ class ReplicaReadTest {
                     text.append(' ').append(logs.epoch(i)).append('@').append(logs.epochStart(i));
                 }
                 logs.transactions(log)
-                        .forEach(entry -> text.append(
-                                " " + entry.offset() + ":" + entry.producerId() + ":" + entry.type().json()));
+                        .forEach(entry -> text.append(" " + entry.offset() + ":" + entry.producerId() + ":"
+                                + entry.type().json()));
             }
             completed.add(text.toString());
         }

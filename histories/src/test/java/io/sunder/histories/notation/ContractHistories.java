@@ -534,12 +534,15 @@ public final class ContractHistories {
     public static String of(String row, String column) {
         Column under = COLUMNS.get(column);
         String limit = row.equals("`unavailable`") ? "max-unavailable-ms=60000 " : "";
-        String text = ("header " + limit + under.header()).strip() + "\n" + LED + ROWS.get(row).replace("CHANGE\n", under.change());
+        String text = ("header " + limit + under.header()).strip() + "\n" + LED
+                + ROWS.get(row).replace("CHANGE\n", under.change());
         int commit = text.indexOf(COMMIT_NOW);
         if (commit < 0) {
             return text;
         }
-        int events = HistoryText.lines(text.substring(0, text.lastIndexOf('\n', commit))).size() - 1;
+        int events = HistoryText.lines(text.substring(0, text.lastIndexOf('\n', commit)))
+                        .size()
+                - 1;
         return text.replace(COMMIT_NOW, "commit[" + events + "]");
     }
 }

@@ -18,7 +18,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class KnownScheduleTest {
     private static World play(KnownSchedule schedule, Behaviour behaviour) {
         World world = new World(
-                behaviour, new World.Options(3, schedule.minInsync(), false, 1_000_000, 1_000_000, 2, 1 << 20), new Random(1));
+                behaviour,
+                new World.Options(3, schedule.minInsync(), false, 1_000_000, 1_000_000, 2, 1 << 20),
+                new Random(1));
         assertEquals(Optional.empty(), world.oracle().anomaly(), "before the schedule began");
         schedule.play(world);
         world.oracle().finish();

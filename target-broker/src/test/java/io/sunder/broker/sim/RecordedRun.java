@@ -64,7 +64,8 @@ final class RecordedRun {
         startClients();
         runUntil(nemesis::allHealed);
         if (!runUntil(this::recovered)) {
-            history.nemesis("recovery", "{\"id\":\"recovery\",\"phase\":\"note\",\"problems\":[\"the ISR is incomplete\"]}");
+            history.nemesis(
+                    "recovery", "{\"id\":\"recovery\",\"phase\":\"note\",\"problems\":[\"the ISR is incomplete\"]}");
         }
         runFor(300);
         stopClients();
@@ -80,7 +81,9 @@ final class RecordedRun {
         }
         producers.forEach(SimProducer::run);
         for (int i = random.nextInt(3); i > 0; i--) {
-            String rack = settings.followerReads() ? "rack-" + (1 + random.nextInt(world.brokers().size())) : "";
+            String rack = settings.followerReads()
+                    ? "rack-" + (1 + random.nextInt(world.brokers().size()))
+                    : "";
             consumer(true, rack).consume();
         }
         for (int i = random.nextInt(3); i > 0; i--) {
@@ -116,7 +119,10 @@ final class RecordedRun {
         return world.state().orElseThrow().isr().size() == world.brokers().size()
                 && world.brokers().stream()
                         .allMatch(broker -> broker.listening()
-                                && broker.node().image().partition(World.PARTITION).equals(world.state()));
+                                && broker.node()
+                                        .image()
+                                        .partition(World.PARTITION)
+                                        .equals(world.state()));
     }
 
     private SimClient client(boolean tracksEpochs) {

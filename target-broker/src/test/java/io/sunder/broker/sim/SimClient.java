@@ -66,14 +66,18 @@ final class SimClient {
         this.<PartitionRegistration>call(
                 broker,
                 Kind.METADATA,
-                (replicas, respond) ->
-                        world.broker(broker).node().image().partition(World.PARTITION).ifPresent(respond),
+                (replicas, respond) -> world.broker(broker)
+                        .node()
+                        .image()
+                        .partition(World.PARTITION)
+                        .ifPresent(respond),
                 response -> {
                     refreshing = false;
-                    response.filter(state -> state.leaderEpoch() >= requestEpoch()).ifPresent(state -> {
-                        leader = state.leader();
-                        leaderEpoch = state.leaderEpoch();
-                    });
+                    response.filter(state -> state.leaderEpoch() >= requestEpoch())
+                            .ifPresent(state -> {
+                                leader = state.leader();
+                                leaderEpoch = state.leaderEpoch();
+                            });
                 });
     }
 

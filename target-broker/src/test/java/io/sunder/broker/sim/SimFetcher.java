@@ -94,7 +94,8 @@ final class SimFetcher {
                     response.filter(part -> part.error() == Errors.NONE)
                             .ifPresentOrElse(
                                     part -> {
-                                        truncated = !part.end().defined() || part.end().endOffset() < position;
+                                        truncated = !part.end().defined()
+                                                || part.end().endOffset() < position;
                                         validatedEpoch = epoch;
                                     },
                                     client::refreshMetadata);
@@ -136,7 +137,8 @@ final class SimFetcher {
         List<Fetched> records = new ArrayList<>();
         for (SimLog.Batch batch : SimLog.Batches.in(response.records())) {
             for (long offset = Math.max(fromOffset, batch.baseOffset()); offset < batch.nextOffset(); offset++) {
-                records.add(new Fetched(offset, batch.epoch(), batch.values().get((int) (offset - batch.baseOffset()))));
+                records.add(
+                        new Fetched(offset, batch.epoch(), batch.values().get((int) (offset - batch.baseOffset()))));
             }
         }
         return records;

@@ -111,10 +111,11 @@ final class SimNemesis {
                 afterEnd.run();
             });
         };
-        soon(() -> fault.inject().accept(() -> soon(() -> {
-            history.nemesis(fault.kind(), start + "\"witness\",\"witness\":\"injected\"}");
-            network.after(durationMs, heal);
-        })));
+        soon(() -> fault.inject()
+                .accept(() -> soon(() -> {
+                    history.nemesis(fault.kind(), start + "\"witness\",\"witness\":\"injected\"}");
+                    network.after(durationMs, heal);
+                })));
     }
 
     private Fault nodeFault(SimBroker broker) {
@@ -124,25 +125,29 @@ final class SimNemesis {
         int dice = random.nextInt(mayLoseData ? 8 : 4);
         lostData |= dice >= 4;
         return switch (dice) {
-            case 0 -> new Fault(
-                    "pause",
-                    "broker-" + id,
-                    "\"pause\":[" + id + "]",
-                    injected -> {
-                        network.pause(id);
-                        injected.run();
-                    },
-                    () -> network.resume(id));
-            case 1 -> restart("stop", broker, "\"shutdown\":[" + id + "]", exited -> {
-                broker.node().stop();
-                awaitShutdown(broker, world.nowMs() + SHUTDOWN_TIMEOUT_MS, exited);
-            });
+            case 0 ->
+                new Fault(
+                        "pause",
+                        "broker-" + id,
+                        "\"pause\":[" + id + "]",
+                        injected -> {
+                            network.pause(id);
+                            injected.run();
+                        },
+                        () -> network.resume(id));
+            case 1 ->
+                restart("stop", broker, "\"shutdown\":[" + id + "]", exited -> {
+                    broker.node().stop();
+                    awaitShutdown(broker, world.nowMs() + SHUTDOWN_TIMEOUT_MS, exited);
+                });
             case 2, 3 -> restart("kill", broker, crash, exited -> crash(broker, broker::kill, exited));
-            case 4, 5 -> restart("lose-unflushed", broker, dataLoss, exited -> crash(broker, broker::losePower, exited));
-            default -> restart("wipe", broker, dataLoss, exited -> {
-                broker.wipe();
-                exited.run();
-            });
+            case 4, 5 ->
+                restart("lose-unflushed", broker, dataLoss, exited -> crash(broker, broker::losePower, exited));
+            default ->
+                restart("wipe", broker, dataLoss, exited -> {
+                    broker.wipe();
+                    exited.run();
+                });
         };
     }
 
@@ -194,7 +199,10 @@ final class SimNemesis {
 
     /** Cuts or holds some links of a broker: to the controller, its peers, both, one peer, or from clients. */
     private Fault linkFault(int id, int durationMs) {
-        List<Integer> others = world.brokers().stream().map(SimBroker::id).filter(other -> other != id).toList();
+        List<Integer> others = world.brokers().stream()
+                .map(SimBroker::id)
+                .filter(other -> other != id)
+                .toList();
         List<String> peers = others.stream()
                 .flatMap(other -> Stream.of(id + ">" + other, other + ">" + id))
                 .toList();
@@ -210,7 +218,8 @@ final class SimNemesis {
         int direction = random.nextInt(4);
         Predicate<Message> affected = message -> (message.from() == id || message.to() == id)
                 && direction != (message.answer() ? 0 : 1)
-                && links.contains((message.from() >= SimClient.FIRST_ID ? "client" : message.from()) + ">" + message.to());
+                && links.contains(
+                        (message.from() >= SimClient.FIRST_ID ? "client" : message.from()) + ">" + message.to());
         long releaseMs = world.nowMs() + durationMs;
         SimNetwork.Rule rule = message -> !affected.test(message)
                 ? Fate.PASS
@@ -221,7 +230,8 @@ final class SimNemesis {
             network.rule(rule);
             injected.run();
         };
-        return new Fault(holds ? "hold" : "blackhole", String.join("\",\"", links), effects, inject, () -> network.remove(rule));
+        return new Fault(
+                holds ? "hold" : "blackhole", String.join("\",\"", links), effects, inject, () -> network.remove(rule));
     }
 
     /** Requests an election. As in Kafka, an unclean one takes place only if the partition has no leader. */

@@ -25,7 +25,10 @@ final class SimObserver {
     /** The part of a partition's state that a metadata response contains. */
     private record View(int leader, int epoch, List<Integer> isr) {
         static View of(PartitionRegistration state) {
-            return new View(state.leader(), state.leaderEpoch(), state.isr().stream().sorted().toList());
+            return new View(
+                    state.leader(),
+                    state.leaderEpoch(),
+                    state.isr().stream().sorted().toList());
         }
 
         String json() {
@@ -69,8 +72,9 @@ final class SimObserver {
             return;
         }
         // The harness starts the workload only after the observer has seen a ready cluster.
-        world.brokers().forEach(broker ->
-                responses.put(broker.id(), new Response(View.of(controllerState), 0, world.nowMs())));
+        world.brokers()
+                .forEach(
+                        broker -> responses.put(broker.id(), new Response(View.of(controllerState), 0, world.nowMs())));
         publishMetadata();
         world.brokers().forEach(this::pollMetadata);
         if (evidence == Evidence.FULL) {
@@ -118,7 +122,9 @@ final class SimObserver {
     }
 
     private static Optional<View> metadata(SimBroker broker) {
-        return broker.listening() ? broker.node().image().partition(World.PARTITION).map(View::of) : Optional.empty();
+        return broker.listening()
+                ? broker.node().image().partition(World.PARTITION).map(View::of)
+                : Optional.empty();
     }
 
     private void pollMetadata(SimBroker broker) {
@@ -134,11 +140,14 @@ final class SimObserver {
         Map<View, List<Integer>> reporters = new LinkedHashMap<>();
         responses.forEach((broker, response) -> {
             if (world.nowMs() - response.receivedMs() <= MAX_RESPONSE_AGE_MS) {
-                reporters.computeIfAbsent(response.view(), view -> new ArrayList<>()).add(broker);
+                reporters
+                        .computeIfAbsent(response.view(), view -> new ArrayList<>())
+                        .add(broker);
             }
         });
         reporters.keySet().stream()
-                .max(Comparator.comparingInt(View::epoch).thenComparingInt(view -> reporters.get(view).size()))
+                .max(Comparator.comparingInt(View::epoch)
+                        .thenComparingInt(view -> reporters.get(view).size()))
                 .ifPresent(view -> {
                     published = Optional.of(view);
                     long asOfEvent = reporters.get(view).stream()
@@ -188,10 +197,13 @@ final class SimObserver {
         Supplier<Optional<Partition>> replica = () -> broker.partition().filter(partition -> broker.listening());
         request(
                 broker.id(),
-                () -> replica.get().map(p -> new LogEnd(p.log().endOffset(), p.state().leaderEpoch())),
+                () -> replica.get()
+                        .map(p -> new LogEnd(p.log().endOffset(), p.state().leaderEpoch())),
                 end -> request(broker.id(), () -> replica.get().map(Partition::highWatermark), highWatermark -> {
                     String offsets = end.map(e -> ",\"leo\":" + Math.max(e.offset(), highWatermark.orElse(0L))
-                                    + highWatermark.map(offset -> ",\"hw\":" + offset).orElse("")
+                                    + highWatermark
+                                            .map(offset -> ",\"hw\":" + offset)
+                                            .orElse("")
                                     + ",\"epoch\":" + e.epoch() + asOf(requestEvent))
                             .orElse("");
                     history.observed("replica", "\"replica\":" + broker.id() + offsets);

@@ -68,7 +68,8 @@ final class SimProducer {
     private Batch invoke() {
         inFlight++;
         Batch batch = new Batch(new ArrayList<>(), new ArrayList<>());
-        String fields = ",\"producer\":" + client.id() + (settings.mixedAcks() ? ",\"acks\":\"" + acks.json() + "\"" : "");
+        String fields =
+                ",\"producer\":" + client.id() + (settings.mixedAcks() ? ",\"acks\":\"" + acks.json() + "\"" : "");
         for (int left = 1 + random.nextInt(MAX_BATCH_RECORDS); left > 0; left--) {
             int value = history.newValue();
             int process = idleProcesses.isEmpty() ? history.newProcess() : idleProcesses.remove(0);
@@ -84,13 +85,14 @@ final class SimProducer {
             onResponse(batch, attempt, Optional.empty());
             return;
         }
-        client.<Response>call(client.leader(), Kind.PRODUCE, (replicas, respond) -> append(replicas, batch, respond), response -> {
-            if (acks != Acks.NONE) {
-                onResponse(batch, attempt, response);
-            } else if (response.filter(r -> r.error() == Errors.NONE).isEmpty()) {
-                client.refreshMetadata(); // the broker closes the connection
-            }
-        });
+        client.<Response>call(
+                client.leader(), Kind.PRODUCE, (replicas, respond) -> append(replicas, batch, respond), response -> {
+                    if (acks != Acks.NONE) {
+                        onResponse(batch, attempt, response);
+                    } else if (response.filter(r -> r.error() == Errors.NONE).isEmpty()) {
+                        client.refreshMetadata(); // the broker closes the connection
+                    }
+                });
         if (acks == Acks.NONE) {
             complete(batch, EventType.OK, -1);
         }

@@ -59,8 +59,8 @@ final class SimReplicaReader {
         client.<FetchReply.Part>call(
                 broker,
                 Kind.FETCH,
-                (replicas, respond) ->
-                        replicas.fetch(call, reply -> respond.accept(reply.partitions().get(0))),
+                (replicas, respond) -> replicas.fetch(
+                        call, reply -> respond.accept(reply.partitions().get(0))),
                 response -> {
                     response.filter(log -> log.error() == Errors.NONE && log.highWatermark() >= startOffset)
                             .ifPresentOrElse(log -> complete(startOffset, log), () -> {
@@ -75,7 +75,8 @@ final class SimReplicaReader {
     private void complete(long startOffset, FetchReply.Part log) {
         List<Fetched> records = SimFetcher.records(log, startOffset);
         // The first epoch of a partial read may have started earlier.
-        int previousEpoch = startOffset == 0 || records.isEmpty() ? -1 : records.get(0).epoch();
+        int previousEpoch =
+                startOffset == 0 || records.isEmpty() ? -1 : records.get(0).epoch();
         String value = "{\"replica\":" + broker + "," + PARTITION + ":{\"start\":" + startOffset + ",\"hw\":"
                 + log.highWatermark() + ",\"epochs\":[" + SimFetcher.epochsJson(records, previousEpoch)
                 + "],\"records\":[" + SimFetcher.json(records) + "]}}";

@@ -51,7 +51,10 @@ class SimulatedHistoriesTest {
             return switch (this) {
                 case UNREPLICATED_LOSS -> durable && allows(verdict, AnomalyKind.LEGAL_LOSS);
                 case LOSS_IN_UNCLEAN_ELECTION -> acksAll && !run.lostData() && allows(verdict, AnomalyKind.LEGAL_LOSS);
-                case LOSS_WITH_DISKS -> acksAll && !unclean && (allows(verdict, AnomalyKind.LEGAL_LOSS) || allows(verdict, AnomalyKind.VANISHED_READ));
+                case LOSS_WITH_DISKS ->
+                    acksAll
+                            && !unclean
+                            && (allows(verdict, AnomalyKind.LEGAL_LOSS) || allows(verdict, AnomalyKind.VANISHED_READ));
                 case END_OFFSET_OF_DEPOSED_LEADER -> durable && allows(verdict, AnomalyKind.STALE_END_OFFSET);
                 case DUPLICATE_OF_RETRY -> durable && allows(verdict, AnomalyKind.DUPLICATE);
             };
@@ -100,7 +103,10 @@ class SimulatedHistoriesTest {
     }
 
     private static void assertNoFalseAlarm(int schedules) throws IOException {
-        List<Checked> all = LongStream.rangeClosed(1, schedules).parallel().mapToObj(Checked::of).toList();
+        List<Checked> all = LongStream.rangeClosed(1, schedules)
+                .parallel()
+                .mapToObj(Checked::of)
+                .toList();
 
         List<Checked> wrong = all.stream()
                 .filter(checked -> checked.outcome() == Outcome.INVALID || checked.crashed())
@@ -115,9 +121,14 @@ class SimulatedHistoriesTest {
         all.forEach(checked -> missing.removeAll(checked.allowed()));
         assertEquals(Set.of(), missing, "legal anomalies that no schedule produced");
 
-        List<Checked> full = all.stream().filter(checked -> evidence(checked.seed()) == Evidence.FULL).toList();
-        long valid = full.stream().filter(checked -> checked.outcome() == Outcome.VALID).count();
-        assertTrue(valid >= 0.95 * full.size(), valid + " of " + full.size() + " histories with full evidence are valid");
+        List<Checked> full = all.stream()
+                .filter(checked -> evidence(checked.seed()) == Evidence.FULL)
+                .toList();
+        long valid = full.stream()
+                .filter(checked -> checked.outcome() == Outcome.VALID)
+                .count();
+        assertTrue(
+                valid >= 0.95 * full.size(), valid + " of " + full.size() + " histories with full evidence are valid");
     }
 
     private static Evidence evidence(long seed) {
@@ -131,6 +142,7 @@ class SimulatedHistoriesTest {
 
     private static Path save(long seed) throws IOException {
         Path file = Files.createDirectories(FAILURES).resolve(seed + ".jsonl").toAbsolutePath();
-        return Files.writeString(file, RecordedRun.of(seed, evidence(seed), Set.of()).history());
+        return Files.writeString(
+                file, RecordedRun.of(seed, evidence(seed), Set.of()).history());
     }
 }

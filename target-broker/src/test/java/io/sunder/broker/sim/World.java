@@ -58,7 +58,8 @@ final class World {
         this.options = options;
         this.network = new SimNetwork(random, options.maxDelayMs());
         this.controller = new SimController(
-                new ControllerSettings(options.sessionMs(), options.minInsync(), options.uncleanElection(), LeaderRebalance.OFF),
+                new ControllerSettings(
+                        options.sessionMs(), options.minInsync(), options.uncleanElection(), LeaderRebalance.OFF),
                 behaviour,
                 network::nowMs);
         for (int id = 1; id <= options.brokers(); id++) {
@@ -201,7 +202,8 @@ final class World {
         FetchCall.Part all = new FetchCall.Part(PARTITION, -1, 0, -1, -1, ALL_BYTES);
         FetchCall call = new FetchCall(FetchCall.CONSUMER, -1, 0, 1, ALL_BYTES, List.of(all));
         from.node().replicas().fetch(call, reply -> {
-            for (SimLog.Batch batch : SimLog.Batches.in(reply.partitions().get(0).records())) {
+            for (SimLog.Batch batch :
+                    SimLog.Batches.in(reply.partitions().get(0).records())) {
                 for (int i = 0; i < batch.values().size(); i++) {
                     oracle.read(from, batch.baseOffset() + i, batch.values().get(i));
                 }

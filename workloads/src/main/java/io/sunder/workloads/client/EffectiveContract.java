@@ -54,7 +54,8 @@ public final class EffectiveContract {
         /** The assumed maximum age of a record in a run without a time limit. */
         public static final Duration DEFAULT_MAX_AGE = Duration.ofDays(1);
 
-        private static final long KAFKA_DEFAULT_RETENTION_MS = Duration.ofDays(7).toMillis();
+        private static final long KAFKA_DEFAULT_RETENTION_MS =
+                Duration.ofDays(7).toMillis();
 
         /**
          * Reads a topic's configuration, for records of any size and at most {@link #DEFAULT_MAX_AGE}.

@@ -71,15 +71,16 @@ public record LeaderEndOffsets(List<BrokerEndpoint> brokers, IsolationLevel isol
             WorkloadRecords records,
             Map<String, Long> offsets,
             Map<String, Integer> epochs) {
-        response.topics().forEach(topic -> topic.partitions().forEach(end -> {
-            String name = new TopicPartition(topic.name(), end.partitionIndex()).toString();
-            if (end.errorCode() == Errors.NONE.code()
-                    && end.offset() >= 0
-                    && records.names().contains(name)
-                    && end.leaderEpoch() > epochs.getOrDefault(name, Integer.MIN_VALUE)) {
-                offsets.put(name, end.offset());
-                epochs.put(name, end.leaderEpoch());
-            }
-        }));
+        response.topics()
+                .forEach(topic -> topic.partitions().forEach(end -> {
+                    String name = new TopicPartition(topic.name(), end.partitionIndex()).toString();
+                    if (end.errorCode() == Errors.NONE.code()
+                            && end.offset() >= 0
+                            && records.names().contains(name)
+                            && end.leaderEpoch() > epochs.getOrDefault(name, Integer.MIN_VALUE)) {
+                        offsets.put(name, end.offset());
+                        epochs.put(name, end.leaderEpoch());
+                    }
+                }));
     }
 }

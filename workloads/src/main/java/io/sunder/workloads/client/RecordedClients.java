@@ -130,7 +130,11 @@ public final class RecordedClients {
                         bootstrapServers, id("transactor"), transactionalId(n), producerProperties),
                 ClientDefaults.member(bootstrapServers, id("transactor"), consumerProperties));
         return new TransactionSession(
-                transactionalId(n), pair.producer(), new RecordedConsumer(pair.consumer(), recording, consumed), mistake, recording);
+                transactionalId(n),
+                pair.producer(),
+                new RecordedConsumer(pair.consumer(), recording, consumed),
+                mistake,
+                recording);
     }
 
     /** Returns the transactional id of the transactor with an index. */

@@ -99,7 +99,7 @@ public abstract class RecordedReader {
             for (ConsumerRecord<byte[], byte[]> message : received.records(partition)) {
                 if (message.offset() >= first) {
                     add(name, message);
-                    }
+                }
             }
             client.ifPresent(owner -> owner.advanced(name));
         }

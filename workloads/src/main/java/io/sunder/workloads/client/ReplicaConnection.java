@@ -141,7 +141,8 @@ public class ReplicaConnection implements Closeable {
             }
         }
         long start = Math.max(0, data.logStartOffset());
-        return new FetchResult(Optional.empty(), false, start, data.highWatermark(), messages, epochs, transactions, next);
+        return new FetchResult(
+                Optional.empty(), false, start, data.highWatermark(), messages, epochs, transactions, next);
     }
 
     /** Returns the part of a record in a transaction. Control records other than markers have none. */

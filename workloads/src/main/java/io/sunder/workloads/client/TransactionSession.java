@@ -61,7 +61,11 @@ public final class TransactionSession {
 
     /** Creates a session that takes ownership of two new clients. {@code mistake} is made deliberately, if present. */
     TransactionSession(
-            String transactionalId, ProducerClient producer, RecordedConsumer consumer, Optional<Mistake> mistake, Recording recording) {
+            String transactionalId,
+            ProducerClient producer,
+            RecordedConsumer consumer,
+            Optional<Mistake> mistake,
+            Recording recording) {
         this.transactionalId = transactionalId;
         this.producer = producer;
         this.consumer = consumer;

@@ -27,7 +27,10 @@ class LogWorkload extends Workload {
     final ReaderWorker<?> consumer(Context run, int n) {
         return new ReaderWorker<>(
                 () -> run.clients().consumer("consumer", rack(run.racks(), n), run.records()),
-                new FromBeginning(run.progress().reader("consumer " + (n + 1), run.records().names()), run.clock()),
+                new FromBeginning(
+                        run.progress()
+                                .reader("consumer " + (n + 1), run.records().names()),
+                        run.clock()),
                 run.clock());
     }
 

@@ -32,7 +32,8 @@ public final class StallLimit {
 
     /** Returns the limit for a workload on brokers with the given properties. */
     public static Duration of(WorkloadSettings settings, Map<String, String> brokerProperties) {
-        Map<String, Object> producer = ClientDefaults.producer("", "", settings.get(Workload.PRODUCER), Optional.empty());
+        Map<String, Object> producer =
+                ClientDefaults.producer("", "", settings.get(Workload.PRODUCER), Optional.empty());
         Map<String, Object> consumer = ClientDefaults.member("", "", settings.get(Workload.CONSUMER));
         long timeoutMs = millis(producer, ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 0);
         if (settings.has(TxnWorkload.TRANSACTORS)) {
@@ -42,16 +43,15 @@ public final class StallLimit {
                     millis(transactor, ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 0)
                             + millis(brokerProperties, ABORT_INTERVAL, DEFAULT_ABORT_INTERVAL_MS));
         }
-        long sessionMs =
-                switch (settings.kind().assignment()) {
-                    case ASSIGN -> 0;
-                    case SUBSCRIBE ->
-                        millis(
-                                consumer,
-                                ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG,
-                                millis(brokerProperties, "group.consumer.session.timeout.ms", DEFAULT_SESSION_TIMEOUT_MS));
-                    case SHARE -> millis(brokerProperties, "group.share.session.timeout.ms", DEFAULT_SESSION_TIMEOUT_MS);
-                };
+        long sessionMs = switch (settings.kind().assignment()) {
+            case ASSIGN -> 0;
+            case SUBSCRIBE ->
+                millis(
+                        consumer,
+                        ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG,
+                        millis(brokerProperties, "group.consumer.session.timeout.ms", DEFAULT_SESSION_TIMEOUT_MS));
+            case SHARE -> millis(brokerProperties, "group.share.session.timeout.ms", DEFAULT_SESSION_TIMEOUT_MS);
+        };
         return Duration.ofMillis(Math.max(timeoutMs, sessionMs))
                 .plusMillis(Math.max(retryMs(producer), retryMs(consumer)))
                 .multipliedBy(2);
@@ -71,7 +71,9 @@ public final class StallLimit {
     /** Returns a setting, capped so that sums cannot overflow. The client or broker reports an invalid value. */
     private static long millis(Map<String, ?> properties, String name, long defaultMs) {
         try {
-            return Math.min(Integer.MAX_VALUE, Long.parseLong(String.valueOf(properties.get(name)).strip()));
+            return Math.min(
+                    Integer.MAX_VALUE,
+                    Long.parseLong(String.valueOf(properties.get(name)).strip()));
         } catch (NumberFormatException e) {
             return defaultMs;
         }

@@ -23,8 +23,12 @@ public final class TxnWorkload extends LogWorkload {
     public static final Setting<Integer> SENDS =
             Setting.number("sends", 2, 1, 100, "records that a transaction writes");
 
-    public static final Setting<Integer> ABORT_PERCENT =
-            Setting.number("abort-percent", 10, 0, 100, "percentage of transactions that are aborted deliberately, until the final recovery");
+    public static final Setting<Integer> ABORT_PERCENT = Setting.number(
+            "abort-percent",
+            10,
+            0,
+            100,
+            "percentage of transactions that are aborted deliberately, until the final recovery");
 
     static final Setting<Optional<Mistake>> MISBEHAVE =
             GroupWorkload.mistakes("transactors", Mistake.PROCESS_TWICE, Mistake.SKIP_PROCESSING);

@@ -115,7 +115,8 @@ class EffectiveContractTest {
     void idempotenceFollowsTheAcksOfOneProducer(Acks acks, boolean idempotent) {
         assertEquals(
                 idempotent,
-                EffectiveContract.isIdempotent(ClientDefaults.producer("127.0.0.1:1", "p", Map.of(), Optional.of(acks))));
+                EffectiveContract.isIdempotent(
+                        ClientDefaults.producer("127.0.0.1:1", "p", Map.of(), Optional.of(acks))));
     }
 
     @Test

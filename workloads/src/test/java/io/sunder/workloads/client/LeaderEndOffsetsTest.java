@@ -35,7 +35,8 @@ class LeaderEndOffsetsTest {
 
             JsonNode completion = run.events().get(1);
             assertEquals("{\"orders-0\":40}", completion.get("value").toString());
-            assertEquals("{\"orders-0\":[[5,40]]}", completion.get("leader-epochs").toString());
+            assertEquals(
+                    "{\"orders-0\":[[5,40]]}", completion.get("leader-epochs").toString());
         }
     }
 

@@ -320,13 +320,23 @@ class ProducerSessionTest {
 
     private ProducerSession session(int processes, Attempts attempts) {
         return new ProducerSession(
-                ProducerClient.of(producer), recording, records, processes, attempts, new ProducerInfo(recording.newProducer(), Optional.empty()));
+                ProducerClient.of(producer),
+                recording,
+                records,
+                processes,
+                attempts,
+                new ProducerInfo(recording.newProducer(), Optional.empty()));
     }
 
     @Test
     void eachSendRecordsItsAcksIfProducersDiffer() throws InterruptedException {
         ProducerSession session = new ProducerSession(
-                ProducerClient.of(producer), recording, records, 1, Attempts.SEVERAL, new ProducerInfo(0, Optional.of(Acks.LEADER), Optional.of(false)));
+                ProducerClient.of(producer),
+                recording,
+                records,
+                1,
+                Attempts.SEVERAL,
+                new ProducerInfo(0, Optional.of(Acks.LEADER), Optional.of(false)));
         send(session, 0, 5);
         assertEquals("1", run.events().get(0).get("acks").asString());
         assertEquals("false", run.events().get(0).get("idempotence").toString());

@@ -172,7 +172,8 @@ class ReaderWorkerTest {
     void aWokenPollIsRecordedAsFailedAndEndsTheWorker() {
         ScriptedConsumer consumer = new ScriptedConsumer(records);
         consumers.add(consumer);
-        ReaderWorker<RecordedConsumer> worker = worker(new LogWorkload.FromBeginning(recording.progress().reader("c", List.of()), clock));
+        ReaderWorker<RecordedConsumer> worker =
+                worker(new LogWorkload.FromBeginning(recording.progress().reader("c", List.of()), clock));
         consumer.schedulePollTask(() -> {
             worker.stop();
             worker.wakeup();
@@ -185,7 +186,8 @@ class ReaderWorkerTest {
     @Test
     void aHistoryThatCanNotBeWrittenEndsTheWorkerWithItsError() {
         consumers.add(new ScriptedConsumer(records));
-        ReaderWorker<RecordedConsumer> worker = worker(new LogWorkload.FromBeginning(recording.progress().reader("c", List.of()), clock));
+        ReaderWorker<RecordedConsumer> worker =
+                worker(new LogWorkload.FromBeginning(recording.progress().reader("c", List.of()), clock));
         run.close();
         assertThrows(RuntimeException.class, worker::run);
     }

@@ -73,7 +73,9 @@ class ReplicaReaderTest {
                             ? List.of(new Message(offset, Optional.of(ByteBuffer.wrap(records.encode(100 + offset)))))
                             : List.of(),
                     more ? List.of(new BatchEpoch(offset < 2 ? 0 : 1, offset)) : List.of(),
-                    transactions.stream().filter(entry -> entry.offset() == offset).toList(),
+                    transactions.stream()
+                            .filter(entry -> entry.offset() == offset)
+                            .toList(),
                     more ? offset + 1 : offset);
         }
 

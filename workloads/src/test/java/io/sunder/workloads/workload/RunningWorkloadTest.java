@@ -3,7 +3,6 @@ package io.sunder.workloads.workload;
 import static io.sunder.workloads.client.ScriptedConsumer.ends;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.workloads.client.CapturingProducer;

@@ -123,7 +123,8 @@ final class HistoryEditor {
         };
         polled(partition, i -> true, insert);
         for (int i = 0; i < events.size(); i++) {
-            if (events.get(i) instanceof GeneratedEvent.ReplicaRead read && read.logs().containsKey(partition)) {
+            if (events.get(i) instanceof GeneratedEvent.ReplicaRead read
+                    && read.logs().containsKey(partition)) {
                 GeneratedEvent.ReplicaView log = read.logs().get(partition);
                 events.set(i, read.withLog(partition, log.withRecords(insert.apply(log.records()))));
             }

@@ -118,7 +118,9 @@ public final class HistoryGenerator {
             } else {
                 Map<String, Long> ends = new LinkedHashMap<>();
                 for (String partition : requested) {
-                    ends.put(partition, cluster.log(partition).visibleEnd(shape.contract().isolation()));
+                    ends.put(
+                            partition,
+                            cluster.log(partition).visibleEnd(shape.contract().isolation()));
                 }
                 journal.endOffsets(process, EventType.OK, requested, ends);
                 requested = List.of();

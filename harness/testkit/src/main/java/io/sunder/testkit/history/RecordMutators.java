@@ -24,12 +24,17 @@ import java.util.Set;
 /** Mutators of single records, after which all consumers read something other than what was sent and acknowledged. */
 final class RecordMutators {
     static final List<Mutator> ALL = List.of(
-            violation(AnomalyKind.LOST_WRITE, edits -> edits.random().nextInt(3) > 0 ? lose(edits) : append(edits, edits.index().finalRequest())),
+            violation(
+                    AnomalyKind.LOST_WRITE,
+                    edits -> edits.random().nextInt(3) > 0
+                            ? lose(edits)
+                            : append(edits, edits.index().finalRequest())),
             violation(AnomalyKind.VANISHED_READ, RecordMutators::dropFromFinalRead),
             violation(AnomalyKind.DUPLICATE, RecordMutators::writeTwice),
             violation(AnomalyKind.PHANTOM, RecordMutators::addUnsent),
             violation(AnomalyKind.G1A, RecordMutators::failAfterAll),
-            violation(AnomalyKind.UNSEEN, edits -> append(edits, edits.events().size())).as(AnomalyClass.NOTE),
+            violation(AnomalyKind.UNSEEN, edits -> append(edits, edits.events().size()))
+                    .as(AnomalyClass.NOTE),
             violation(AnomalyKind.TORN_TXN, RecordMutators::tear)
                     .where(shape -> shape.transactions() && shape.contract().isolation() == Isolation.READ_COMMITTED),
             new Mutator(
@@ -107,7 +112,9 @@ final class RecordMutators {
                     .offsets()
                     .get(partition);
             long value = index.freshValue();
-            edits.insert(position, edits.send(position, index.freshProcess(), partition, value, EventType.OK, OptionalLong.of(end)));
+            edits.insert(
+                    position,
+                    edits.send(position, index.freshProcess(), partition, value, EventType.OK, OptionalLong.of(end)));
             return new Location(partition, end, value);
         });
     }
@@ -156,7 +163,13 @@ final class RecordMutators {
             long value = index.freshValue();
             edits.insert(
                     position,
-                    edits.send(position, index.freshProcess(), successor.partition(), value, EventType.OK, successor.offset()));
+                    edits.send(
+                            position,
+                            index.freshProcess(),
+                            successor.partition(),
+                            value,
+                            EventType.OK,
+                            successor.offset()));
             return new Location(successor.partition(), successor.at(), value);
         });
     }

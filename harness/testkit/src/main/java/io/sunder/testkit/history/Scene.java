@@ -3,8 +3,6 @@ package io.sunder.testkit.history;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.testkit.history.Mutator.Location;
-import java.util.TreeMap;
-import java.util.OptionalLong;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -12,6 +10,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -102,7 +102,8 @@ final class Scene {
                         position, process, send.partition(), send.value(), EventType.INFO, OptionalLong.empty()));
             }
             case "ends" ->
-                events.addAll(edits.endOffsetRequest(position, process, partition(records.get(0)), offset(records.get(0))));
+                events.addAll(
+                        edits.endOffsetRequest(position, process, partition(records.get(0)), offset(records.get(0))));
             case "leads" -> leads(Integer.parseInt(tokens[0]), records);
             case "lacks" -> lacks(process, Integer.parseInt(tokens[0]), records.get(0));
             default -> throw new IllegalArgumentException("no such event: " + line);

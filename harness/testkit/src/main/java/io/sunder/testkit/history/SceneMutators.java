@@ -3,11 +3,11 @@ package io.sunder.testkit.history;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
-import java.util.Set;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Mutators for transaction and consumer group anomalies, each defined as a minimal {@link Scene}. The first line of a
@@ -215,8 +215,12 @@ final class SceneMutators {
                 .orElseThrow();
         String record = tokens.length > 2 ? tokens[2] : "";
         boolean offsetOnly = tokens.length > 3;
-        return Mutator.violation(kind, edits -> Optional.of(Scene.play(edits, lines[1]).location(record))
-                        .map(at -> offsetOnly ? new Mutator.Location(at.partitions(), at.offsets(), Set.of()) : at))
+        return Mutator.violation(
+                        kind,
+                        edits -> Optional.of(Scene.play(edits, lines[1]).location(record))
+                                .map(at -> offsetOnly
+                                        ? new Mutator.Location(at.partitions(), at.offsets(), Set.of())
+                                        : at))
                 .as(AnomalyClass.valueOf(tokens[1].toUpperCase(Locale.ROOT)))
                 // With read_uncommitted, records of open transactions may be read.
                 .where(shape -> shape.contract().isolation() == Isolation.READ_COMMITTED);

@@ -83,7 +83,8 @@ class GradedTrialTest {
     @Test
     void anOutageCountsOnlyIfItIsAViolation() {
         assertEquals(
-                Grade.CORRECT, graded("unavailable", true, example("unavailable")).grade());
+                Grade.CORRECT,
+                graded("unavailable", true, example("unavailable")).grade());
         assertEquals(
                 Grade.MISSED,
                 graded("unavailable", true, verdict(List.of(), OUTAGE)).grade());

@@ -39,7 +39,9 @@ public final class JsonHistory {
     /** Reads a file of JSON lines, which may be compressed. */
     public static JsonHistory read(Path file) {
         try (InputStream in = HistorySource.of(file).content().bytes()) {
-            return parse(new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
+            return parse(new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

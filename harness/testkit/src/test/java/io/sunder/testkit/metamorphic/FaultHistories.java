@@ -72,19 +72,26 @@ final class FaultHistories {
                     "acks=1, hole just before an election",
                     INVALID,
                     ACKS_1 + SECOND + "1: send t-0 12 @ 2\n" + LEADER_KILLED + finalRead(3, "0=10 2=12")),
-            new Example("stale end offset of a deposed leader", VALID, LEADER_CUT_OFF + """
+            new Example(
+                    "stale end offset of a deposed leader", VALID, LEADER_CUT_OFF + """
                     @60s
                     3: end t-0=1
                     nemesis: cut f1 end 1>101
                     """ + finalRead(2, "0=10 1=11")),
-            new Example("stale end offset after the deposed leader followed", INVALID, LEADER_CUT_OFF + """
+            new Example(
+                    "stale end offset after the deposed leader followed",
+                    INVALID,
+                    LEADER_CUT_OFF + """
                     nemesis: cut f1 end 1>101
                     observer: t-0 1 follower
                     observer: t-0 2 epoch=1 isr=1,2,3
                     1: send t-0 12 @ 2
                     3: end t-0=1
                     """ + finalRead(3, "0=10 1=11 2=12")),
-            new Example("stale end offset while the deposed leader is paused", INVALID, ACKS_ALL + """
+            new Example(
+                    "stale end offset while the deposed leader is paused",
+                    INVALID,
+                    ACKS_ALL + """
                     nemesis: pause f1 begin broker-1 effects pause=1
                     nemesis: pause f1 witness paused
                     observer: t-0 2 epoch=1 isr=2,3
@@ -93,7 +100,8 @@ final class FaultHistories {
                     @9s
                     nemesis: pause f1 end broker-1
                     """ + finalRead(2, "0=10 1=11")),
-            new Example("stale end offset while a controller is down", VALID, ACKS_ALL + """
+            new Example(
+                    "stale end offset while a controller is down", VALID, ACKS_ALL + """
                     observer: t-0 2 epoch=1 isr=2,3
                     nemesis: kill f1 begin controller-101 effects crash=101
                     nemesis: kill f1 witness gone
@@ -102,10 +110,16 @@ final class FaultHistories {
                     3: end t-0=1
                     nemesis: kill f1 end controller-101
                     """ + finalRead(2, "0=10 1=11")),
-            new Example("unclean election of a replica that lacks the record", VALID, UNCLEAN + """
+            new Example(
+                    "unclean election of a replica that lacks the record",
+                    VALID,
+                    UNCLEAN + """
                     observer: t-0 1 epoch=0 isr=1
                     """ + SECOND + LEADER_KILLED + REPLACED),
-            new Example("unclean election of a replica that had the record", INVALID, UNCLEAN + SECOND + """
+            new Example(
+                    "unclean election of a replica that had the record",
+                    INVALID,
+                    UNCLEAN + SECOND + """
                     observer: t-0 1 epoch=0 isr=1,2
                     observer: t-0 1 epoch=0 isr=1
                     """ + LEADER_KILLED + REPLACED),
@@ -115,13 +129,19 @@ final class FaultHistories {
                     ACKS_ALL + wipe("crash=1,crash=2,crash=3,data-loss=1,data-loss=2,data-loss=3", 2)),
             new Example("the disk of the old leader wiped", INVALID, ACKS_ALL + wipe("crash=1,data-loss=1", 2)),
             new Example("the disk of a follower wiped", INVALID, ACKS_ALL + wipe("crash=3,data-loss=3", 1)),
-            new Example("replicas differ after an unclean election", INVALID, UNCLEAN + """
+            new Example(
+                    "replicas differ after an unclean election",
+                    INVALID,
+                    UNCLEAN + """
                     observer: t-0 1 epoch=0 isr=1
                     """ + SECOND + LEADER_KILLED + REPLACED + """
                     5: replica 1 t-0 start=0 hw=2 0=10 1=11
                     6: replica 2 t-0 start=0 hw=2 0=10 1=12
                     """),
-            new Example("a member that is cut off from its coordinator goes back", VALID, GROUP + """
+            new Example(
+                    "a member that is cut off from its coordinator goes back",
+                    VALID,
+                    GROUP + """
                     2: read t-0 0=10 1=11
                     nemesis: cut f1 begin client>3 effects partition=client>3
                     nemesis: cut f1 witness cut

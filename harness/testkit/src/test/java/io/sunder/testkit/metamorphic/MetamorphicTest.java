@@ -57,7 +57,8 @@ class MetamorphicTest {
 
     private static void addFiles(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
-            files.filter(file -> file.toString().endsWith(".jsonl") || file.toString().endsWith(".jsonl.zst"))
+            files.filter(file -> file.toString().endsWith(".jsonl")
+                            || file.toString().endsWith(".jsonl.zst"))
                     .sorted()
                     .forEach(file -> SUBJECTS.add(new Subject(file.toString(), JsonHistory.read(file))));
         }
@@ -74,7 +75,8 @@ class MetamorphicTest {
         int changed = 0;
         for (Subject subject : SUBJECTS) {
             if (transformation.appliesTo().test(subject.history())) {
-                JsonHistory history = transformation.change().apply(subject.history().copy());
+                JsonHistory history =
+                        transformation.change().apply(subject.history().copy());
                 changed += Arrays.equals(history.bytes(), subject.history().bytes()) ? 0 : 1;
                 softly.assertThat(SafetyVerdict.of(history.check()))
                         .as("%s, %s", subject.name(), transformation)
@@ -110,7 +112,9 @@ class MetamorphicTest {
                 Verdict verdict = history.check();
                 if (!SafetyVerdict.of(subject.verdict()).hasViolation()) {
                     softly.assertThat(SafetyVerdict.of(verdict).hasViolation())
-                            .as("%s has a violation without the observer: %s", subject.name(), SafetyVerdict.of(verdict))
+                            .as(
+                                    "%s has a violation without the observer: %s",
+                                    subject.name(), SafetyVerdict.of(verdict))
                             .isFalse();
                 } else if (SafetyVerdict.of(subject.verdict().without(OBSERVED)).hasViolation()) {
                     softly.assertThat(verdict.outcome())

@@ -36,7 +36,9 @@ final class Names {
         Map<String, String> renamed = new TreeMap<>();
         for (String partition : partitions(history)) {
             Matcher parts = PARTITION.matcher(partition);
-            if (parts.matches() && !partition.startsWith("__") && !NUMBER.matcher(partition).matches()) {
+            if (parts.matches()
+                    && !partition.startsWith("__")
+                    && !NUMBER.matcher(partition).matches()) {
                 renamed.putIfAbsent(parts.group(1), "broker-1.2." + (MAX_NUMBER - renamed.size()) + "x");
             }
         }
@@ -70,15 +72,16 @@ final class Names {
     }
 
     static JsonHistory renumberProcesses(JsonHistory history) {
-        history.events()
-                .forEach(event -> JsonHistory.mapFields(event, Set.of("process", "producer"), Names::reversed));
+        history.events().forEach(event -> JsonHistory.mapFields(event, Set.of("process", "producer"), Names::reversed));
         return history;
     }
 
     /** Gives brokers and controllers names that do not show their role. */
     static JsonHistory renameNodes(JsonHistory history) {
-        faults(history).forEach(fault -> replaceNames(
-                fault.path("targets"), target -> NODE_NAME.matcher(target).replaceAll("host-")));
+        faults(history)
+                .forEach(fault -> replaceNames(
+                        fault.path("targets"),
+                        target -> NODE_NAME.matcher(target).replaceAll("host-")));
         return history;
     }
 

@@ -82,7 +82,8 @@ final class UnrelatedFaults {
     private static long beforeFinalRead(JsonHistory history) {
         long finalRead = Math.min(
                 lastInvocation(history, event -> has(event, "f", "end-offsets")).orElse(Long.MAX_VALUE),
-                lastInvocation(history, event -> event.has("seek-to-beginning?")).orElse(Long.MAX_VALUE));
+                lastInvocation(history, event -> event.has("seek-to-beginning?"))
+                        .orElse(Long.MAX_VALUE));
         long firstEvent = JsonHistory.index(history.events().iterator().next());
         long limit = Math.min(finalRead, firstOfLastReplicaReads(history));
         return history.events().stream()

@@ -21,20 +21,24 @@ final class ClientPlants {
     static Stream<Plant> stepsBack(PartitionHistory partition) {
         return consecutivePolls(partition, (previous, poll) -> {
             Entry repeated = previous.records().get(previous.records().size() - 1);
-            List<Entry> records = Stream.concat(Stream.of(repeated), poll.records().stream())
-                    .toList();
+            List<Entry> records =
+                    Stream.concat(Stream.of(repeated), poll.records().stream()).toList();
             return Stream.of(Plant.alwaysForbidden(
-                    "event " + poll.event(), editor -> editor.editPolls(event -> event == poll.event(), all -> records)));
+                    "event " + poll.event(),
+                    editor -> editor.editPolls(event -> event == poll.event(), all -> records)));
         });
     }
 
     /** A poll lacks its first record, and the consumer receives later ones. */
     static Stream<Plant> skips(PartitionHistory partition) {
-        return consecutivePolls(partition, (poll, next) -> Stream.of(poll.records().get(0))
-                .filter(skipped -> skipped.offset() > 0)
-                .map(skipped -> Plant.alwaysForbidden(
-                        "event " + poll.event(),
-                        editor -> editor.editPolls(event -> event == poll.event(), LogPlants.without(skipped)))));
+        return consecutivePolls(
+                partition,
+                (poll, next) -> Stream.of(poll.records().get(0))
+                        .filter(skipped -> skipped.offset() > 0)
+                        .map(skipped -> Plant.alwaysForbidden(
+                                "event " + poll.event(),
+                                editor ->
+                                        editor.editPolls(event -> event == poll.event(), LogPlants.without(skipped)))));
     }
 
     private static Stream<Plant> consecutivePolls(

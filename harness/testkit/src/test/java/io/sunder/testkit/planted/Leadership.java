@@ -37,7 +37,8 @@ final class Leadership {
                 knownEpochs.add(new KnownEpoch(event, replica, row.get("epoch").asInt()));
             }
             if (row.has("leo") && asOfEvent != NEVER) {
-                replicaPolls.add(new ReplicaPoll(event, asOfEvent, replica, row.get("leo").asLong()));
+                replicaPolls.add(new ReplicaPoll(
+                        event, asOfEvent, replica, row.get("leo").asLong()));
             }
         } else if (row.has("isr") && row.has("epoch")) {
             State state = new State(

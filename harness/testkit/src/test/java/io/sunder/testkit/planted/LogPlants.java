@@ -47,13 +47,14 @@ final class LogPlants {
         List<Plant> plants = new ArrayList<>();
         for (Entry record : partition.log()) {
             Optional<Send> acknowledged = partition.acknowledgement(record).filter(send -> !send.acksAll());
-            acknowledged.ifPresent(send -> replacementEvents(partition, send).forEach(moment -> plants.add(new Plant(
-                    record + " after event " + moment,
-                    () -> Commit.endOffsetBefore(moment + 1, commits, commit -> true) > record.offset()
-                            || partition.epochOf(record.offset()).stream()
-                                    .anyMatch(epoch -> partition.acknowledgedIn(send, epoch)),
-                    editor -> editor.editReads(
-                            event -> event > moment, replace(record, editor.insertTimedOutSend(moment)))))));
+            acknowledged.ifPresent(send -> replacementEvents(partition, send)
+                    .forEach(moment -> plants.add(new Plant(
+                            record + " after event " + moment,
+                            () -> Commit.endOffsetBefore(moment + 1, commits, commit -> true) > record.offset()
+                                    || partition.epochOf(record.offset()).stream()
+                                            .anyMatch(epoch -> partition.acknowledgedIn(send, epoch)),
+                            editor -> editor.editReads(
+                                    event -> event > moment, replace(record, editor.insertTimedOutSend(moment)))))));
         }
         return plants.stream();
     }
@@ -81,9 +82,11 @@ final class LogPlants {
                             .anyMatch(send -> send.acksAll() || partition.acknowledgedIn(send, lastEpoch)),
                     editor -> {
                         editor.mapPositions(offset -> Math.min(offset, endOffset));
-                        editor.editReads(event -> true, records -> records.stream()
-                                .filter(record -> record.offset() < endOffset)
-                                .toList());
+                        editor.editReads(
+                                event -> true,
+                                records -> records.stream()
+                                        .filter(record -> record.offset() < endOffset)
+                                        .toList());
                     });
         });
     }
@@ -93,17 +96,19 @@ final class LogPlants {
      * while this one was in flight (KAFKA-14034).
      */
     static Stream<Plant> duplicates(PartitionHistory partition) {
-        return partition.log().stream().filter(record -> partition.sends.get(record.value()).idempotent()).map(record -> {
-            Send send = partition.sends.get(record.value());
-            return new Plant(
-                    record.toString(),
-                    () -> partition.sends.values().stream()
-                            .noneMatch(other -> other.producer() == send.producer()
-                                    && other.offset().isEmpty()
-                                    && other.invokeEvent() < send.invokeEvent()
-                                    && other.event() > send.invokeEvent()),
-                    editor -> editor.duplicate(record));
-        });
+        return partition.log().stream()
+                .filter(record -> partition.sends.get(record.value()).idempotent())
+                .map(record -> {
+                    Send send = partition.sends.get(record.value());
+                    return new Plant(
+                            record.toString(),
+                            () -> partition.sends.values().stream()
+                                    .noneMatch(other -> other.producer() == send.producer()
+                                            && other.offset().isEmpty()
+                                            && other.invokeEvent() < send.invokeEvent()
+                                            && other.event() > send.invokeEvent()),
+                            editor -> editor.duplicate(record));
+                });
     }
 
     /** A send that timed out precedes a record that was acknowledged before the send started. */
@@ -144,7 +149,8 @@ final class LogPlants {
     }
 
     static UnaryOperator<List<Entry>> without(Entry removed) {
-        return records -> records.stream().filter(record -> !record.equals(removed)).toList();
+        return records ->
+                records.stream().filter(record -> !record.equals(removed)).toList();
     }
 
     static UnaryOperator<List<Entry>> replace(Entry replaced, long value) {

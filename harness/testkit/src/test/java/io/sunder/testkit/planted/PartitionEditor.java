@@ -100,14 +100,16 @@ final class PartitionEditor {
         for (Send send : partition.sends.values()) {
             send.offset().ifPresent(offset -> setOffset(send, moved.applyAsLong(offset)));
         }
-        editReads(event -> true, records -> records.stream()
-                .<Entry>mapMulti((record, out) -> {
-                    out.accept(new Entry(moved.applyAsLong(record.offset()), record.value()));
-                    if (record.equals(original)) {
-                        out.accept(new Entry(record.offset() + 1, record.value()));
-                    }
-                })
-                .toList());
+        editReads(
+                event -> true,
+                records -> records.stream()
+                        .<Entry>mapMulti((record, out) -> {
+                            out.accept(new Entry(moved.applyAsLong(record.offset()), record.value()));
+                            if (record.equals(original)) {
+                                out.accept(new Entry(record.offset() + 1, record.value()));
+                            }
+                        })
+                        .toList());
     }
 
     void setEndOffset(EndOffset end, long offset) {
@@ -131,10 +133,7 @@ final class PartitionEditor {
     void timeOut(Send send) {
         long process = unusedNumbers.getAsLong();
         ObjectNode invocation = history.event(send.invokeEvent()).put("process", process);
-        history.event(send.event())
-                .put("process", process)
-                .put("type", "info")
-                .set("value", invocation.path("value"));
+        history.event(send.event()).put("process", process).put("type", "info").set("value", invocation.path("value"));
     }
 
     /** Inserts a send of unknown outcome after an event, and returns its value. */

@@ -22,7 +22,14 @@ final class PartitionHistory {
     record Entry(long offset, long value) {}
 
     /** A completed send. It has an offset if it was acknowledged. */
-    record Send(long value, long producer, boolean acksAll, boolean idempotent, long invokeEvent, long event, OptionalLong offset) {}
+    record Send(
+            long value,
+            long producer,
+            boolean acksAll,
+            boolean idempotent,
+            long invokeEvent,
+            long event,
+            OptionalLong offset) {}
 
     /** A poll that returned records of this partition. */
     record Poll(long process, long event, List<Entry> records) {}
@@ -74,7 +81,10 @@ final class PartitionHistory {
     private void observed(JsonNode event) {
         if (event.path("value").has(name)) {
             observerEvents.add(index(event));
-            leadership.add(index(event), event.path("f").asString(), event.path("value").path(name));
+            leadership.add(
+                    index(event),
+                    event.path("f").asString(),
+                    event.path("value").path(name));
         }
     }
 
@@ -85,12 +95,16 @@ final class PartitionHistory {
         if (has(event, "f", "send") && value.path(0).path(1).asString().equals(name)) {
             long sent = invocation.path("value").path(0).path(2).asLong();
             boolean acksAll = has(invocation.has("acks") ? invocation : contract, "acks", "all");
-            OptionalLong offset = ok ? OptionalLong.of(value.path(0).path(2).path(0).asLong()) : OptionalLong.empty();
-            boolean idempotent = invocation.path("idempotence").asBoolean(contract.path("idempotence").asBoolean());
+            OptionalLong offset =
+                    ok ? OptionalLong.of(value.path(0).path(2).path(0).asLong()) : OptionalLong.empty();
+            boolean idempotent = invocation
+                    .path("idempotence")
+                    .asBoolean(contract.path("idempotence").asBoolean());
             long producer = invocation.path("producer").asLong();
             sends.put(sent, new Send(sent, producer, acksAll, idempotent, index(invocation), index(event), offset));
         } else if (ok && has(event, "f", "poll") && value.path(0).path(1).has(name)) {
-            polls.add(new Poll(process, index(event), entries(value.path(0).path(1).path(name))));
+            polls.add(new Poll(
+                    process, index(event), entries(value.path(0).path(1).path(name))));
             for (JsonNode start : event.path("leader-epochs").path(name)) {
                 epochsByOffset.put(start.path(1).asLong(), start.path(0).asInt());
             }
@@ -108,7 +122,8 @@ final class PartitionHistory {
 
     static List<Entry> entries(JsonNode pairs) {
         List<Entry> entries = new ArrayList<>();
-        pairs.forEach(pair -> entries.add(new Entry(pair.path(0).asLong(), pair.path(1).asLong())));
+        pairs.forEach(pair ->
+                entries.add(new Entry(pair.path(0).asLong(), pair.path(1).asLong())));
         return entries;
     }
 

@@ -16,10 +16,12 @@ final class ReplicaPlants {
 
     /** All replicas agree with each other, but have another value than consumers read at one offset. */
     static Stream<Plant> differentValues(PartitionHistory partition) {
-        return partition.log().stream().map(record -> Plant.alwaysForbidden(record.toString(), editor -> {
-            long value = editor.insertTimedOutSend(partition.sends.get(record.value()).invokeEvent());
-            editor.editReplicaReads(event -> true, LogPlants.replace(record, value));
-        }));
+        return partition.log().stream()
+                .map(record -> Plant.alwaysForbidden(record.toString(), editor -> {
+                    long value = editor.insertTimedOutSend(
+                            partition.sends.get(record.value()).invokeEvent());
+                    editor.editReplicaReads(event -> true, LogPlants.replace(record, value));
+                }));
     }
 
     /**
@@ -38,8 +40,12 @@ final class ReplicaPlants {
                     poll + " lowered to " + endOffset,
                     () -> leadership.throughout(
                             poll.asOfEvent(), poll.event(), state -> state.isr().contains(poll.replica())),
-                    editor -> editor.editObservation(poll.event(), row -> row.put("leo", endOffset)
-                            .put("hw", Math.min(endOffset, row.path("hw").asLong(0))))));
+                    editor -> editor.editObservation(
+                            poll.event(),
+                            row -> row.put("leo", endOffset)
+                                    .put(
+                                            "hw",
+                                            Math.min(endOffset, row.path("hw").asLong(0))))));
         });
     }
 
@@ -85,7 +91,8 @@ final class ReplicaPlants {
         for (State state : leadership.brokerStates().stream().filter(inEpoch).toList()) {
             editor.editObservation(state.event(), row -> row.putArray("isr").add(state.leader()));
         }
-        for (State state : leadership.controllerStates().stream().filter(inEpoch).toList()) {
+        for (State state :
+                leadership.controllerStates().stream().filter(inEpoch).toList()) {
             editor.editObservation(state.event(), row -> moveFollowersToElr(state, row));
         }
     }
@@ -114,7 +121,8 @@ final class ReplicaPlants {
     }
 
     private static boolean leaderKnew(PartitionHistory partition, Send send, State alone) {
-        Predicate<State> same = state -> state.epoch() == alone.epoch() && state.isr().equals(alone.isr());
+        Predicate<State> same =
+                state -> state.epoch() == alone.epoch() && state.isr().equals(alone.isr());
         return partition.acknowledgedIn(send, alone.epoch())
                 && partition.leadership.brokerStates().stream()
                         .filter(state -> state.event() < send.invokeEvent())

@@ -120,7 +120,8 @@ final class EndOffsetReference {
         }
         int sentBelow = story.between(0, offset)
                 .reduce((a, b) -> b)
-                .flatMap(below -> story.at(below.offset()).map(Occurrence::invoked).min(Integer::compare))
+                .flatMap(below ->
+                        story.at(below.offset()).map(Occurrence::invoked).min(Integer::compare))
                 .orElse(PartitionEvents.NEVER);
         return story.at(offset).noneMatch(o -> o.wasRead() || acknowledgedByAll(o))
                 && transactional.stream()

@@ -129,7 +129,8 @@ final class GroupReference {
             if (rebalanced != NOWHERE) {
                 sound(rebalanced, offset, false).stream()
                         .findFirst()
-                        .ifPresent(o -> checker.add(AnomalyKind.COMMIT_AHEAD, AnomalyClass.NOTE, o.offset(), o.value()));
+                        .ifPresent(
+                                o -> checker.add(AnomalyKind.COMMIT_AHEAD, AnomalyClass.NOTE, o.offset(), o.value()));
             }
             positions.put(event.process(), new Position(position.next, position.last, position.event, at + 2));
         }
@@ -198,7 +199,8 @@ final class GroupReference {
             checker.addSkip(
                     lost ? AnomalyKind.LOST_COMMIT : AnomalyKind.GROUP_SKIP,
                     unreceived,
-                    o -> checker.deleted(false, o, at) || (lost && limited && !checker.startFoundAtOrBelow(from + 1, at)));
+                    o -> checker.deleted(false, o, at)
+                            || (lost && limited && !checker.startFoundAtOrBelow(from + 1, at)));
         } else if (between) {
             checker.addSkip(AnomalyKind.POLL_SKIP, sound(from, to, true), o -> checker.deleted(false, o, at));
         }

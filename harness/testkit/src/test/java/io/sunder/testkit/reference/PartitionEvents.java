@@ -5,13 +5,13 @@ import io.sunder.histories.history.OperationKind;
 import io.sunder.testkit.history.GeneratedEvent;
 import io.sunder.testkit.history.GeneratedHistory;
 import io.sunder.testkit.history.MicroOp;
-import java.util.stream.Stream;
-import java.util.Comparator;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The events of one partition as plain lists. Every query is a linear search. */
 final class PartitionEvents {
@@ -141,7 +141,8 @@ final class PartitionEvents {
     private void addOccurrences(long value) {
         Optional<Send> send = send(value);
         List<Read> all = reads.stream().filter(r -> r.value() == value).toList();
-        boolean early = send.isPresent() && all.stream().anyMatch(r -> r.event() < send.get().invoked());
+        boolean early = send.isPresent()
+                && all.stream().anyMatch(r -> r.event() < send.get().invoked());
         List<Long> offsets = Stream.concat(
                         send.filter(s -> s.acked() && s.offset() != UNKNOWN).map(Send::offset).stream(),
                         all.stream().map(Read::offset))
@@ -149,15 +150,15 @@ final class PartitionEvents {
                 .toList();
         (offsets.isEmpty() ? List.of(UNKNOWN) : offsets)
                 .stream()
-                .map(offset -> new Occurrence(
-                        value,
-                        offset,
-                        send,
-                        all.stream().filter(r -> r.offset() == offset).toList(),
-                        offsets.size() > 1,
-                        early))
-                .sorted(Comparator.comparingLong(this::placed))
-                .forEach(occurrences::add);
+                        .map(offset -> new Occurrence(
+                                value,
+                                offset,
+                                send,
+                                all.stream().filter(r -> r.offset() == offset).toList(),
+                                offsets.size() > 1,
+                                early))
+                        .sorted(Comparator.comparingLong(this::placed))
+                        .forEach(occurrences::add);
     }
 
     /** Orders occurrences by their first observation. Within one event, acknowledgements precede reads. */
@@ -166,7 +167,11 @@ final class PartitionEvents {
         boolean acknowledged = record.sendSucceeded() && record.send().get().offset() == record.offset();
         return Math.min(
                 acknowledged ? record.completed() * perEvent : Long.MAX_VALUE,
-                record.wasRead() ? record.firstRead() * perEvent + 1 + reads.indexOf(record.reads().get(0)) : Long.MAX_VALUE);
+                record.wasRead()
+                        ? record.firstRead() * perEvent
+                                + 1
+                                + reads.indexOf(record.reads().get(0))
+                        : Long.MAX_VALUE);
     }
 
     /** Returns the occurrences of a value, in order of observation. */

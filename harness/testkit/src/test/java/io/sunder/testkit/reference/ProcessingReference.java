@@ -80,8 +80,7 @@ final class ProcessingReference {
         if (history.header().contract().isolation() != Isolation.READ_COMMITTED) {
             return Optional.empty();
         }
-        if (outputs.stream()
-                .anyMatch(output -> story(output).of(output.value()).anyMatch(Occurrence::wasRead))) {
+        if (outputs.stream().anyMatch(output -> story(output).of(output.value()).anyMatch(Occurrence::wasRead))) {
             return Optional.of(true);
         }
         boolean missing = outputs.stream().allMatch(output -> ended < latestSentRead(output.partition()));
@@ -105,7 +104,10 @@ final class ProcessingReference {
                 && history.header().contract().cleanupPolicy() == CleanupPolicy.DELETE
                 && history.header().contract().retention() == RecordRetention.UNLIMITED;
         return there.story().occurrences.stream()
-                .filter(o -> whole && o.wasRead() && !o.duplicated() && !there.story().sharesOffset(o))
+                .filter(o -> whole
+                        && o.wasRead()
+                        && !o.duplicated()
+                        && !there.story().sharesOffset(o))
                 .mapToInt(Occurrence::invoked)
                 .max()
                 .orElse(PartitionEvents.NEVER);

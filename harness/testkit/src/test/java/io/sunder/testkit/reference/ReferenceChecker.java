@@ -12,8 +12,6 @@ import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.testkit.history.GeneratedEvent;
 import io.sunder.testkit.history.GeneratedHistory;
 import io.sunder.testkit.history.MicroOp;
-import java.util.stream.Stream;
-import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -21,7 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds the anomalies of one partition by exhaustive search, directly from their definitions. Supports histories
@@ -92,7 +92,8 @@ final class ReferenceChecker {
         values().forEach(value -> duplicate(story.of(value).toList(), displaced));
         story.occurrences.stream().filter(Occurrence::duplicated).forEach(this::unread);
         story.occurrences.forEach(this::vanished);
-        values().forEach(value -> story.of(value).filter(Occurrence::wasRead).findFirst().ifPresent(this::origin));
+        values().forEach(value ->
+                story.of(value).filter(Occurrence::wasRead).findFirst().ifPresent(this::origin));
         passes.stream().filter(pass -> !movedByGroup(pass)).forEach(this::skip);
         stepsBack();
         new GroupReference(this, history, story).run();
@@ -227,7 +228,9 @@ final class ReferenceChecker {
      */
     boolean deleted(boolean within, Occurrence record, int shown) {
         return (contract.cleanupPolicy() == CleanupPolicy.COMPACT && mayCompact(record))
-                || (contract.retention() == RecordRetention.LIMITED && !within && !startFoundAtOrBelow(record.offset(), shown));
+                || (contract.retention() == RecordRetention.LIMITED
+                        && !within
+                        && !startFoundAtOrBelow(record.offset(), shown));
     }
 
     boolean startFoundAtOrBelow(long offset, int shown) {
@@ -270,7 +273,11 @@ final class ReferenceChecker {
         if (story.at(record.offset()).anyMatch(Occurrence::wasRead)) {
             loss(record, false);
         } else if (passesOver(record).findAny().isPresent()) {
-            loss(record, passesOver(record).limit(mayBeAbsent(record) ? 1 : passes.size()).allMatch(p -> deleted(p.within, record, p.event)));
+            loss(
+                    record,
+                    passesOver(record)
+                            .limit(mayBeAbsent(record) ? 1 : passes.size())
+                            .allMatch(p -> deleted(p.within, record, p.event)));
         } else if (beyond.isPresent()) {
             loss(record, deleted(false, record, beyond.get().event()));
         } else if (ended && !(pastEnd && mayWait(record))) {
@@ -331,14 +338,17 @@ final class ReferenceChecker {
      * A record has vanished if a consumer skipped it after a later seek to the beginning, or two other consumers did.
      */
     private List<Pass> proofsOfLoss(Occurrence record) {
-        List<Pass> over = passesOver(record).filter(p -> !maybeShared(p, record)).toList();
+        List<Pass> over =
+                passesOver(record).filter(p -> !maybeShared(p, record)).toList();
         Predicate<Pass> restarted = p -> p.session.fromBeginning() && p.session.began() > record.lastRead();
         List<Pass> continued = over.stream()
                 .filter(p -> !restarted.test(p) && p.before > record.lastRead())
                 .toList();
         return over.stream()
                 .filter(p -> restarted.test(p)
-                        || (continued.contains(p) && p.session.process() != continued.get(0).session.process()))
+                        || (continued.contains(p)
+                                && p.session.process()
+                                        != continued.get(0).session.process()))
                 .toList();
     }
 
@@ -353,18 +363,22 @@ final class ReferenceChecker {
     }
 
     private Optional<Occurrence> reportable(List<Occurrence> skipped, Predicate<Occurrence> allowed) {
-        return Stream.concat(skipped.stream().filter(allowed.negate()), skipped.stream().filter(o -> !missing.contains(o)))
+        return Stream.concat(
+                        skipped.stream().filter(allowed.negate()),
+                        skipped.stream().filter(o -> !missing.contains(o)))
                 .findFirst();
     }
 
     private void skip(Pass pass) {
         AnomalyKind kind = pass.within ? AnomalyKind.INT_POLL_SKIP : AnomalyKind.POLL_SKIP;
-        List<Occurrence> skipped = story.between(pass.from + 1, pass.to).filter(this::sound).toList();
+        List<Occurrence> skipped =
+                story.between(pass.from + 1, pass.to).filter(this::sound).toList();
         Predicate<Occurrence> allowed = o -> deleted(pass.within, o, pass.event);
         reportable(skipped, allowed)
                 .filter(o -> maybeShared(pass, o))
                 .ifPresentOrElse(
-                        o -> add(kind, AnomalyClass.NOTE, o.offset(), o.value()), () -> addSkip(kind, skipped, allowed));
+                        o -> add(kind, AnomalyClass.NOTE, o.offset(), o.value()),
+                        () -> addSkip(kind, skipped, allowed));
     }
 
     /** A record that one member skips within a poll and some member receives may have been reassigned. */
@@ -382,7 +396,10 @@ final class ReferenceChecker {
     /** Reports the offsets with several values. Returns the records that legally gave way to another. */
     private Set<Occurrence> conflicts() {
         Set<Occurrence> displaced = new HashSet<>();
-        for (long offset : story.between(0, Long.MAX_VALUE).map(Occurrence::offset).distinct().toList()) {
+        for (long offset : story.between(0, Long.MAX_VALUE)
+                .map(Occurrence::offset)
+                .distinct()
+                .toList()) {
             List<Occurrence> rivals = story.at(offset)
                     .filter(o -> !isLost(o))
                     .sorted(Comparator.comparing(this::mayBeAbsent))
@@ -404,7 +421,11 @@ final class ReferenceChecker {
         if (copies.size() > 1
                 && copies.stream().noneMatch(o -> violations.contains(o) || (allowed && displaced.contains(o)))) {
             copies.forEach(o -> judge(o, allowed));
-            addAnomaly(AnomalyKind.DUPLICATE, allowed, copies.get(1).offset(), copies.get(1).value());
+            addAnomaly(
+                    AnomalyKind.DUPLICATE,
+                    allowed,
+                    copies.get(1).offset(),
+                    copies.get(1).value());
         }
     }
 
@@ -495,7 +516,8 @@ final class ReferenceChecker {
             Occurrence record = all.get(i);
             List<Occurrence> own = all.subList(0, i).stream()
                     .filter(o -> isSequential(o) && isSequential(record))
-                    .filter(o -> o.send().orElseThrow().process() == record.send().orElseThrow().process())
+                    .filter(o -> o.send().orElseThrow().process()
+                            == record.send().orElseThrow().process())
                     .toList();
             if (own.stream().anyMatch(o -> o.offset() >= record.offset())) {
                 Occurrence before = own.get(own.size() - 1);
@@ -513,7 +535,10 @@ final class ReferenceChecker {
         List<Occurrence> rest = standing().stream().filter(o -> !o.duplicated()).toList();
         for (int i = 1; i < rest.size(); i++) {
             Occurrence before = rest.get(i - 1);
-            judge(rest.get(i), before.invoked() != rest.get(i).invoked() || before.offset() <= rest.get(i).offset());
+            judge(
+                    rest.get(i),
+                    before.invoked() != rest.get(i).invoked()
+                            || before.offset() <= rest.get(i).offset());
         }
     }
 

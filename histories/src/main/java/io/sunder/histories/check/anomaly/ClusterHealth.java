@@ -55,7 +55,8 @@ public final class ClusterHealth {
         verdict.findings().forEach(found -> merged.put(found, found));
         findings.stream().map(this::summary).forEach(one -> merged.merge(one, one, ClusterHealth::merge));
         List<Findings> all = List.copyOf(merged.values());
-        List<UnknownReason> reasons = Stream.concat(verdict.unknown().stream(), unknown.stream()).toList();
+        List<UnknownReason> reasons =
+                Stream.concat(verdict.unknown().stream(), unknown.stream()).toList();
         return new Verdict(
                 Verdict.Outcome.of(all, reasons),
                 verdict.history(),
@@ -97,7 +98,9 @@ public final class ClusterHealth {
                 counts,
                 first.context(),
                 first.contextSampleSize() + second.contextSampleSize(),
-                Stream.concat(first.examples().stream(), second.examples().stream()).toList(),
-                Stream.concat(first.extents().stream(), second.extents().stream()).toList());
+                Stream.concat(first.examples().stream(), second.examples().stream())
+                        .toList(),
+                Stream.concat(first.extents().stream(), second.extents().stream())
+                        .toList());
     }
 }

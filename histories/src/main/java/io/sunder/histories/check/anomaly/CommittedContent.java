@@ -102,7 +102,8 @@ final class CommittedContent {
         TransactionEntry marker = log.markers.get(offset);
         if (entry.equals(other.entries.get(offset))) {
             return marker != null && log.covers(marker.offset()) && other.lacks(marker.offset())
-                    ? difference(log, other, marker.offset(), ", which still has offset " + offset + " of that transaction")
+                    ? difference(
+                            log, other, marker.offset(), ", which still has offset " + offset + " of that transaction")
                     : Optional.empty();
         }
         if (!other.lacks(offset) || !compacts) {
@@ -112,11 +113,16 @@ final class CommittedContent {
             return Optional.empty();
         }
         if (marker == null && log.observed.highWatermark() >= other.observed.highWatermark()) {
-            return difference(log, other, offset, ", which has cleaned the transaction that is still open on the former");
+            return difference(
+                    log, other, offset, ", which has cleaned the transaction that is still open on the former");
         }
         int row = rowAt(log, offset);
         return log.isCommitted(offset) && row != Records.NONE && records.failed(row)
-                ? difference(log, other, offset, "; the transaction aborted, but the former commits it at offset " + marker.offset())
+                ? difference(
+                        log,
+                        other,
+                        offset,
+                        "; the transaction aborted, but the former commits it at offset " + marker.offset())
                 : Optional.empty();
     }
 
@@ -130,11 +136,15 @@ final class CommittedContent {
     }
 
     private int rowAt(Log log, long offset) {
-        return log.hasRecord(offset) ? records.rowOf(log.observed.value(log.observed.atOrBeyond(offset))) : Records.NONE;
+        return log.hasRecord(offset)
+                ? records.rowOf(log.observed.value(log.observed.atOrBeyond(offset)))
+                : Records.NONE;
     }
 
     private long recordKey(int row) {
-        return row == Records.NONE ? Event.NO_RECORD_KEY : partition.index().sendAttributes().recordKey(row);
+        return row == Records.NONE
+                ? Event.NO_RECORD_KEY
+                : partition.index().sendAttributes().recordKey(row);
     }
 
     private Optional<Difference> inLatestValues() {
@@ -191,7 +201,8 @@ final class CommittedContent {
         boolean committedOnly = partition.contract().isolation() == Contract.Isolation.READ_COMMITTED
                 || (!records.hasOperations() && logs.stream().allMatch(log -> log.entries.isEmpty()));
         return IntStream.range(0, committedOnly ? records.size() : 0)
-                .filter(row -> partition.isConsistent(row) && !partition.reportedRecords().lost(row))
+                .filter(row -> partition.isConsistent(row)
+                        && !partition.reportedRecords().lost(row))
                 .filter(row -> records.offset(row) != Event.UNKNOWN_OFFSET)
                 .mapToObj(row -> new Witness(records.offset(row), row, records.firstRead(row)));
     }

@@ -42,8 +42,14 @@ public final class DirtyReads {
     }
 
     private boolean isFirstReadCopy(int row) {
-return !records.isCopy(row) || records.occurrences(row).intStream().filter(records::wasRead).findFirst().orElseThrow() == row;
-}
+        return !records.isCopy(row)
+                || records.occurrences(row)
+                                .intStream()
+                                .filter(records::wasRead)
+                                .findFirst()
+                                .orElseThrow()
+                        == row;
+    }
 
     private void read(int row) {
         if (!records.sent(row) || records.readTooEarly(row)) {
@@ -64,7 +70,8 @@ return !records.isCopy(row) || records.occurrences(row).intStream().filter(recor
                         .map(sent -> "but it was sent to " + sent + ", so it is in the wrong partition")
                         .orElse("but it was never sent");
         found.addAnomaly(
-                AnomalyKind.PHANTOM, Ruling.FORBIDDEN,
+                AnomalyKind.PHANTOM,
+                Ruling.FORBIDDEN,
                 () -> found.evidence(
                         records.offset(row),
                         row,
@@ -96,10 +103,14 @@ return !records.isCopy(row) || records.occurrences(row).intStream().filter(recor
     /** Reports G1a. If the abort marker is lost, the transaction commits together with its producer's next one. */
     private void aborted(int row) {
         boolean txn = records.inTransaction(row);
-        Ruling ruling = txn ? Visibility.abortedRead(partition.contract()).or(() -> partition.losses().ofMarker(row, records.firstRead(row))) : Ruling.FORBIDDEN;
-found.reportedRecords().add(row, ruling.anomalyClass());
+        Ruling ruling = txn
+                ? Visibility.abortedRead(partition.contract())
+                        .or(() -> partition.losses().ofMarker(row, records.firstRead(row)))
+                : Ruling.FORBIDDEN;
+        found.reportedRecords().add(row, ruling.anomalyClass());
         found.addAnomaly(
-                AnomalyKind.G1A, ruling,
+                AnomalyKind.G1A,
+                ruling,
                 () -> found.evidence(
                         records.offset(row),
                         row,

@@ -42,7 +42,8 @@ public final class EndOffsetOrder {
     private boolean isConsequence(Ruling ruling, long fromOffset, long toOffset) {
         return records.firstBetween(fromOffset, toOffset, row -> {
                     boolean lost = partition.reportedRecords().lost(row);
-                    boolean violation = partition.hasViolation(row) && (lost || records.conflicting(row) || !records.acked(row));
+                    boolean violation =
+                            partition.hasViolation(row) && (lost || records.conflicting(row) || !records.acked(row));
                     return violation || partition.reportedRecords().readEarly(row) || (lost && !ruling.isForbidden());
                 })
                 != Records.NONE;
@@ -56,35 +57,55 @@ public final class EndOffsetOrder {
         if (isConsequence(ruling, response.endOffset(), previous.endOffset())) {
             return;
         }
-        found.addAnomaly(AnomalyKind.END_OFFSET_REGRESSION, ruling, () -> found.evidence(
-                response.endOffset(),
-                Records.NONE,
-                "process " + response.process() + " received end offset " + previous.endOffset() + " of " + partition.name() + " ("
-                        + partition.at(previous.event()) + ") and later the smaller end offset " + response.endOffset() + " (" + partition.at(response.event()) + ")",
-                previous.event(),
-                response.event()));
+        found.addAnomaly(
+                AnomalyKind.END_OFFSET_REGRESSION,
+                ruling,
+                () -> found.evidence(
+                        response.endOffset(),
+                        Records.NONE,
+                        "process " + response.process() + " received end offset " + previous.endOffset() + " of "
+                                + partition.name() + " (" + partition.at(previous.event())
+                                + ") and later the smaller end offset " + response.endOffset() + " ("
+                                + partition.at(response.event()) + ")",
+                        previous.event(),
+                        response.event()));
     }
 
     private void stale(EndOffsets.Response response, EndOffsetBounds.Shortfall shortfall) {
         Ruling regression = regressions.get(response.event());
         boolean reported = regression != null && !shortfall.ruling().isStricterThan(regression);
-        if (!reported && !isConsequence(shortfall.ruling(), response.endOffset(), shortfall.commitment().endOffset())) {
-            found.addAnomaly(AnomalyKind.STALE_END_OFFSET, shortfall.ruling(), () -> evidence(response, shortfall.commitment()));
+        if (!reported
+                && !isConsequence(
+                        shortfall.ruling(),
+                        response.endOffset(),
+                        shortfall.commitment().endOffset())) {
+            found.addAnomaly(
+                    AnomalyKind.STALE_END_OFFSET, shortfall.ruling(), () -> evidence(response, shortfall.commitment()));
         }
     }
 
     private AnomalyEvidence evidence(EndOffsets.Response response, Commitment commitment) {
         int row = committedRow(partition, commitment, response.endOffset());
-        String text = "process " + response.process() + " received end offset " + response.endOffset() + " of " + partition.name() + " ("
-                + partition.at(response.event()) + "; the end offset is exclusive), although " + describe(partition, commitment, row) + " before the request";
-        return found.evidence(row == Records.NONE ? response.endOffset() : records.offset(row), row, text, commitment.event(), response.requestEvent(), response.event())
+        String text = "process " + response.process() + " received end offset " + response.endOffset() + " of "
+                + partition.name() + " (" + partition.at(response.event()) + "; the end offset is exclusive), although "
+                + describe(partition, commitment, row) + " before the request";
+        return found.evidence(
+                        row == Records.NONE ? response.endOffset() : records.offset(row),
+                        row,
+                        text,
+                        commitment.event(),
+                        response.requestEvent(),
+                        response.event())
                 .withContext(response.requestEvent(), response.event());
     }
 
     /** Returns the first record from an offset on that a commitment's event acknowledged or read, or {@link Records#NONE}. */
     static int committedRow(PartitionCheck partition, Commitment commitment, long fromOffset) {
         Records records = partition.records();
-        return records.firstBetween(fromOffset, commitment.endOffset(), row -> records.firstRead(row) == commitment.event() || records.completed(row) == commitment.event());
+        return records.firstBetween(
+                fromOffset,
+                commitment.endOffset(),
+                row -> records.firstRead(row) == commitment.event() || records.completed(row) == commitment.event());
     }
 
     /** Describes a commitment, given its {@link #committedRow}. */
@@ -94,6 +115,7 @@ public final class EndOffsetOrder {
             return "the offsets below " + commitment.endOffset() + " had been reported as committed" + at;
         }
         String verb = partition.records().completed(row) == commitment.event() ? "acknowledged" : "read";
-        return "value " + partition.value(row) + " had been " + verb + " at offset " + partition.records().offset(row) + at;
+        return "value " + partition.value(row) + " had been " + verb + " at offset "
+                + partition.records().offset(row) + at;
     }
 }

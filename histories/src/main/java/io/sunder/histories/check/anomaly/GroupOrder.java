@@ -89,7 +89,10 @@ public final class GroupOrder {
 
     /** Either the commit was lost, or the committed position was truncated and the member followed the truncation (KIP-320). */
     private Ruling commitLoss(Commits.Floor commit, Move move) {
-        return partition.rules().commits().loss(commit.event(), move.event())
+        return partition
+                .rules()
+                .commits()
+                .loss(commit.event(), move.event())
                 .or(() -> partition.losses().ofPosition(commit.acknowledged(), commit.event(), move.event()))
                 .or(() -> partition.losses().ofPosition(move.from(), move.fromEvent(), move.event()));
     }
@@ -121,7 +124,10 @@ public final class GroupOrder {
                 + partition.name() + " (" + partition.at(fetch.event()) + "), although the group had committed "
                 + fetch.committed().acknowledged() + " (" + partition.at(commitEvent) + ")";
         // A member may follow a truncation back and commit there, but that never removes the committed offset.
-        Ruling ruling = partition.rules().commits().loss(commitEvent, fetch.event())
+        Ruling ruling = partition
+                .rules()
+                .commits()
+                .loss(commitEvent, fetch.event())
                 .or(() -> fetch.offset() < 0
                         ? Ruling.FORBIDDEN
                         : partition.losses().ofPosition(fetch.committed().acknowledged(), commitEvent, fetch.event()));
@@ -186,25 +192,37 @@ public final class GroupOrder {
         if (Processing.skipped(partition.transactions(), progress, records.offset(unreceived))) {
             return; // a record that transactions skip is reported as lost-processing
         }
-        
+
         if (from == move.from() || !mayBeLogEnd(move)) {
             reportSkip(AnomalyKind.GROUP_SKIP, move, from, false, "which no member received");
         } else {
             reportSkip(
                     AnomalyKind.LOST_COMMIT,
-                    move, from, false,
+                    move,
+                    from,
+                    false,
                     "as if nothing had been committed and auto.offset.reset were latest");
         }
     }
 
     private void reportSkip(AnomalyKind kind, Move move, long from, boolean received, String detail) {
-        long positionEvent = from == move.from() ? move.fromEvent() : move.committed().orElseThrow().event();
+        long positionEvent = from == move.from()
+                ? move.fromEvent()
+                : move.committed().orElseThrow().event();
         Ruling reset = kind == AnomalyKind.LOST_COMMIT
-                ? partition.rules().cleanup().retention(from, move.event()).or(() -> partition.rules().commits().loss(positionEvent, move.event()))
+                ? partition
+                        .rules()
+                        .cleanup()
+                        .retention(from, move.event())
+                        .or(() -> partition.rules().commits().loss(positionEvent, move.event()))
                 : Ruling.FORBIDDEN;
         Optional<PartitionCheck.RuledRecord> strictest = partition.strictest(
-                from, move.to(), row -> isCandidate(row, received),
-                row -> partition.skip(row, from, positionEvent, move.to(), Gaps.Kind.BETWEEN_POLLS, move.event()).or(() -> reset));
+                from,
+                move.to(),
+                row -> isCandidate(row, received),
+                row -> partition
+                        .skip(row, from, positionEvent, move.to(), Gaps.Kind.BETWEEN_POLLS, move.event())
+                        .or(() -> reset));
         if (strictest.isEmpty()) {
             return;
         }
@@ -212,11 +230,17 @@ public final class GroupOrder {
         if (!received && strictest.get().ruling().isForbidden()) {
             found.reportedRecords().addSkipped(progress, from, move.to());
         }
-        String text = describeMember(move) + " continued at offset " + move.to() + " of " + partition.name() + " (" + partition.at(move.event()) + "), although "
-                + (from == move.from() ? "its position was " : "the group had committed ") + from + " (" + partition.at(positionEvent)
+        String text = describeMember(move) + " continued at offset " + move.to() + " of " + partition.name() + " ("
+                + partition.at(move.event()) + "), although "
+                + (from == move.from() ? "its position was " : "the group had committed ") + from + " ("
+                + partition.at(positionEvent)
                 + "), and skipped value " + partition.value(row) + " at offset " + records.offset(row) + ", " + detail;
-        found.addAnomaly(kind, strictest.get().ruling(), () -> found.evidence(records.offset(row), row, text, positionEvent, records.firstRead(row), move.event())
-                .withContext(positionEvent, move.event()));
+        found.addAnomaly(
+                kind,
+                strictest.get().ruling(),
+                () -> found.evidence(
+                                records.offset(row), row, text, positionEvent, records.firstRead(row), move.event())
+                        .withContext(positionEvent, move.event()));
     }
 
     private boolean isCandidate(int row, boolean received) {
@@ -233,10 +257,7 @@ public final class GroupOrder {
 
     /** Returns the first consistent record in an offset range that some member received, or that none received. */
     private int first(long from, long to, boolean received) {
-        return records.firstBetween(
-                from,
-                to,
-                row -> isCandidate(row, received));
+        return records.firstBetween(from, to, row -> isCandidate(row, received));
     }
 
     private void ahead(CommitAhead ahead) {

@@ -60,9 +60,11 @@ public final class HangingTransactions {
             return;
         }
         long endedEvent = partition.transactions().completed(records.operation(holder));
-        if (endedEvent != Records.NONE && progress.isOverdue(partition.history().times().time(endedEvent), end)) {
+        if (endedEvent != Records.NONE
+                && progress.isOverdue(partition.history().times().time(endedEvent), end)) {
             String text = "the last stable offset of " + partition.name() + " is still " + end.offset() + " ("
-                    + partition.at(end.responseEvent()) + "), although the transaction of value " + partition.value(holder)
+                    + partition.at(end.responseEvent()) + "), although the transaction of value "
+                    + partition.value(holder)
                     + " ended long before (" + partition.at(endedEvent) + ")";
             report(end.offset(), holder, text, endedEvent, end.responseEvent());
         }

@@ -31,11 +31,15 @@ public final class IsrMembers {
                 .filter(ReplicaReport::isPolled)
                 .map(report -> new LogEnd(report.broker(), report.logEnd(), report.asOfEvent(), report.event()));
         Set<List<Long>> reported = new HashSet<>();
-        Stream.concat(partition.index().replicas().logEnds().stream(), polled).forEach(log -> partition.rules().endOffsets()
-                .committedBefore(log.endOffset(), log.requestEvent(), log.event())
-                .filter(commitment -> isIncomplete(partition, log, commitment) && !isReportedLost(partition, log))
-                .filter(commitment -> reported.add(List.of((long) log.replica(), log.endOffset())))
-                .ifPresent(commitment -> report(found, log, commitment)));
+        Stream.concat(partition.index().replicas().logEnds().stream(), polled)
+                .forEach(log -> partition
+                        .rules()
+                        .endOffsets()
+                        .committedBefore(log.endOffset(), log.requestEvent(), log.event())
+                        .filter(commitment ->
+                                isIncomplete(partition, log, commitment) && !isReportedLost(partition, log))
+                        .filter(commitment -> reported.add(List.of((long) log.replica(), log.endOffset())))
+                        .ifPresent(commitment -> report(found, log, commitment)));
         return found;
     }
 
@@ -45,24 +49,32 @@ public final class IsrMembers {
         return timeline.wasInIsr(log.replica(), log.requestEvent(), log.event())
                 && !timeline.mayHaveBeenRecreated(commitment.event(), log.event())
                 && partition.evidence().nodes().faultsOn(log.replica(), Effect.DATA_LOSS, Effect.CORRUPTION).stream()
-                        .noneMatch(fault -> fault.beginIndex() < log.event() && timeline.rejoinedAfter(log.replica(), fault.endEventOrNever()) > log.requestEvent());
+                        .noneMatch(fault -> fault.beginIndex() < log.event()
+                                && timeline.rejoinedAfter(log.replica(), fault.endEventOrNever()) > log.requestEvent());
     }
 
     /** Returns whether the first record that a log lacks is lost for all consumers, which is a violation of its own. */
     private static boolean isReportedLost(PartitionCheck partition, LogEnd log) {
-        return partition.records().rowsAt(log.endOffset()).intStream()
+        return partition
+                .records()
+                .rowsAt(log.endOffset())
+                .intStream()
                 .anyMatch(row -> partition.reportedRecords().lost(row) && partition.hasViolation(row));
     }
 
     private static void report(PartitionFindings found, LogEnd log, Commitment commitment) {
         PartitionCheck partition = found.partition();
         int row = EndOffsetOrder.committedRow(partition, commitment, log.endOffset());
-        found.addAnomaly(AnomalyKind.INCOMPLETE_ISR_MEMBER, Ruling.FORBIDDEN, () -> found.evidence(
-                log.endOffset(),
-                Records.NONE,
-                "replica " + log.replica() + " of " + partition.name() + " was in the ISR with log end offset " + log.endOffset() + " (" + partition.at(log.event())
-                        + "), although " + EndOffsetOrder.describe(partition, commitment, row),
-                commitment.event(),
-                log.event()));
+        found.addAnomaly(
+                AnomalyKind.INCOMPLETE_ISR_MEMBER,
+                Ruling.FORBIDDEN,
+                () -> found.evidence(
+                        log.endOffset(),
+                        Records.NONE,
+                        "replica " + log.replica() + " of " + partition.name() + " was in the ISR with log end offset "
+                                + log.endOffset() + " (" + partition.at(log.event()) + "), although "
+                                + EndOffsetOrder.describe(partition, commitment, row),
+                        commitment.event(),
+                        log.event()));
     }
 }

@@ -73,13 +73,21 @@ public final class LostWrites {
     }
 
     private boolean isUnread(int row) {
-        return (!records.wasRead(row) || completeReadWithout(row).isPresent()) && records.isAcknowledgedOccurrence(row) && records.duplicated(row) == ofDuplicates && !partition.hasViolation(row);
+        return (!records.wasRead(row) || completeReadWithout(row).isPresent())
+                && records.isAcknowledgedOccurrence(row)
+                && records.duplicated(row) == ofDuplicates
+                && !partition.hasViolation(row);
     }
 
     /** Returns the read that is declared complete, if it began after the record was acknowledged and did not return it. */
     private Optional<CompleteRead> completeReadWithout(int row) {
-        return partition.index().completeRead().filter(read -> records.occurrences(row).intStream()
-                .allMatch(copy -> Math.max(records.completed(copy), records.lastRead(copy)) < read.startEvent()));
+        return partition
+                .index()
+                .completeRead()
+                .filter(read -> records.occurrences(row)
+                        .intStream()
+                        .allMatch(
+                                copy -> Math.max(records.completed(copy), records.lastRead(copy)) < read.startEvent()));
     }
 
     private void unread() {
@@ -96,7 +104,8 @@ public final class LostWrites {
         partition.forEachSkipped(gap, row -> {
             if (isUnread(row)) {
                 Ruling deletion = partition.rules().cleanup().deletion(row, gaps.kind(gap), gaps.completed(gap));
-                Skip skip = new Skip(gap, deletion, deletion.or(() -> partition.losses().ofSkippedRecord(row, gap)));
+                Skip skip = new Skip(
+                        gap, deletion, deletion.or(() -> partition.losses().ofSkippedRecord(row, gap)));
                 skips.merge(row, skip, (first, later) -> later.ruling.isStricterThan(first.ruling) ? later : first);
             }
         });
@@ -106,16 +115,26 @@ public final class LostWrites {
     private void unread(int row) {
         long offset = records.offset(row);
         int rowAtOffset = offset == Event.UNKNOWN_OFFSET ? Records.NONE : records.at(offset);
-        Optional<PartitionFinalRead> end = partition.finalRead().filter(read -> records.completed(row) < read.requestEvent());
+        Optional<PartitionFinalRead> end =
+                partition.finalRead().filter(read -> records.completed(row) < read.requestEvent());
         Optional<CompleteRead> complete = completeReadWithout(row);
         if (rowAtOffset != Records.NONE && !records.wasRead(row) && records.wasRead(rowAtOffset)) {
             replaced(row, rowAtOffset);
         } else if (complete.isPresent()) {
             long detectedEvent = complete.get().endEvent();
-            lost(row, deletion(row, detectedEvent), detectedEvent, ", but a complete read does not contain it (" + partition.at(detectedEvent) + ")");
+            lost(
+                    row,
+                    deletion(row, detectedEvent),
+                    detectedEvent,
+                    ", but a complete read does not contain it (" + partition.at(detectedEvent) + ")");
         } else if (skips.containsKey(row)) {
             Skip skip = skips.get(row);
-            report(row, skip.deletion, skip.ruling, gaps.completed(skip.gap), ", but it was never consumed: " + partition.describeGap(skip.gap));
+            report(
+                    row,
+                    skip.deletion,
+                    skip.ruling,
+                    gaps.completed(skip.gap),
+                    ", but it was never consumed: " + partition.describeGap(skip.gap));
         } else if (offset != Event.UNKNOWN_OFFSET && offset < partition.index().highestUnassignedRead()) {
             beyond(row);
         } else if (offset == Event.UNKNOWN_OFFSET && isPassedInOrder(row)) {
@@ -123,22 +142,30 @@ public final class LostWrites {
         } else if (end.isPresent()) {
             missing(row, end.get());
         } else if (!ofDuplicates) {
-            found.note(AnomalyKind.UNSEEN, Optional.empty(), () -> evidence(row, ", but no consumer read it or read past it", Records.NONE));
+            found.note(
+                    AnomalyKind.UNSEEN,
+                    Optional.empty(),
+                    () -> evidence(row, ", but no consumer read it or read past it", Records.NONE));
         }
     }
 
     private void replaced(int row, int other) {
         long detectedEvent = records.firstRead(other);
-        String detail = ", but consumers read value " + partition.value(other) + " at that offset (" + partition.at(detectedEvent) + ")";
+        String detail = ", but consumers read value " + partition.value(other) + " at that offset ("
+                + partition.at(detectedEvent) + ")";
         // The other record may have been read first, from the log that an election restored.
         long bothSeenEvent = Math.max(detectedEvent, records.completed(row));
-        Ruling ruling = partition.losses().ofRecord(row, bothSeenEvent).or(() -> partition.losses().ofRestoration(other, row, bothSeenEvent));
+        Ruling ruling = partition
+                .losses()
+                .ofRecord(row, bothSeenEvent)
+                .or(() -> partition.losses().ofRestoration(other, row, bothSeenEvent));
         report(row, Ruling.FORBIDDEN, ruling, detectedEvent, detail);
     }
 
     private void beyond(int row) {
         long detectedEvent = partition.index().highestUnassignedReadEvent();
-        String detail = ", but it was never consumed, although a consumer reached offset " + partition.index().highestUnassignedRead() + " (" + partition.at(detectedEvent) + ")";
+        String detail = ", but it was never consumed, although a consumer reached offset "
+                + partition.index().highestUnassignedRead() + " (" + partition.at(detectedEvent) + ")";
         lost(row, deletion(row, detectedEvent), detectedEvent, detail);
     }
 
@@ -150,22 +177,37 @@ public final class LostWrites {
 
     private void passedInOrder(int row) {
         long detectedEvent = partition.index().latestSentReadEvent();
-        String detail = ", but it was never consumed, although a consumer received value " + partition.value(partition.index().latestSentRead()) + " (" + partition.at(detectedEvent) + "), which was sent later";
+        String detail = ", but it was never consumed, although a consumer received value "
+                + partition.value(partition.index().latestSentRead()) + " (" + partition.at(detectedEvent)
+                + "), which was sent later";
         lost(row, deletion(row, detectedEvent), detectedEvent, detail);
     }
 
     private void missing(int row, PartitionFinalRead read) {
         boolean beyondEnd = records.offset(row) >= read.targetOffset();
-        Ruling pending = beyondEnd ? partition.rules().endOffsets().heldBack(read).or(() -> notReplicatedYet(row, read)) : Ruling.FORBIDDEN;
+        Ruling pending = beyondEnd
+                ? partition.rules().endOffsets().heldBack(read).or(() -> notReplicatedYet(row, read))
+                : Ruling.FORBIDDEN;
         if (pending.isForbidden()) {
-            lost(row, beyondEnd ? Ruling.FORBIDDEN : deletion(row, read.responseEvent()), read.responseEvent(), notFound(partition, read));
+            lost(
+                    row,
+                    beyondEnd ? Ruling.FORBIDDEN : deletion(row, read.responseEvent()),
+                    read.responseEvent(),
+                    notFound(partition, read));
         } else if (!ofDuplicates) {
-            found.note(AnomalyKind.UNSEEN, pending.clause(), () -> evidence(row, ", and the final read ended before it at " + read.targetOffset(), read.responseEvent()));
+            found.note(
+                    AnomalyKind.UNSEEN,
+                    pending.clause(),
+                    () -> evidence(
+                            row,
+                            ", and the final read ended before it at " + read.targetOffset(),
+                            read.responseEvent()));
         }
     }
 
     static String notFound(PartitionCheck partition, PartitionFinalRead read) {
-        return ", but the final read of process " + read.process() + " did not find it in the log, which ended at " + read.targetOffset() + " (" + partition.at(read.responseEvent()) + ")";
+        return ", but the final read of process " + read.process() + " did not find it in the log, which ended at "
+                + read.targetOffset() + " (" + partition.at(read.responseEvent()) + ")";
     }
 
     /** Rules on an acks=1 record that was never committed, and that nothing can have removed: it may still be replicated. */
@@ -174,7 +216,10 @@ public final class LostWrites {
                 partition.evidence().acks(row) == Acks.LEADER
                         && !partition.losses().wasCommitted(row, read.requestEvent())
                         && !partition.rules().copies().noReplicaHas(row, read.responseEvent())
-                        && partition.losses().ofRecord(row, read.responseEvent()).isForbidden(),
+                        && partition
+                                .losses()
+                                .ofRecord(row, read.responseEvent())
+                                .isForbidden(),
                 "acks=1: a record is acknowledged before it is replicated, but is visible only afterwards");
     }
 
@@ -183,7 +228,12 @@ public final class LostWrites {
     }
 
     private void lost(int row, Ruling deletion, long detectedEvent, String detail) {
-        report(row, deletion, deletion.or(() -> partition.losses().ofVisibleRecord(row, detectedEvent)), detectedEvent, detail);
+        report(
+                row,
+                deletion,
+                deletion.or(() -> partition.losses().ofVisibleRecord(row, detectedEvent)),
+                detectedEvent,
+                detail);
     }
 
     private void report(int row, Ruling deletion, Ruling ruling, long detectedEvent, String detail) {
@@ -194,7 +244,10 @@ public final class LostWrites {
         if (partition.scope().visible().seen(records.operation(row))) {
             found.missing().add(new MissingRecord(partition, row, ruling, detectedEvent, detail));
         } else {
-            found.addAnomaly(ruling.isPermitted() ? AnomalyKind.LEGAL_LOSS : AnomalyKind.LOST_WRITE, ruling, () -> evidence(row, detail, detectedEvent));
+            found.addAnomaly(
+                    ruling.isPermitted() ? AnomalyKind.LEGAL_LOSS : AnomalyKind.LOST_WRITE,
+                    ruling,
+                    () -> evidence(row, detail, detectedEvent));
         }
     }
 
@@ -215,8 +268,10 @@ public final class LostWrites {
     private AnomalyEvidence evidence(int row, String detail, long detectedEvent) {
         long offset = records.offset(row);
         String where = offset == Event.UNKNOWN_OFFSET ? "at an unknown offset" : "at offset " + offset;
-        String text = "value " + partition.value(row) + " was acknowledged " + where + " of " + partition.name() + " (" + partition.at(records.completed(row)) + ")" + detail;
+        String text = "value " + partition.value(row) + " was acknowledged " + where + " of " + partition.name() + " ("
+                + partition.at(records.completed(row)) + ")" + detail;
         return found.evidence(offset, row, text, records.invoked(row), records.completed(row), detectedEvent)
-                .withContext(records.invoked(row), detectedEvent == Records.NONE ? records.completed(row) : detectedEvent);
+                .withContext(
+                        records.invoked(row), detectedEvent == Records.NONE ? records.completed(row) : detectedEvent);
     }
 }

@@ -26,16 +26,22 @@ public final class MinIsrCommits {
         PartitionFindings found = new PartitionFindings(partition);
         int minimum = partition.evidence().minInsyncReplicas();
         List<Phase> phases = partition.timeline().phases();
-        // An ISR that is too small only selects the records. The proof is the number of replicas that can have had them,
+        // An ISR that is too small only selects the records. The proof is the number of replicas that can have had
+        // them,
         // or the ISRs that a leader can have used.
         NavigableMap<Long, Boolean> tooSmallFrom = new TreeMap<>(Map.of(EventIndex.NONE, false));
-        phases.forEach(phase -> tooSmallFrom.put(phase.observedEvent(), phase.state().hasLeader() && !phase.state().isr().isEmpty() && phase.state().isr().size() < minimum));
+        phases.forEach(phase -> tooSmallFrom.put(
+                phase.observedEvent(),
+                phase.state().hasLeader()
+                        && !phase.state().isr().isEmpty()
+                        && phase.state().isr().size() < minimum));
         if (!tooSmallFrom.containsValue(true)) {
             return found;
         }
         Records records = partition.records();
         for (int row = 0; row < records.size(); row++) {
-            if (records.offset(row) != Event.UNKNOWN_OFFSET && tooSmallFrom.floorEntry(records.invoked(row)).getValue()) {
+            if (records.offset(row) != Event.UNKNOWN_OFFSET
+                    && tooSmallFrom.floorEntry(records.invoked(row)).getValue()) {
                 check(found, row, minimum);
             }
         }
@@ -45,23 +51,32 @@ public final class MinIsrCommits {
     private static void check(PartitionFindings found, int row, int minimum) {
         PartitionCheck partition = found.partition();
         Records records = partition.records();
-        boolean acknowledged = records.isAcknowledgedOccurrence(row) && partition.evidence().acks(row) == Acks.ALL;
+        boolean acknowledged =
+                records.isAcknowledgedOccurrence(row) && partition.evidence().acks(row) == Acks.ALL;
         long event = acknowledged ? partition.evidence().committedEvent(row) : visibleEvent(partition, row);
         if (event == EventIndex.NEVER || partition.reportedRecords().lost(row)) {
             return;
         }
         List<Integer> holders = partition.rules().copies().possibleHolders(row, event);
         boolean tooFewCopies = holders.size() + partition.rules().copies().unobservedHolders(row, event) < minimum;
-        if (tooFewCopies || (acknowledged && partition.timeline().allLeadersHadIsrBelow(minimum, records.invoked(row), event))) {
-            String proof = tooFewCopies ? "it can only have been on the in-sync replicas " + holders : "the ISR of its leader was too small";
-            found.addAnomaly(acknowledged ? AnomalyKind.ACK_BELOW_MIN_ISR : AnomalyKind.COMMIT_BELOW_MIN_ISR, Ruling.FORBIDDEN, () -> found.evidence(
-                    records.offset(row),
-                    row,
-                    "value " + partition.value(row) + " at offset " + records.offset(row) + " of " + partition.name() + " was "
-                            + (event == records.completed(row) ? "acknowledged" : "visible to consumers") + " (" + partition.at(event)
-                            + ") when " + proof + "; min.insync.replicas is " + minimum,
-                    records.invoked(row),
-                    event));
+        if (tooFewCopies
+                || (acknowledged && partition.timeline().allLeadersHadIsrBelow(minimum, records.invoked(row), event))) {
+            String proof = tooFewCopies
+                    ? "it can only have been on the in-sync replicas " + holders
+                    : "the ISR of its leader was too small";
+            found.addAnomaly(
+                    acknowledged ? AnomalyKind.ACK_BELOW_MIN_ISR : AnomalyKind.COMMIT_BELOW_MIN_ISR,
+                    Ruling.FORBIDDEN,
+                    () -> found.evidence(
+                            records.offset(row),
+                            row,
+                            "value " + partition.value(row) + " at offset " + records.offset(row) + " of "
+                                    + partition.name() + " was "
+                                    + (event == records.completed(row) ? "acknowledged" : "visible to consumers") + " ("
+                                    + partition.at(event)
+                                    + ") when " + proof + "; min.insync.replicas is " + minimum,
+                            records.invoked(row),
+                            event));
         }
     }
 
@@ -71,7 +86,10 @@ public final class MinIsrCommits {
         if (!partition.contract().eligibleLeaderReplicas() || !records.wasRead(row)) {
             return EventIndex.NEVER;
         }
-        return partition.rules().endOffsets().committedBefore(records.offset(row), records.firstRead(row), records.firstRead(row))
+        return partition
+                .rules()
+                .endOffsets()
+                .committedBefore(records.offset(row), records.firstRead(row), records.firstRead(row))
                 .map(Commitment::event)
                 .filter(event -> event > records.invoked(row) && !records.conflicting(row))
                 .orElse(records.firstRead(row));

@@ -27,10 +27,16 @@ public final class NoProgress {
                         AnomalyKind.NO_PROGRESS,
                         Ruling.FORBIDDEN,
                         () -> found.evidence(
-                                Event.UNKNOWN_OFFSET, Records.NONE, stall.describe(), stall.firstEvent(), stall.lastEvent()));
+                                Event.UNKNOWN_OFFSET,
+                                Records.NONE,
+                                stall.describe(),
+                                stall.firstEvent(),
+                                stall.lastEvent()));
             }
         }
-        partition.history().header()
+        partition
+                .history()
+                .header()
                 .map(header -> header.expectations().progress().unavailableMs())
                 .orElseGet(OptionalLong::empty)
                 .ifPresent(limitMs -> unavailable(found, limitMs));
@@ -42,14 +48,20 @@ public final class NoProgress {
         PartitionCheck partition = found.partition();
         HistoryIndex history = partition.history();
         long startMs = TimeUnit.NANOSECONDS.toMillis(history.progress().firstAcknowledgementNanos());
-        Availability availability = partition.index().windows().availability(limitMs, history.faults().harnessPauses());
+        Availability availability = partition
+                .index()
+                .windows()
+                .availability(limitMs, history.faults().harnessPauses());
         for (Availability.Window window : availability.windows()) {
             long fromMs = Math.max(window.fromMs(), startMs);
             if (window.toMs() - fromMs > limitMs) {
                 String text = String.format(
                         Locale.ROOT,
                         "%s acknowledged no send from %.1f s to %.1f s, although the limit is %,d ms",
-                        partition.name(), fromMs / 1e3, window.toMs() / 1e3, limitMs);
+                        partition.name(),
+                        fromMs / 1e3,
+                        window.toMs() / 1e3,
+                        limitMs);
                 found.addAnomaly(
                         AnomalyKind.UNAVAILABLE,
                         Ruling.FORBIDDEN,
@@ -64,7 +76,8 @@ public final class NoProgress {
         return IntStream.range(0, records.size())
                 .filter(row -> records.sent(row)
                         && (records.completed(row) == Records.NONE
-                                || TimeUnit.NANOSECONDS.toMillis(partition.history().times().time(records.completed(row)))
+                                || TimeUnit.NANOSECONDS.toMillis(
+                                                partition.history().times().time(records.completed(row)))
                                         > window.fromMs()))
                 .limit(1)
                 .mapToObj(row -> new long[] {records.invoked(row), records.completed(row)})

@@ -25,7 +25,9 @@ final class NodeExits {
     private final Set<Integer> controllers;
 
     NodeExits(NodeIncarnations incarnations) {
-        exits = incarnations.exits().stream().filter(exit -> exit.cause() != ExitCause.HARNESS).toList();
+        exits = incarnations.exits().stream()
+                .filter(exit -> exit.cause() != ExitCause.HARNESS)
+                .toList();
         controllers = incarnations.controllers();
     }
 
@@ -39,7 +41,8 @@ final class NodeExits {
                     .filter(RecordedFault::tookEffect)
                     .flatMap(fault -> explanation(exit, fault).stream().map(text -> "fault " + fault.describe() + text))
                     .findFirst();
-            // A node may take longer to exit than the fault lasts, and the fault may have had an effect without a witness.
+            // A node may take longer to exit than the fault lasts, and the fault may have had an effect without a
+            // witness.
             Optional<RecordedFault> possibleCause = earlier.stream()
                     .filter(fault -> fault.effects().on(exit.node(), Effect.EXIT)
                             && (exit.startedEvent() < fault.beginIndex() || !endedBefore(fault, exit.exitedEvent())))
@@ -48,7 +51,10 @@ final class NodeExits {
             if (clause.isEmpty() && (exit.cause() != ExitCause.SELF || possibleCause.isPresent())) {
                 unknown.accept(new UnknownReason(
                         UnknownReason.Kind.NODE_EXITED,
-                        text + possibleCause.map(fault -> "; fault " + fault.describe() + " may be the cause").orElse("")));
+                        text
+                                + possibleCause
+                                        .map(fault -> "; fault " + fault.describe() + " may be the cause")
+                                        .orElse("")));
             } else {
                 findings.accept(finding(exit, text, clause));
             }
@@ -67,10 +73,14 @@ final class NodeExits {
             return Optional.of(" damaged the metadata log of a controller");
         }
         boolean withoutController = fault.effects().on(exit.node(), Effect.CONTROLLER_PARTITION, Effect.PAUSE)
-                || controllers.stream().anyMatch(id -> fault.effects().on(id, Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE))
-                || controllers.stream().anyMatch(id -> controllers.stream()
-                        .anyMatch(other -> fault.effects().on(id + ">" + other, Effect.PARTITION)));
-        return exit.cause() == ExitCause.REGISTRATION_TIMEOUT && withoutController && !endedBefore(fault, exit.startedEvent())
+                || controllers.stream()
+                        .anyMatch(id -> fault.effects().on(id, Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE))
+                || controllers.stream()
+                        .anyMatch(id -> controllers.stream()
+                                .anyMatch(other -> fault.effects().on(id + ">" + other, Effect.PARTITION)));
+        return exit.cause() == ExitCause.REGISTRATION_TIMEOUT
+                        && withoutController
+                        && !endedBefore(fault, exit.startedEvent())
                 ? Optional.of(" kept the broker from registering with a controller")
                 : Optional.empty();
     }

@@ -45,18 +45,31 @@ public final class OffsetConflicts {
 
     /** Only one record can have stayed at the offset. It is the one whose loss would be hardest to explain. */
     private void conflict(Records.Conflict first) {
-        List<Integer> rows = records.rowsAt(first.offset()).intStream().boxed().filter(row -> !partition.reportedRecords().lost(row)).toList();
+        List<Integer> rows = records.rowsAt(first.offset())
+                .intStream()
+                .boxed()
+                .filter(row -> !partition.reportedRecords().lost(row))
+                .toList();
         if (rows.size() < 2) {
             return;
         }
         long detectedEvent = rows.stream().mapToLong(records::firstSeen).max().orElseThrow();
-        Map<Integer, Ruling> rulings = rows.stream().collect(Collectors.toMap(row -> row, row -> partition.losses().ofRecord(row, detectedEvent)));
+        Map<Integer, Ruling> rulings = rows.stream()
+                .collect(Collectors.toMap(row -> row, row -> partition.losses().ofRecord(row, detectedEvent)));
         List<Integer> strictestFirst = rows.stream()
-                .sorted(Comparator.comparing((Integer row) -> partition.evidence().survived(row)).thenComparing(row -> rulings.get(row).answer()).reversed())
+                .sorted(Comparator.comparing(
+                                (Integer row) -> partition.evidence().survived(row))
+                        .thenComparing(row -> rulings.get(row).answer())
+                        .reversed())
                 .toList();
-        Ruling ruling = rulings.get(strictestFirst.get(1)).or(() -> partition.losses().ofRestoration(strictestFirst.get(0), strictestFirst.get(1), detectedEvent));
+        Ruling ruling = rulings.get(strictestFirst.get(1))
+                .or(() ->
+                        partition.losses().ofRestoration(strictestFirst.get(0), strictestFirst.get(1), detectedEvent));
         strictestFirst.forEach(row -> found.reportedRecords().add(row, ruling.anomalyClass()));
-        strictestFirst.stream().skip(1).filter(row -> !ruling.isForbidden()).forEach(row -> found.reportedRecords().addMissing(row, false));
+        strictestFirst.stream()
+                .skip(1)
+                .filter(row -> !ruling.isForbidden())
+                .forEach(row -> found.reportedRecords().addMissing(row, false));
         int a = strictestFirst.get(0);
         int b = strictestFirst.get(1);
         Records.Conflict conflict = rows.indexOf(a) < rows.indexOf(b)
@@ -64,8 +77,6 @@ public final class OffsetConflicts {
                 : new Records.Conflict(first.offset(), b, a, records.firstSeen(a));
         found.addAnomaly(AnomalyKind.INCONSISTENT_OFFSETS, ruling, () -> evidence(conflict));
     }
-
-
 
     private long acknowledged(int row) {
         return records.acked(row) ? records.completed(row) : Records.NONE;
@@ -89,9 +100,12 @@ public final class OffsetConflicts {
     /** Describes how a value was observed at an offset. It may also have been observed at another. */
     private String describeObservation(int row) {
         String read = records.wasRead(row) ? "read in " + partition.at(records.firstRead(row)) : "";
-        String acked = records.isAcknowledgedOccurrence(row) ? "acknowledged in " + partition.at(records.completed(row)) : "";
-        String elsewhere = records.isCopy(row) ? ", and first observed at offset " + records.offset(records.original(row)) : "";
-        return "value " + partition.value(row) + " was " + acked + (acked.isEmpty() || read.isEmpty() ? "" : " and ") + read + elsewhere;
+        String acked =
+                records.isAcknowledgedOccurrence(row) ? "acknowledged in " + partition.at(records.completed(row)) : "";
+        String elsewhere =
+                records.isCopy(row) ? ", and first observed at offset " + records.offset(records.original(row)) : "";
+        return "value " + partition.value(row) + " was " + acked + (acked.isEmpty() || read.isEmpty() ? "" : " and ")
+                + read + elsewhere;
     }
 
     private void duplicate(List<Records.SecondOffset> copies) {
@@ -101,23 +115,32 @@ public final class OffsetConflicts {
         long detectedEvent = copies.get(copies.size() - 1).event();
         IntList rows = records.occurrences(row);
         // All copies but one must have been removed.
-        Ruling ruling = partition.rules().retries().duplicate(row, second.event()).or(() -> rows.intStream()
-                .mapToObj(copy -> partition.losses().ofRecord(copy, detectedEvent))
-                .sorted(Comparator.comparing(Ruling::answer))
-                .toList()
-                .get(rows.size() - 2));
+        Ruling ruling = partition
+                .rules()
+                .retries()
+                .duplicate(row, second.event())
+                .or(() -> rows.intStream()
+                        .mapToObj(copy -> partition.losses().ofRecord(copy, detectedEvent))
+                        .sorted(Comparator.comparing(Ruling::answer))
+                        .toList()
+                        .get(rows.size() - 2));
         ReportedRecords conflicts = found.reportedRecords();
-        if (rows.intStream().anyMatch(copy -> conflicts.hasViolation(copy) || partition.reportedRecords().hasViolation(copy) || (ruling.isPermitted() && conflicts.lost(copy)))) {
+        if (rows.intStream()
+                .anyMatch(copy -> conflicts.hasViolation(copy)
+                        || partition.reportedRecords().hasViolation(copy)
+                        || (ruling.isPermitted() && conflicts.lost(copy)))) {
             return;
         }
         rows.forEach(copy -> conflicts.add(copy, ruling.anomalyClass()));
         found.addAnomaly(
-                AnomalyKind.DUPLICATE, ruling,
+                AnomalyKind.DUPLICATE,
+                ruling,
                 () -> found.evidence(
                                 records.offset(second.copy()),
                                 row,
                                 "value " + partition.value(row) + " is at two offsets of " + partition.name() + ": "
-                                        + records.offset(row) + " (" + partition.at(first) + ") and " + records.offset(second.copy())
+                                        + records.offset(row) + " (" + partition.at(first) + ") and "
+                                        + records.offset(second.copy())
                                         + " ("
                                         + partition.at(second.event()) + ")",
                                 records.invoked(row),

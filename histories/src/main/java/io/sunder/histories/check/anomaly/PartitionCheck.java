@@ -44,7 +44,8 @@ public final class PartitionCheck {
      *
      * @param reports creates empty reports
      */
-    public record Scope(HistoryIndex history, FindingContext context, VisibleTransactions visible, Supplier<Report> reports) {
+    public record Scope(
+            HistoryIndex history, FindingContext context, VisibleTransactions visible, Supplier<Report> reports) {
         public Scope(HistoryIndex history, Supplier<Report> reports) {
             this(history, new FindingContext(history), new VisibleTransactions(history), reports);
         }
@@ -122,7 +123,9 @@ public final class PartitionCheck {
 
     /** Returns whether a row exists and has been reported as a violation, or will be reported as a phantom. */
     boolean hasViolation(int row) {
-        return row != Records.NONE && (reportedRecords.hasViolation(row) || (history().recordsSends() && !records().sent(row)));
+        return row != Records.NONE
+                && (reportedRecords.hasViolation(row)
+                        || (history().recordsSends() && !records().sent(row)));
     }
 
     /** Returns whether consumers should receive the record: one has read it, and it has no violation of its own. */
@@ -149,7 +152,9 @@ public final class PartitionCheck {
             Ruling ruling = rule.apply(row);
             if (ruling.isForbidden() || !reportedRecords.missing(row)) {
                 boolean stricter = known.count == 0 || ruling.isStricterThan(known.ruling);
-                strictest.set(0, new RuledRecord(stricter ? row : known.row, stricter ? ruling : known.ruling, known.count + 1));
+                strictest.set(
+                        0,
+                        new RuledRecord(stricter ? row : known.row, stricter ? ruling : known.ruling, known.count + 1));
             }
         });
         return Optional.of(strictest.get(0)).filter(found -> found.count > 0);
@@ -160,10 +165,13 @@ public final class PartitionCheck {
         return rules.cleanup()
                 .deletion(row, kind, detectedEvent)
                 // A consumer resets its position only between polls.
-.or(() -> kind == Gaps.Kind.WITHIN_POLL ? Ruling.FORBIDDEN : losses().ofPosition(position, positionEvent, detectedEvent))
+                .or(() -> kind == Gaps.Kind.WITHIN_POLL
+                        ? Ruling.FORBIDDEN
+                        : losses().ofPosition(position, positionEvent, detectedEvent))
                 // One of the two records may belong to a log that had a marker at the other's offset.
                 .or(() -> evidence.mayHaveInvisibleOffsets()
-                        ? losses().ofVisibleRecord(row, detectedEvent).or(() -> losses().ofPosition(toOffset + 1, detectedEvent, EventIndex.NEVER))
+                        ? losses().ofVisibleRecord(row, detectedEvent)
+                                .or(() -> losses().ofPosition(toOffset + 1, detectedEvent, EventIndex.NEVER))
                         : Ruling.FORBIDDEN);
     }
 
@@ -184,7 +192,9 @@ public final class PartitionCheck {
 
     /** Returns the index of the first event that showed a record in the log, or {@link Records#NONE}. */
     long seenEvent(int row) {
-        return evidence.acks(row) == Acks.NONE && !records().ackedWithOffset(row) ? records().firstRead(row) : records().firstSeen(row);
+        return evidence.acks(row) == Acks.NONE && !records().ackedWithOffset(row)
+                ? records().firstRead(row)
+                : records().firstSeen(row);
     }
 
     /**
@@ -204,7 +214,8 @@ public final class PartitionCheck {
 
     /** Returns the value with the given id. */
     RecordValue text(long id) {
-        return new RecordValue(scope.history.values().text(id), scope.history.values().isInteger(id));
+        return new RecordValue(
+                scope.history.values().text(id), scope.history.values().isInteger(id));
     }
 
     /** Describes an event, for example {@code event 40 at 3.204 s}. */
@@ -217,9 +228,15 @@ public final class PartitionCheck {
         Gaps gaps = index().gaps();
         String reader = "process " + gaps.process(gap);
         return switch (gaps.kind(gap)) {
-            case WITHIN_POLL -> reader + " read offset " + gaps.from(gap) + " and then " + gaps.to(gap) + " within one poll (" + at(gaps.completed(gap)) + ")";
-            case BETWEEN_POLLS, BETWEEN_POLLS_OF_GROUP -> reader + " read offset " + gaps.from(gap) + " (event " + gaps.before(gap) + ") and then " + gaps.to(gap) + " (" + at(gaps.completed(gap)) + ")";
-            case FROM_BEGINNING -> reader + " read from the beginning, and the first offset it received was " + gaps.to(gap) + " (" + at(gaps.completed(gap)) + ")";
+            case WITHIN_POLL ->
+                reader + " read offset " + gaps.from(gap) + " and then " + gaps.to(gap) + " within one poll ("
+                        + at(gaps.completed(gap)) + ")";
+            case BETWEEN_POLLS, BETWEEN_POLLS_OF_GROUP ->
+                reader + " read offset " + gaps.from(gap) + " (event " + gaps.before(gap) + ") and then " + gaps.to(gap)
+                        + " (" + at(gaps.completed(gap)) + ")";
+            case FROM_BEGINNING ->
+                reader + " read from the beginning, and the first offset it received was " + gaps.to(gap) + " ("
+                        + at(gaps.completed(gap)) + ")";
         };
     }
 
@@ -234,7 +251,8 @@ public final class PartitionCheck {
             firstFrom[rows.size()] = Records.NONE;
             for (int i = rows.size() - 1; i >= 0; i--) {
                 int next = firstFrom[i + 1];
-                boolean earlier = next == Records.NONE || seenEvent.applyAsLong(rows.row(i)) <= seenEvent.applyAsLong(next);
+                boolean earlier =
+                        next == Records.NONE || seenEvent.applyAsLong(rows.row(i)) <= seenEvent.applyAsLong(next);
                 firstFrom[i] = earlier ? rows.row(i) : next;
             }
         }

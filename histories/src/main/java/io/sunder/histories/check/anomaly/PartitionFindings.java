@@ -35,8 +35,6 @@ public final class PartitionFindings {
         this.report = report;
     }
 
-
-
     PartitionCheck partition() {
         return partition;
     }
@@ -98,8 +96,9 @@ public final class PartitionFindings {
     }
 
     private AnomalyExample example(Optional<String> clause, AnomalyEvidence evidence) {
-        Optional<RecordValue> value =
-                evidence.value().isPresent() ? Optional.of(partition.text(evidence.value().getAsLong())) : Optional.empty();
+        Optional<RecordValue> value = evidence.value().isPresent()
+                ? Optional.of(partition.text(evidence.value().getAsLong()))
+                : Optional.empty();
         return new AnomalyExample(
                 partition.name(),
                 evidence.offset() == Event.UNKNOWN_OFFSET ? OptionalLong.empty() : OptionalLong.of(evidence.offset()),

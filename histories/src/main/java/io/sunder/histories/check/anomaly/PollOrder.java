@@ -68,8 +68,13 @@ public final class PollOrder {
             return;
         }
         long position = gaps.from(gap) + 1;
-        partition.strictest(position, gaps.to(gap), partition::isConsistent,
-                        row -> partition.skip(row, position, gaps.before(gap), gaps.to(gap), gaps.kind(gap), gaps.completed(gap)))
+        partition
+                .strictest(
+                        position,
+                        gaps.to(gap),
+                        partition::isConsistent,
+                        row -> partition.skip(
+                                row, position, gaps.before(gap), gaps.to(gap), gaps.kind(gap), gaps.completed(gap)))
                 .ifPresent(skipped -> skipped(gap, skipped));
     }
 
@@ -79,7 +84,8 @@ public final class PollOrder {
         if (shared.isPresent()) {
             found.note(skip(gap), shared, () -> skipped(gap, row, record.count(), records.firstRead(row)));
         } else {
-            found.addAnomaly(skip(gap), record.ruling(), () -> skipped(gap, row, record.count(), records.firstRead(row)));
+            found.addAnomaly(
+                    skip(gap), record.ruling(), () -> skipped(gap, row, record.count(), records.firstRead(row)));
         }
     }
 
@@ -120,7 +126,8 @@ public final class PollOrder {
     private void regression(PartitionIndex.PollRegression step) {
         if (step.withinPoll()) {
             found.addAnomaly(
-                    AnomalyKind.INT_NONMONOTONIC_POLL, Ruling.FORBIDDEN,
+                    AnomalyKind.INT_NONMONOTONIC_POLL,
+                    Ruling.FORBIDDEN,
                     () -> regression(step, "", " within one poll"));
             return;
         }

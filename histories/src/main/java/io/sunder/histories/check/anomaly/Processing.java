@@ -173,7 +173,16 @@ public final class Processing {
         found.addAnomaly(
                 AnomalyKind.TWICE_PROCESSED,
                 // The commit was lost, or the input was truncated and the group went back (KIP-320).
-partition.rules().commits().loss(first, second).or(() -> partition.losses().ofPosition((transactions.completed(one.transaction()) == first ? one : other).to(), first, second)),
+                partition
+                        .rules()
+                        .commits()
+                        .loss(first, second)
+                        .or(() -> partition
+                                .losses()
+                                .ofPosition(
+                                        (transactions.completed(one.transaction()) == first ? one : other).to(),
+                                        first,
+                                        second)),
                 () -> found.evidence(
                         partition.records().offset(row),
                         row,
@@ -200,13 +209,23 @@ partition.rules().commits().loss(first, second).or(() -> partition.losses().ofPo
             if (consumption.declared()) {
                 if (reached != Event.UNKNOWN_OFFSET && consumption.from() > reached) {
                     long position = reached;
-long detectedEvent = history.transactions().completed(consumption.transaction());
-partition.strictest(position, consumption.from(), r -> partition.isConsistent(r)
-                                    && records.offset(r) >= progress.maxNonTransactionalCommit()
-                                    && !partition.reportedRecords().skipped(progress, records.offset(r))
-                                    && !consumedBy(uncertain, records.offset(r)),
-r -> partition.skip(r, position, detectedEvent, consumption.from(), Gaps.Kind.BETWEEN_POLLS, detectedEvent))
-.ifPresent(record -> lost(found, progress, consumption, record));
+                    long detectedEvent = history.transactions().completed(consumption.transaction());
+                    partition
+                            .strictest(
+                                    position,
+                                    consumption.from(),
+                                    r -> partition.isConsistent(r)
+                                            && records.offset(r) >= progress.maxNonTransactionalCommit()
+                                            && !partition.reportedRecords().skipped(progress, records.offset(r))
+                                            && !consumedBy(uncertain, records.offset(r)),
+                                    r -> partition.skip(
+                                            r,
+                                            position,
+                                            detectedEvent,
+                                            consumption.from(),
+                                            Gaps.Kind.BETWEEN_POLLS,
+                                            detectedEvent))
+                            .ifPresent(record -> lost(found, progress, consumption, record));
                 }
                 reached = Math.max(reached, consumption.to());
             }
@@ -231,18 +250,21 @@ r -> partition.skip(r, position, detectedEvent, consumption.from(), Gaps.Kind.BE
         }
         int row = partition.firstSeenAtOrBeyond(next.from());
         boolean logContinued = row != Records.NONE
-                && partition.seenEvent(row) < history.transactions().completed(first.get().transaction());
+                && partition.seenEvent(row)
+                        < history.transactions().completed(first.get().transaction());
         return logContinued ? Math.min(first.get().from(), next.from()) : Event.UNKNOWN_OFFSET;
     }
 
-    private void lost(PartitionFindings found, GroupProgress progress, Consumption following, PartitionCheck.RuledRecord record) {
-int row = record.row();
+    private void lost(
+            PartitionFindings found, GroupProgress progress, Consumption following, PartitionCheck.RuledRecord record) {
+        int row = record.row();
         PartitionCheck partition = found.partition();
         long detectedEvent = history.transactions().completed(following.transaction());
         long read = partition.records().firstRead(row);
-        
+
         found.addAnomaly(
-                AnomalyKind.LOST_PROCESSING, record.ruling(),
+                AnomalyKind.LOST_PROCESSING,
+                record.ruling(),
                 () -> found.evidence(
                         partition.records().offset(row),
                         row,

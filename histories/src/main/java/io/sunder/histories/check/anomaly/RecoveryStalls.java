@@ -42,7 +42,8 @@ record RecoveryStalls(RecoveryReport report, long reportEvent, List<RecordedFaul
         for (PartitionStatus partition : report.unrecovered()) {
             if (report.isAdvancing(partition)) {
                 unknown.accept(new UnknownReason(
-                        Kind.STILL_RECOVERING, partition.describe() + " still advanced when the wait for recovery ended"));
+                        Kind.STILL_RECOVERING,
+                        partition.describe() + " still advanced when the wait for recovery ended"));
             } else {
                 doubt(partition)
                         .ifPresentOrElse(
@@ -59,7 +60,8 @@ record RecoveryStalls(RecoveryReport report, long reportEvent, List<RecordedFaul
                 .filter(replica -> replica.node() != partition.leader().orElse(-1))
                 .toList();
         boolean led = partition.leader().isPresent();
-        if (faults.stream().anyMatch(fault -> fault.endIndex().isEmpty() || fault.problem().isPresent())) {
+        if (faults.stream()
+                .anyMatch(fault -> fault.endIndex().isEmpty() || fault.problem().isPresent())) {
             return Optional.of("a fault failed or was not healed");
         }
         if (report.controller() != NodeStatus.SERVING || report.nodes().containsValue(NodeStatus.EXITED)) {
@@ -68,7 +70,9 @@ record RecoveryStalls(RecoveryReport report, long reportEvent, List<RecordedFaul
         if (followers.isEmpty() && !led) {
             return Optional.of("its state is unknown");
         }
-        if (led && (report.nodes().containsKey(partition.leader().getAsInt()) || lagging(partition).isEmpty())) {
+        if (led
+                && (report.nodes().containsKey(partition.leader().getAsInt())
+                        || lagging(partition).isEmpty())) {
             return Optional.of("a member of its ISR does not respond to Sunder");
         }
         if (led && followers.stream().allMatch(replica -> replica.logEndOffset().isEmpty())) {
@@ -78,10 +82,13 @@ record RecoveryStalls(RecoveryReport report, long reportEvent, List<RecordedFaul
             return Optional.of("a fault damaged data that it needs");
         }
         if (idleMs(partition) - RETRY_MARGIN_MS < report.retryTimeoutMs()) {
-            return Optional.of("a timeout of " + report.retryTimeoutMs() + " ms may explain that; raise recovery-limit");
+            return Optional.of(
+                    "a timeout of " + report.retryTimeoutMs() + " ms may explain that; raise recovery-limit");
         }
         boolean peersServed = report.partitions().stream().anyMatch(PartitionStatus::recovered)
-                || (led && followers.stream().anyMatch(one -> one.inSync() && !report.nodes().containsKey(one.node())));
+                || (led
+                        && followers.stream()
+                                .anyMatch(one -> one.inSync() && !report.nodes().containsKey(one.node())));
         return peersServed ? Optional.empty() : Optional.of("no other partition or follower is served either");
     }
 
@@ -95,7 +102,9 @@ record RecoveryStalls(RecoveryReport report, long reportEvent, List<RecordedFaul
     }
 
     private static List<ReplicaStatus> lagging(PartitionStatus partition) {
-        return partition.replicas().stream().filter(replica -> !replica.inSync()).toList();
+        return partition.replicas().stream()
+                .filter(replica -> !replica.inSync())
+                .toList();
     }
 
     private static long idleMs(PartitionStatus partition) {
@@ -105,7 +114,8 @@ record RecoveryStalls(RecoveryReport report, long reportEvent, List<RecordedFaul
     private Finding finding(PartitionStatus partition) {
         String stall = partition.leader().isEmpty()
                 ? " had no leader"
-                : ": replicas " + lagging(partition).stream().map(ReplicaStatus::node).toList()
+                : ": replicas "
+                        + lagging(partition).stream().map(ReplicaStatus::node).toList()
                         + " neither advanced nor joined the ISR";
         return new Finding(
                 AnomalyKind.NO_PROGRESS,

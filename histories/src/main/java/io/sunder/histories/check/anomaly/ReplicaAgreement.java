@@ -51,7 +51,9 @@ public final class ReplicaAgreement {
         if (distinctLogs.size() == 1) {
             CommittedContent.firstDifference(partition, healedLogs).ifPresent(one -> agreement.report(one, healedLogs));
         }
-        partition.index().replicas().logs().stream().filter(log -> !agreement.hasViolation).forEach(agreement::compareWithClients);
+        partition.index().replicas().logs().stream()
+                .filter(log -> !agreement.hasViolation)
+                .forEach(agreement::compareWithClients);
         return found;
     }
 
@@ -66,8 +68,8 @@ public final class ReplicaAgreement {
         }
         distinctLogs.add(log);
         if (!differences.isEmpty() && truncated(differences.get(0))) {
-hasViolation = true;
-} else if (!differences.isEmpty()) {
+            hasViolation = true;
+        } else if (!differences.isEmpty()) {
             report(differences.get(0));
         }
     }
@@ -171,8 +173,10 @@ hasViolation = true;
     private void report(Difference one) {
         long detectedEvent = Math.max(one.a.event(), one.b.event());
         Ruling ruling = outdated(one.a, one.offset, detectedEvent).or(() -> outdated(one.b, one.offset, detectedEvent));
-hasViolation |= ruling.isForbidden();
-found.addAnomaly(one.kind, ruling,
+        hasViolation |= ruling.isForbidden();
+        found.addAnomaly(
+                one.kind,
+                ruling,
                 () -> found.evidence(one.offset, Records.NONE, one.text, one.a.event(), one.b.event())
                         .ofValue(one.value));
     }
@@ -181,11 +185,17 @@ found.addAnomaly(one.kind, ruling,
         long detectedEvent = Math.max(one.log().event(), one.witnessEvent());
         // Either side may be outdated; if the witness is a consumer, its record may have been truncated.
         Ruling ruling = Ruling.anyOf(logs.stream().map(log -> outdated(log, one.offset(), detectedEvent)))
-                .or(() -> Ruling.anyOf(partition.records().rowsAt(one.offset()).intStream()
+                .or(() -> Ruling.anyOf(partition
+                        .records()
+                        .rowsAt(one.offset())
+                        .intStream()
                         .mapToObj(row -> partition.losses().ofRecord(row, detectedEvent))));
         hasViolation |= ruling.isForbidden();
-        found.addAnomaly(AnomalyKind.REPLICA_DIVERGENCE, ruling,
-                () -> found.evidence(one.offset(), Records.NONE, one.text(), one.log().event(), one.witnessEvent()));
+        found.addAnomaly(
+                AnomalyKind.REPLICA_DIVERGENCE,
+                ruling,
+                () -> found.evidence(
+                        one.offset(), Records.NONE, one.text(), one.log().event(), one.witnessEvent()));
     }
 
     private Ruling outdated(ObservedLog log, long offset, long detectedEvent) {
@@ -195,16 +205,26 @@ found.addAnomaly(one.kind, ruling,
     /** Reports the first committed record of the clients that a replica lacks below its high watermark, if that is forbidden. */
     private void compareWithClients(ObservedLog log) {
         boolean truncated = partition.index().replicas().lostRecords().stream()
-                .anyMatch(lost -> lost.replica() == log.replica() && ReplicaRegressions.ruling(partition, lost).isForbidden());
-        int row = truncated ? Records.NONE : partition.records().firstBetween(log.start(), log.highWatermark(), candidate -> contradicts(log, candidate));
+                .anyMatch(lost -> lost.replica() == log.replica()
+                        && ReplicaRegressions.ruling(partition, lost).isForbidden());
+        int row = truncated
+                ? Records.NONE
+                : partition
+                        .records()
+                        .firstBetween(log.start(), log.highWatermark(), candidate -> contradicts(log, candidate));
         if (row == Records.NONE) {
             return;
         }
         long offset = partition.records().offset(row);
         long committedEvent = partition.evidence().committedEvent(row);
-        String text = "offset " + offset + " of " + partition.name() + " holds " + describeContent(log, position(log, offset)) + ", below its high watermark "
-                + log.highWatermark() + ", but clients saw value " + partition.value(row) + " committed there (" + partition.at(committedEvent) + ")";
-        found.addAnomaly(AnomalyKind.REPLICA_DIVERGENCE, Ruling.FORBIDDEN, () -> found.evidence(offset, row, text, committedEvent, log.event()));
+        String text =
+                "offset " + offset + " of " + partition.name() + " holds " + describeContent(log, position(log, offset))
+                        + ", below its high watermark " + log.highWatermark() + ", but clients saw value "
+                        + partition.value(row) + " committed there (" + partition.at(committedEvent) + ")";
+        found.addAnomaly(
+                AnomalyKind.REPLICA_DIVERGENCE,
+                Ruling.FORBIDDEN,
+                () -> found.evidence(offset, row, text, committedEvent, log.event()));
     }
 
     private boolean contradicts(ObservedLog log, int row) {
@@ -216,13 +236,16 @@ found.addAnomaly(one.kind, ruling,
         }
         long committedEvent = partition.evidence().committedEvent(row);
         boolean removed = position == Records.NONE
-                && (partition.rules().cleanup().mayCompact(row) || partition.timeline().mayHaveLostLog(log.replica(), EventIndex.NONE, log.event()));
+                && (partition.rules().cleanup().mayCompact(row)
+                        || partition.timeline().mayHaveLostLog(log.replica(), EventIndex.NONE, log.event()));
         long detectedEvent = Math.max(committedEvent, log.event());
         return committedEvent != EventIndex.NEVER
                 && !removed
                 && records.rowsAt(offset).intStream().noneMatch(partition::hasViolation)
                 && !partition.reportedRecords().lost(row)
-                && outdated(log, offset, detectedEvent).or(() -> partition.losses().ofRecord(row, detectedEvent)).isForbidden();
+                && outdated(log, offset, detectedEvent)
+                        .or(() -> partition.losses().ofRecord(row, detectedEvent))
+                        .isForbidden();
     }
 
     private static int position(ObservedLog log, long offset) {

@@ -28,9 +28,12 @@ public final class ReplicaRegressions {
     public static PartitionFindings highWatermarks(PartitionCheck partition) {
         PartitionFindings found = new PartitionFindings(partition);
         for (HighWatermarkDrop drop : partition.index().replicas().highWatermarkDrops()) {
-            boolean restarted = partition.evidence().nodes().mayHaveRestarted(drop.replica(), drop.previousRequestEvent(), drop.event())
-|| partition.timeline().mayHaveLostLog(drop.replica(), drop.previousRequestEvent(), drop.event());
-if (!restarted) {
+            boolean restarted = partition
+                            .evidence()
+                            .nodes()
+                            .mayHaveRestarted(drop.replica(), drop.previousRequestEvent(), drop.event())
+                    || partition.timeline().mayHaveLostLog(drop.replica(), drop.previousRequestEvent(), drop.event());
+            if (!restarted) {
                 reportDrop(found, drop);
             }
         }
@@ -39,7 +42,8 @@ if (!restarted) {
 
     private static void reportDrop(PartitionFindings found, HighWatermarkDrop drop) {
         Losses losses = found.partition().losses();
-        Ruling truncated = losses.ofOutdatedReplica(drop.replica(), drop.previous() - 1, drop.previousRequestEvent(), drop.event());
+        Ruling truncated = losses.ofOutdatedReplica(
+                drop.replica(), drop.previous() - 1, drop.previousRequestEvent(), drop.event());
         Ruling lag = losses.ofLaggingHighWatermark(drop.replica(), drop.previous(), drop.previousEvent(), drop.event());
         AnomalyKind kind = AnomalyKind.HIGH_WATERMARK_REGRESSION;
         if (!truncated.isPermitted() && lag.isPermitted()) {
@@ -89,7 +93,9 @@ if (!restarted) {
      */
     private static int firstUncompacted(PartitionCheck partition, LostRecords truncation) {
         int first = 0;
-        while (partition.contract().cleanupPolicy() == CleanupPolicy.COMPACT && first < truncation.count() && first != truncation.firstReplaced()) {
+        while (partition.contract().cleanupPolicy() == CleanupPolicy.COMPACT
+                && first < truncation.count()
+                && first != truncation.firstReplaced()) {
             int row = partition.records().at(truncation.offsets().getLong(first));
             boolean known = row != Records.NONE
                     && partition.records().value(row) == truncation.values().getLong(first);
@@ -108,22 +114,27 @@ if (!restarted) {
             return Ruling.permitted("cleanup-policy=compact");
         }
         long offset = lost.offsets().getLong(first);
-        OptionalInt row = partition.records().rowsAt(offset).intStream()
-                .filter(candidate -> partition.records().value(candidate) == lost.values().getLong(first))
+        OptionalInt row = partition
+                .records()
+                .rowsAt(offset)
+                .intStream()
+                .filter(candidate ->
+                        partition.records().value(candidate) == lost.values().getLong(first))
                 .findFirst();
         Ruling truncated = row.isPresent()
                 ? partition.losses().ofReplicaRecord(row.getAsInt(), lost.observedAt(), lost.event())
                 : partition.losses().ofOffset(offset, lost.observedAt(), lost.event());
-        return truncated.or(() -> partition.evidence().nodes().diskFault(lost.replica(), lost.observedAt(), lost.event())
+        return truncated.or(() -> partition
+                .evidence()
+                .nodes()
+                .diskFault(lost.replica(), lost.observedAt(), lost.event())
                 .filter(fault -> !lost.replaced())
-                .map(fault -> Ruling.permitted("fault " + fault.id() + " (" + fault.kind() + ") destroyed it on this replica's disk, and the other replicas have it"))
+                .map(fault -> Ruling.permitted("fault " + fault.id() + " (" + fault.kind()
+                        + ") destroyed it on this replica's disk, and the other replicas have it"))
                 .orElse(Ruling.FORBIDDEN));
     }
 
-
-
-    private static AnomalyEvidence evidence(
-            PartitionFindings found, LostRecords truncation, int first) {
+    private static AnomalyEvidence evidence(PartitionFindings found, LostRecords truncation, int first) {
         PartitionCheck partition = found.partition();
         long others = truncation.count() - 1 - first;
         long offset = truncation.offsets().getLong(first);
@@ -148,7 +159,8 @@ if (!restarted) {
         PartitionFindings found = new PartitionFindings(partition);
         for (EpochDrop drop : partition.index().replicas().epochDrops()) {
             found.addAnomaly(
-                    AnomalyKind.EPOCH_REGRESSION, Ruling.FORBIDDEN,
+                    AnomalyKind.EPOCH_REGRESSION,
+                    Ruling.FORBIDDEN,
                     () -> found.evidence(
                             drop.start(),
                             Records.NONE,
@@ -160,7 +172,8 @@ if (!restarted) {
         }
         for (EpochFork fork : partition.timeline().forks()) {
             found.addAnomaly(
-                    AnomalyKind.EPOCH_FORK, Ruling.FORBIDDEN,
+                    AnomalyKind.EPOCH_FORK,
+                    Ruling.FORBIDDEN,
                     () -> found.evidence(
                             Event.UNKNOWN_OFFSET,
                             Records.NONE,

@@ -58,7 +58,9 @@ public final class SendOrder {
     }
 
     private boolean isReportable(int row) {
-        return partition.ordered(row) && !records.duplicated(row) && !found.reportedRecords().hasViolation(row);
+        return partition.ordered(row)
+                && !records.duplicated(row)
+                && !found.reportedRecords().hasViolation(row);
     }
 
     private void acrossOperations() {
@@ -66,9 +68,9 @@ public final class SendOrder {
         Long2IntOpenHashMap highest = rows();
         for (int row = 0; row < records.size(); row++) {
             if (partition.ordered(row) && !isSequential(row)) {
-acrossProcesses(row);
-} else if (partition.ordered(row)) {
-int before = last.put(records.process(row), row);
+                acrossProcesses(row);
+            } else if (partition.ordered(row)) {
+                int before = last.put(records.process(row), row);
                 int top = highest.get(records.process(row));
                 if (top == Records.NONE || records.offset(row) > records.offset(top)) {
                     highest.put(records.process(row), row);
@@ -97,18 +99,25 @@ int before = last.put(records.process(row), row);
     }
 
     private void reordered(AnomalyKind kind, int before, int row, String subject) {
-long seenEvent = partition.seenEvent(before);
-String seen = seenEvent == records.completed(before) ? " acknowledged" : " read";
-misplaced(row, kind, offsetReuse(before, row),
+        long seenEvent = partition.seenEvent(before);
+        String seen = seenEvent == records.completed(before) ? " acknowledged" : " read";
+        misplaced(
+                row,
+                kind,
+                offsetReuse(before, row),
                 () -> found.evidence(
                         records.offset(row),
                         row,
-                        subject + "value " + partition.value(before) + seen + " at offset " + records.offset(before) + " of " + partition.name() + " (" + partition.at(seenEvent) + "), and value "
+                        subject + "value " + partition.value(before) + seen + " at offset " + records.offset(before)
+                                + " of " + partition.name() + " (" + partition.at(seenEvent) + "), and value "
                                 + partition.value(row)
                                 + ", sent after that (" + partition.at(records.invoked(row))
                                 + "), received the smaller offset "
                                 + records.offset(row),
-                        seenEvent, records.invoked(row), records.completed(row), partition.seenEvent(row)));
+                        seenEvent,
+                        records.invoked(row),
+                        records.completed(row),
+                        partition.seenEvent(row)));
     }
 
     private void misplaced(int row, AnomalyKind kind, Ruling ruling, Supplier<AnomalyEvidence> evidence) {
@@ -123,7 +132,10 @@ misplaced(row, kind, offsetReuse(before, row),
     /** Two records that are out of order cannot be in one log, so a truncation must have removed one of them. */
     private Ruling offsetReuse(int before, int row) {
         long detectedEvent = Math.max(partition.seenEvent(before), partition.seenEvent(row));
-        return partition.losses().ofRecord(before, detectedEvent).or(() -> partition.losses().ofRecord(row, detectedEvent));
+        return partition
+                .losses()
+                .ofRecord(before, detectedEvent)
+                .or(() -> partition.losses().ofRecord(row, detectedEvent));
     }
 
     private void withinOperations() {
@@ -163,7 +175,10 @@ misplaced(row, kind, offsetReuse(before, row),
     }
 
     private void reportDecrease(int before, int row) {
-        misplaced(row, AnomalyKind.INT_NONMONOTONIC_SEND, offsetReuse(before, row),
+        misplaced(
+                row,
+                AnomalyKind.INT_NONMONOTONIC_SEND,
+                offsetReuse(before, row),
                 () -> found.evidence(
                         records.offset(row),
                         row,
@@ -218,7 +233,10 @@ misplaced(row, kind, offsetReuse(before, row),
 
     private void reportProducerReorder(long producer, int before, int row) {
         Ruling ruling = partition.rules().retries().overtaken(before).or(() -> offsetReuse(before, row));
-misplaced(row, AnomalyKind.NONMONOTONIC_SEND, ruling,
+        misplaced(
+                row,
+                AnomalyKind.NONMONOTONIC_SEND,
+                ruling,
                 () -> found.evidence(
                         records.offset(row),
                         row,

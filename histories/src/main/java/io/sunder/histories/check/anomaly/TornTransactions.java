@@ -19,7 +19,6 @@ import java.util.TreeMap;
  */
 public final class TornTransactions {
 
-
     private final HistoryIndex history;
     private final Transactions transactions;
     private final VisibleTransactions visible;
@@ -32,12 +31,14 @@ public final class TornTransactions {
 
     /** Reports the missing records of all partitions, in transaction order. The strictest ruling on a transaction counts. */
     public static void check(PartitionCheck.Scope scope, List<MissingRecord> missing, Report report) {
-        Comparator<MissingRecord> order = Comparator.comparing((MissingRecord one) -> one.ruling().answer(), Comparator.reverseOrder())
+        Comparator<MissingRecord> order = Comparator.comparing(
+                        (MissingRecord one) -> one.ruling().answer(), Comparator.reverseOrder())
                 .thenComparing(one -> one.partition().name())
                 .thenComparingInt(MissingRecord::row);
         Map<Integer, MissingRecord> worst = new TreeMap<>();
         for (MissingRecord one : missing) {
-            worst.merge(one.partition().records().operation(one.row()), one, (a, b) -> order.compare(a, b) <= 0 ? a : b);
+            worst.merge(
+                    one.partition().records().operation(one.row()), one, (a, b) -> order.compare(a, b) <= 0 ? a : b);
         }
         TornTransactions torn = new TornTransactions(scope);
         worst.forEach((transaction, one) -> {
@@ -46,34 +47,21 @@ public final class TornTransactions {
         });
     }
 
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
     private AnomalyEvidence evidence(int transaction, MissingRecord missing, PartitionFindings found) {
         PartitionCheck partition = missing.partition();
         PartitionIndex seen = history.partition(visible.partition(transaction));
         Records records = partition.records();
-        long offset =
-                records.offset(missing.row()) >= 0 ? records.offset(missing.row()) : records.claimedOffset(missing.row());
+        long offset = records.offset(missing.row()) >= 0
+                ? records.offset(missing.row())
+                : records.claimedOffset(missing.row());
         String outcome = transactions.committed(transaction)
                 ? "committed (" + partition.at(transactions.completed(transaction)) + ")"
                 : "must have committed, because one of its records was read";
         String text = "the transaction of process " + transactions.process(transaction) + " (event "
                 + transactions.invoked(transaction) + ") " + outcome + ": its value "
                 + partition.text(seen.records().value(visible.row(transaction))) + " of " + seen.name() + " was read ("
-                + partition.at(visible.firstSeen(transaction)) + "), and its value " + partition.value(missing.row()) + " "
+                + partition.at(visible.firstSeen(transaction)) + "), and its value " + partition.value(missing.row())
+                + " "
                 + (offset < 0 ? "" : "at offset " + offset + " ") + "of " + partition.name() + " was also sent"
                 + missing.detail();
         return found.evidence(

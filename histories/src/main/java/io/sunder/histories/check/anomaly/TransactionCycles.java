@@ -139,7 +139,8 @@ public final class TransactionCycles {
                 : has(cycle, WW)
                         ? Optional.of("writes of transactions are not isolated: their records may interleave in a log")
                         : Optional.empty();
-        Optional<String> clause = noteReason.or(() -> Visibility.precommittedRead(history.contract()).clause());
+        Optional<String> clause = noteReason.or(
+                () -> Visibility.precommittedRead(history.contract()).clause());
         AnomalyClass anomalyClass = noteReason.isPresent()
                 ? AnomalyClass.NOTE
                 : clause.isPresent() ? AnomalyClass.ALLOWED : AnomalyClass.VIOLATION;

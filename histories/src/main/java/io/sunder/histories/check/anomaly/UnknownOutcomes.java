@@ -53,7 +53,7 @@ public final class UnknownOutcomes {
         }
         if (!unread.isEmpty()) {
             findSkipped(unread);
-findPassed(unread);
+            findPassed(unread);
             partition.finalRead().ifPresent(read -> {
                 long latestSent = records.latestSentRead(read.reached());
                 unread.stream().forEach(row -> notInFinalRead(row, read, latestSent));
@@ -80,7 +80,11 @@ findPassed(unread);
 
     private void skipped(int row, int gap, Gaps gaps) {
         if (!found.reportedRecords().missing(row)) {
-            missing(row, gaps.kind(gap), gaps.completed(gap), ", but it was never consumed: " + partition.describeGap(gap));
+            missing(
+                    row,
+                    gaps.kind(gap),
+                    gaps.completed(gap),
+                    ", but it was never consumed: " + partition.describeGap(gap));
         }
     }
 
@@ -89,7 +93,8 @@ findPassed(unread);
         long highestOffset = partition.index().highestUnassignedRead();
         long detectedEvent = partition.index().highestUnassignedReadEvent();
         long latestSent = highestOffset < 0 ? Records.NONE : records.latestSentRead(highestOffset + 1);
-        String detail = ", but it was never consumed, although a consumer reached a record that was sent later (" + partition.at(detectedEvent) + ")";
+        String detail = ", but it was never consumed, although a consumer reached a record that was sent later ("
+                + partition.at(detectedEvent) + ")";
         unread.stream()
                 .filter(row -> !found.reportedRecords().missing(row) && latestSent > writtenBy(row))
                 .forEach(row -> missing(row, Gaps.Kind.FROM_BEGINNING, detectedEvent, detail));
@@ -108,7 +113,8 @@ findPassed(unread);
             return;
         }
         long offset = records.claimedOffset(row);
-        boolean passed = latestSent > writtenBy(row) || (offset != Event.UNKNOWN_OFFSET && offset < read.targetOffset());
+        boolean passed =
+                latestSent > writtenBy(row) || (offset != Event.UNKNOWN_OFFSET && offset < read.targetOffset());
         if (passed || (isClosedHere(row, read) && !mayBeHeldByAnother(row))) {
             missing(row, Gaps.Kind.FROM_BEGINNING, read.responseEvent(), LostWrites.notFound(partition, read));
         } else {
@@ -118,12 +124,18 @@ findPassed(unread);
 
     /** Returns whether the final read found another record of the transaction, whose marker has therefore arrived. */
     private boolean isClosedHere(int row, PartitionFinalRead read) {
-        return records.firstBetween(0, read.targetOffset(), other -> records.operation(other) == records.operation(row) && records.wasRead(other)) != Records.NONE;
+        return records.firstBetween(
+                        0,
+                        read.targetOffset(),
+                        other -> records.operation(other) == records.operation(row) && records.wasRead(other))
+                != Records.NONE;
     }
 
     private boolean mayBeHeldByAnother(int row) {
         return IntStream.range(0, records.size())
-                .anyMatch(other -> records.inTransaction(other) && records.operation(other) != records.operation(row) && !records.wasRead(other));
+                .anyMatch(other -> records.inTransaction(other)
+                        && records.operation(other) != records.operation(row)
+                        && !records.wasRead(other));
     }
 
     /** Notes a record that must eventually become visible. The note makes the verdict unknown. */

@@ -19,7 +19,9 @@ public final class UnstableEndOffsets {
 
     public static PartitionFindings check(PartitionCheck partition) {
         PartitionFindings found = new PartitionFindings(partition);
-        if (!partition.index().hasTransactions() || !partition.transactions().commitsTimed() || partition.contract().isolation() != Isolation.READ_COMMITTED) {
+        if (!partition.index().hasTransactions()
+                || !partition.transactions().commitsTimed()
+                || partition.contract().isolation() != Isolation.READ_COMMITTED) {
             return found;
         }
         Records records = partition.records();
@@ -28,8 +30,11 @@ public final class UnstableEndOffsets {
         for (int row = 0; row < records.size(); row++) {
             if (records.inTransaction(row) && records.ackedWithOffset(row)) {
                 long commitEvent = partition.transactions().commitInvoked(records.operation(row));
-                Optional<RisingOffsets.Entry> early = endOffsets.firstAbove(records.offset(row)).filter(entry -> entry.event() < commitEvent);
-                if (early.isPresent() && isReportable(partition, row) && reportedEvents.add(early.get().event())) {
+                Optional<RisingOffsets.Entry> early =
+                        endOffsets.firstAbove(records.offset(row)).filter(entry -> entry.event() < commitEvent);
+                if (early.isPresent()
+                        && isReportable(partition, row)
+                        && reportedEvents.add(early.get().event())) {
                     report(found, row, early.get(), commitEvent);
                 }
             }
@@ -39,7 +44,9 @@ public final class UnstableEndOffsets {
 
     /** Returns whether the record has no other violation, and is the only one ever seen at its offset. */
     private static boolean isReportable(PartitionCheck partition, int row) {
-        return !partition.hasViolation(row) && !partition.records().conflicting(row) && !partition.reportedRecords().readEarly(row);
+        return !partition.hasViolation(row)
+                && !partition.records().conflicting(row)
+                && !partition.reportedRecords().readEarly(row);
     }
 
     private static void report(PartitionFindings found, int row, RisingOffsets.Entry response, long commitEvent) {
@@ -48,13 +55,18 @@ public final class UnstableEndOffsets {
         long offset = records.offset(row);
         // The end offset may be that of a log that was truncated before the transaction wrote to it.
         Ruling ruling = partition.losses().ofOffset(offset, response.event(), commitEvent);
-        found.addAnomaly(AnomalyKind.UNSTABLE_END_OFFSET, ruling, () -> found.evidence(
-                offset,
-                row,
-                "a consumer received end offset " + response.offset() + " of " + partition.name() + " under read_committed (" + partition.at(response.event())
-                        + "), although the transaction of value " + partition.value(row) + " at offset " + offset + " was open until event " + commitEvent,
-                records.invoked(row),
-                response.event(),
-                records.completed(row)));
+        found.addAnomaly(
+                AnomalyKind.UNSTABLE_END_OFFSET,
+                ruling,
+                () -> found.evidence(
+                        offset,
+                        row,
+                        "a consumer received end offset " + response.offset() + " of " + partition.name()
+                                + " under read_committed (" + partition.at(response.event())
+                                + "), although the transaction of value " + partition.value(row) + " at offset "
+                                + offset + " was open until event " + commitEvent,
+                        records.invoked(row),
+                        response.event(),
+                        records.completed(row)));
     }
 }

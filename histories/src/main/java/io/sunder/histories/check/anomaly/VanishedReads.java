@@ -51,12 +51,17 @@ public final class VanishedReads {
     /** Reports the records that were acknowledged and read, and whose offset held another value in the final read. */
     public static PartitionFindings checkReplaced(PartitionCheck partition) {
         VanishedReads check = new VanishedReads(partition);
-        partition.finalRead().ifPresent(read -> check.records.conflicts().forEach(conflict -> check.replaced(conflict.offset(), read)));
+        partition
+                .finalRead()
+                .ifPresent(
+                        read -> check.records.conflicts().forEach(conflict -> check.replaced(conflict.offset(), read)));
         return check.found;
     }
 
     private boolean isUnreported(int row) {
-        return partition.isConsistent(row) && !partition.reportedRecords().missing(row) && !found.reportedRecords().missing(row);
+        return partition.isConsistent(row)
+                && !partition.reportedRecords().missing(row)
+                && !found.reportedRecords().missing(row);
     }
 
     private void checkGap(int gap) {
@@ -68,8 +73,11 @@ public final class VanishedReads {
                     && provesLoss(row, gap)
                     && PollOrder.shared(partition, gap, records.offset(row)).isEmpty()) {
                 Ruling deletion = partition.rules().cleanup().deletion(row, gaps.kind(gap), gaps.completed(gap));
-Ruling ruling = deletion.or(() -> partition.losses().ofSkippedRecord(row, gap));
-skips.merge(row, new Proof(deletion, ruling, gaps.completed(gap), () -> partition.describeGap(gap)), (first, later) -> later.ruling.isStricterThan(first.ruling) ? later : first);
+                Ruling ruling = deletion.or(() -> partition.losses().ofSkippedRecord(row, gap));
+                skips.merge(
+                        row,
+                        new Proof(deletion, ruling, gaps.completed(gap), () -> partition.describeGap(gap)),
+                        (first, later) -> later.ruling.isStricterThan(first.ruling) ? later : first);
             }
         });
     }
@@ -96,13 +104,14 @@ skips.merge(row, new Proof(deletion, ruling, gaps.completed(gap), () -> partitio
                 String detail = "the log ended at " + read.targetOffset()
                         + " when the final read requested the end offset (" + partition.at(read.responseEvent()) + ")";
                 // The last stable offset falls if the marker of an earlier transaction is lost.
-Ruling ruling = partition.losses().ofVisibleRecord(row, read.responseEvent()).or(() -> partition.rules().endOffsets().heldBack(read));
-report(row, new Proof(Ruling.FORBIDDEN, ruling, read.responseEvent(), () -> detail));
+                Ruling ruling = partition
+                        .losses()
+                        .ofVisibleRecord(row, read.responseEvent())
+                        .or(() -> partition.rules().endOffsets().heldBack(read));
+                report(row, new Proof(Ruling.FORBIDDEN, ruling, read.responseEvent(), () -> detail));
             }
         }
     }
-
-
 
     private void replaced(long offset, PartitionFinalRead read) {
         int last = records.at(offset);
@@ -111,16 +120,24 @@ report(row, new Proof(Ruling.FORBIDDEN, ruling, read.responseEvent(), () -> deta
             boolean before = records.acked(row) && records.wasRead(row) && records.lastRead(row) < read.requestEvent();
             if (before && detectedEvent > read.requestEvent()) {
                 Ruling ruling = partition.losses().ofRecord(row, detectedEvent);
-                report(row, new Proof(Ruling.FORBIDDEN, ruling, detectedEvent, () -> "value " + partition.value(last) + " was later read at that offset (" + partition.at(detectedEvent) + ")"));
+                report(
+                        row,
+                        new Proof(
+                                Ruling.FORBIDDEN,
+                                ruling,
+                                detectedEvent,
+                                () -> "value " + partition.value(last) + " was later read at that offset ("
+                                        + partition.at(detectedEvent) + ")"));
             }
         }
     }
 
     private void report(int row, Proof proof) {
-long detectedEvent = proof.detectedEvent;
-found.markMissing(row, proof.deletion, proof.ruling);
+        long detectedEvent = proof.detectedEvent;
+        found.markMissing(row, proof.deletion, proof.ruling);
         found.addAnomaly(
-                AnomalyKind.VANISHED_READ, proof.ruling,
+                AnomalyKind.VANISHED_READ,
+                proof.ruling,
                 () -> found.evidence(
                                 records.offset(row),
                                 row,

@@ -15,7 +15,7 @@ public final class VisibleTransactions {
 
     /** Finds the transactions of which a consumer read at least one record. */
     VisibleTransactions(HistoryIndex history) {
-        
+
         Transactions transactions = history.transactions();
         this.firstSeen = new long[transactions.size()];
         this.seenPartition = new int[transactions.size()];

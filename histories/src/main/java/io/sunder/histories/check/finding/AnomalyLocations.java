@@ -36,8 +36,6 @@ import java.util.stream.LongStream;
 public final class AnomalyLocations {
     private static final long NO_VALUE = Long.MAX_VALUE;
 
-
-
     private final AnomalyKind kind;
     private final AnomalyClass anomalyClass;
     private final String partition;
@@ -92,8 +90,8 @@ public final class AnomalyLocations {
     List<Extent> extents(HistoryIndex history) {
         Records records =
                 history.partition(history.partitionIds().id(partition)).records();
-        Causes causes =
-                new Causes(partition, kind.canResultFromTruncation() ? history.cluster().replicas() : new ReplicaTimeline());
+        Causes causes = new Causes(
+                partition, kind.canResultFromTruncation() ? history.cluster().replicas() : new ReplicaTimeline());
         Map<Optional<Cause>, ExtentBuilder> builders = new LinkedHashMap<>();
         for (int i = 0; i < offsets.size(); i++) {
             long writtenNanos = history.times().time(writtenEvent(i, records));
@@ -220,7 +218,9 @@ public final class AnomalyLocations {
             NavigableMap<Long, ReplicaReport> all = reports.getOrDefault(broker, Collections.emptyNavigableMap());
             Map.Entry<Long, ReplicaReport> before = all.floorEntry(time);
             Map.Entry<Long, ReplicaReport> after = all.higherEntry(time);
-            return (before != null && (before.getValue().logEnd() >= 0 || before.getValue().truncatedTo() >= 0))
+            return (before != null
+                            && (before.getValue().logEnd() >= 0
+                                    || before.getValue().truncatedTo() >= 0))
                     || (after != null && after.getValue().isPolled());
         }
 

@@ -26,7 +26,9 @@ public final class FindingContext {
         long firstNanos = history.times().time(fromEvent);
         long fromNanos = firstNanos - MARGIN_NANOS;
         long toNanos = Math.min(history.times().time(toEvent), firstNanos + MAX_LENGTH_NANOS) + MARGIN_NANOS;
-        Stream<String> nearFaults = faults.stream().filter(fault -> fault.activeBetween(fromNanos, toNanos)).map(FindingContext::describe);
+        Stream<String> nearFaults = faults.stream()
+                .filter(fault -> fault.activeBetween(fromNanos, toNanos))
+                .map(FindingContext::describe);
         Stream<String> nearElections = history.cluster().partition(partition).leaderChanges().stream()
                 .filter(election -> election.observedNanos() >= fromNanos && election.observedNanos() <= toNanos)
                 .map(Election::describe);
@@ -34,7 +36,8 @@ public final class FindingContext {
     }
 
     private static String describe(RecordedFault fault) {
-        String end = fault.endTime().isPresent() ? EventTimes.seconds(fault.endTime().getAsLong()) : "the end";
+        String end =
+                fault.endTime().isPresent() ? EventTimes.seconds(fault.endTime().getAsLong()) : "the end";
         return "fault " + fault.describe() + " from " + EventTimes.seconds(fault.beginTime()) + " to " + end;
     }
 }

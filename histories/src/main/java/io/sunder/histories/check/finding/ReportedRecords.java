@@ -39,15 +39,15 @@ public final class ReportedRecords {
     }
 
     public boolean hasViolation(int row) {
-return violations.get(row);
-}
+        return violations.get(row);
+    }
 
-/** Records the class of a finding on a record. */
-public void add(int row, AnomalyClass anomalyClass) {
-if (anomalyClass == AnomalyClass.VIOLATION) {
-violations.set(row);
-}
-}
+    /** Records the class of a finding on a record. */
+    public void add(int row, AnomalyClass anomalyClass) {
+        if (anomalyClass == AnomalyClass.VIOLATION) {
+            violations.set(row);
+        }
+    }
 
     public boolean misplaced(int row) {
         return misplaced.get(row);

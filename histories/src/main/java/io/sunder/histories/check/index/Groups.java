@@ -183,9 +183,9 @@ public final class Groups {
             switch (event.type()) {
                 case OK -> {
                     commits.acknowledged(event.process(), operation.mark(note), operation.invokeIndex(), event.index());
-if (member != null) {
-member.confirmedEvent = operation.invokeIndex();
-}
+                    if (member != null) {
+                        member.confirmedEvent = operation.invokeIndex();
+                    }
                     committed(group, Optional.ofNullable(member), partition, operation.mark(note), event);
                 }
                 case FAIL -> commits.failed(event.process(), event.index());
@@ -214,10 +214,14 @@ member.confirmedEvent = operation.invokeIndex();
         ObservedGroup group = groupOf(event);
         for (int i = 0; i < event.partitionCount(); i++) {
             long offset = event.endOffset(i);
-            partitions.apply(event.partition(i)).progress(group).ifPresent(progress -> progress.commits()
-                    .floorSince(operation.invokeIndex())
-                    .filter(floor -> offset < floor.offset())
-                    .ifPresent(floor -> progress.lowFetches().add(new GroupProgress.LowFetch(offset, event.index(), floor))));
+            partitions
+                    .apply(event.partition(i))
+                    .progress(group)
+                    .ifPresent(progress -> progress.commits()
+                            .floorSince(operation.invokeIndex())
+                            .filter(floor -> offset < floor.offset())
+                            .ifPresent(floor -> progress.lowFetches()
+                                    .add(new GroupProgress.LowFetch(offset, event.index(), floor))));
         }
     }
 
@@ -269,6 +273,4 @@ member.confirmedEvent = operation.invokeIndex();
     public Collection<ObservedGroup> all() {
         return byName.values();
     }
-
-
 }

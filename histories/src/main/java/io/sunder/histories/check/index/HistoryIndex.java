@@ -44,7 +44,6 @@ public final class HistoryIndex implements HistoryVisitor {
     private final ClusterTimeline cluster = new ClusterTimeline();
     private final Faults faults = cluster.faults();
 
-
     private final FinalReads finalReads = new FinalReads();
     private final OperationTally tally = new OperationTally();
     private Optional<HistoryHeader> header = Optional.empty();
@@ -90,7 +89,10 @@ public final class HistoryIndex implements HistoryVisitor {
         if (index.requiresProgress()) {
             index.stalls = index.progress.stalls().stream().collect(Collectors.groupingBy(Stall::partition));
         }
-        index.progress.stableOffsets().orphanedPartitions().forEach(name -> index.partition(index.partitionIds.id(name)));
+        index.progress
+                .stableOffsets()
+                .orphanedPartitions()
+                .forEach(name -> index.partition(index.partitionIds.id(name)));
         return index;
     }
 
@@ -253,7 +255,8 @@ public final class HistoryIndex implements HistoryVisitor {
         for (int i = 0; i < event.leaderEpochs(); i++) {
             partition(event.leaderEpochPartition(i))
                     .epochStarts()
-                    .add(new PartitionIndex.EpochStart(event.process(), event.index(), event.leaderEpoch(i), event.leaderEpochOffset(i)));
+                    .add(new PartitionIndex.EpochStart(
+                            event.process(), event.index(), event.leaderEpoch(i), event.leaderEpochOffset(i)));
         }
     }
 
@@ -266,7 +269,7 @@ public final class HistoryIndex implements HistoryVisitor {
                     records.readWithoutOffset(event.recordValue(i), event.index());
                 } else {
                     records.read(event.recordOffset(i), event.recordValue(i), event.index(), 0);
-partition(event.groupPartition(group)).sawEndOffset(event.recordOffset(i) + 1);
+                    partition(event.groupPartition(group)).sawEndOffset(event.recordOffset(i) + 1);
                 }
             }
         }
@@ -307,7 +310,11 @@ partition(event.groupPartition(group)).sawEndOffset(event.recordOffset(i) + 1);
                         "the end offsets in a response must be a map from partition to offset");
             }
             EndOffsets.Response response = new EndOffsets.Response(
-                    event.process(), operation.invokeIndex(), event.index(), event.endOffset(i), leaderEpoch(event, partition));
+                    event.process(),
+                    operation.invokeIndex(),
+                    event.index(),
+                    event.endOffset(i),
+                    leaderEpoch(event, partition));
             partition(partition).endOffsets().add(response, knownEndAtRequest(operation, partition));
             partition(partition).sawEndOffset(response.endOffset());
             finalReads.onEndOffset(
@@ -427,8 +434,8 @@ partition(event.groupPartition(group)).sawEndOffset(event.recordOffset(i) + 1);
 
     /** Returns the contract against which a partition is checked. */
     public Contract contract(String partition) {
-return header.map(found -> found.judgedBy(partition)).orElseGet(Contract::strictest);
-}
+        return header.map(found -> found.judgedBy(partition)).orElseGet(Contract::strictest);
+    }
 
     /** Returns the header's expectations, or the defaults. */
     public Expectations expectations() {
@@ -472,8 +479,6 @@ return header.map(found -> found.judgedBy(partition)).orElseGet(Contract::strict
         return cluster;
     }
 
-
-
     /** Returns the reads that started at the beginning and continued until polls were empty. */
     public List<FinalReads.Reread> rereads() {
         return readers.values().stream()
@@ -496,7 +501,9 @@ return header.map(found -> found.judgedBy(partition)).orElseGet(Contract::strict
 
     /** Returns whether a replica's log of the named partition was read from offset 0 between two events. */
     public boolean wasReplicaReadFully(String partition, int replica, long fromEvent, long toEvent) {
-        return byPartition.stream().anyMatch(index -> index.name().equals(partition) && index.replicas().wasReadFully(replica, fromEvent, toEvent));
+        return byPartition.stream()
+                .anyMatch(index ->
+                        index.name().equals(partition) && index.replicas().wasReadFully(replica, fromEvent, toEvent));
     }
 
     /** Returns the final read of a partition, if there was one. */
@@ -514,10 +521,13 @@ return header.map(found -> found.judgedBy(partition)).orElseGet(Contract::strict
                 && faults().recoveryProblems().isEmpty()
                 && cluster.recovery()
                         .map(ClusterTimeline.Recovery::report)
-                        .map(report -> !report.isStarting() && report.unrecovered().isEmpty())
+                        .map(report ->
+                                !report.isStarting() && report.unrecovered().isEmpty())
                         .orElse(true)
                 && faults().stopped().isEmpty()
-                && faults().all().stream().allMatch(fault -> fault.endIndex().isPresent() && fault.problem().isEmpty());
+                && faults().all().stream()
+                        .allMatch(fault ->
+                                fault.endIndex().isPresent() && fault.problem().isEmpty());
     }
 
     /** Returns the stalls after the last heal that affect a partition. */

@@ -2,48 +2,48 @@ package io.sunder.histories.check.index;
 
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 
-    /** A consumer group or share group and its membership. */
-    public final class ObservedGroup {
-        String name;
-        private final LongOpenHashSet allMembers = new LongOpenHashSet();
-        int members;
-        boolean hadSeveralMembers;
-        long changedAt = Records.NONE;
-        boolean rebalancesRecorded;
-        boolean commits;
+/** A consumer group or share group and its membership. */
+public final class ObservedGroup {
+    String name;
+    private final LongOpenHashSet allMembers = new LongOpenHashSet();
+    int members;
+    boolean hadSeveralMembers;
+    long changedAt = Records.NONE;
+    boolean rebalancesRecorded;
+    boolean commits;
 
-        ObservedGroup(String name) {
-            this.name = name;
-        }
-
-        void joined(long process, long event) {
-            allMembers.add(process);
-            members++;
-            hadSeveralMembers |= members > 1;
-            changedAt = event;
-        }
-
-        void left(long event) {
-            members--;
-            changedAt = event;
-        }
-
-        /** Returns {@code group NAME}, or {@code the group} if the history does not name it. */
-        public String describe() {
-            return name.isEmpty() ? "the group" : "group " + name;
-        }
-
-        /** Returns whether the history records the group's rebalances. If so, it records all of them. */
-        public boolean rebalancesRecorded() {
-            return rebalancesRecorded;
-        }
-
-        /**
-         * Returns whether this may be a share group, whose members consume one partition concurrently: it never
-         * committed an offset, and no partition assignment was recorded. Returns false if the process was never a
-         * member.
-         */
-        public boolean maybeShared(long process) {
-            return hadSeveralMembers && allMembers.contains(process) && !commits && !rebalancesRecorded;
-        }
+    ObservedGroup(String name) {
+        this.name = name;
     }
+
+    void joined(long process, long event) {
+        allMembers.add(process);
+        members++;
+        hadSeveralMembers |= members > 1;
+        changedAt = event;
+    }
+
+    void left(long event) {
+        members--;
+        changedAt = event;
+    }
+
+    /** Returns {@code group NAME}, or {@code the group} if the history does not name it. */
+    public String describe() {
+        return name.isEmpty() ? "the group" : "group " + name;
+    }
+
+    /** Returns whether the history records the group's rebalances. If so, it records all of them. */
+    public boolean rebalancesRecorded() {
+        return rebalancesRecorded;
+    }
+
+    /**
+     * Returns whether this may be a share group, whose members consume one partition concurrently: it never
+     * committed an offset, and no partition assignment was recorded. Returns false if the process was never a
+     * member.
+     */
+    public boolean maybeShared(long process) {
+        return hadSeveralMembers && allMembers.contains(process) && !commits && !rebalancesRecorded;
+    }
+}

@@ -15,7 +15,6 @@ public final class PartitionIndex {
     private final Gaps gaps = new Gaps();
     private final List<PollRegression> pollRegressions = new ArrayList<>();
 
-
     private final ReplicaIndex replicas = new ReplicaIndex();
     private final SendWindows windows = new SendWindows();
     private final EndOffsets endOffsets = new EndOffsets();
@@ -58,10 +57,6 @@ public final class PartitionIndex {
     /** The first offset that a reader received after a seek to the beginning. */
     private record Beginning(long assignedAt, long firstOffset) {}
 
-
-
-
-
     PartitionIndex(String name) {
         this.name = name;
     }
@@ -81,10 +76,6 @@ public final class PartitionIndex {
     public List<PollRegression> pollRegressions() {
         return pollRegressions;
     }
-
-
-
-
 
     void completeRead(CompleteRead read) {
         completeRead = Optional.of(read);
@@ -117,8 +108,6 @@ public final class PartitionIndex {
     public boolean hasTransactions() {
         return hasTransactions;
     }
-
-
 
     /** Records the first offset that a reader received after a seek to the beginning. */
     void logStartObserved(long assignedAt, long firstOffset) {
@@ -226,7 +215,8 @@ public final class PartitionIndex {
         return sendsOutOfOrder
                 || !records.secondOffsets().isEmpty()
                 || knownEndAtUnacknowledgedSend.int2LongEntrySet().stream()
-                        .anyMatch(send -> records.wasRead(send.getIntKey()) && records.offset(send.getIntKey()) < send.getLongValue());
+                        .anyMatch(send -> records.wasRead(send.getIntKey())
+                                && records.offset(send.getIntKey()) < send.getLongValue());
     }
 
     /** Returns whether any operation sent several records to this partition. */

@@ -44,7 +44,15 @@ public final class Records {
     private static final int STATED_ACKS_LEADER = 4096;
     private static final int STATED_ACKS_ALL = 8192;
     private static final int ACKED_WITH_OFFSET = 16_384;
-    private static final int SEND_FLAGS = SENT | ACKED | FAILED | TXN | READ_TOO_EARLY | STATED_IDEMPOTENT | STATED_NOT_IDEMPOTENT | STATED_ACKS_LEADER | STATED_ACKS_ALL;
+    private static final int SEND_FLAGS = SENT
+            | ACKED
+            | FAILED
+            | TXN
+            | READ_TOO_EARLY
+            | STATED_IDEMPOTENT
+            | STATED_NOT_IDEMPOTENT
+            | STATED_ACKS_LEADER
+            | STATED_ACKS_ALL;
 
     private final LongColumn values = new LongColumn();
     private final LongColumn offsets = new LongColumn();
@@ -61,9 +69,6 @@ public final class Records {
     /** The rows of each value that has copies, starting with the original. */
     private final Long2ObjectOpenHashMap<IntList> rowsByDuplicatedValue = new Long2ObjectOpenHashMap<>(0);
 
-
-
-
     private final List<Conflict> conflicts = new ArrayList<>();
     private final List<SecondOffset> secondOffsets = new ArrayList<>();
     private int size;
@@ -76,13 +81,11 @@ public final class Records {
     /** Two values at one offset; {@code event} is the index of the event that revealed the conflict. */
     public record Conflict(long offset, int row, int otherRow, long event) {}
 
-
-
     /** A further offset of the value in {@code row}; {@code event} is the index of the event that revealed the copy. */
     public record SecondOffset(int row, int copy, long event) {}
 
     Records() {
-        
+
         claimed.defaultReturnValue(Event.UNKNOWN_OFFSET);
     }
 
@@ -141,7 +144,7 @@ public final class Records {
      *     a hash lookup
      */
     int read(long offset, long value, long event, int guess) {
-        if (guess < size && offsets.get(guess) == offset && values.get(guess) == value ) {
+        if (guess < size && offsets.get(guess) == offset && values.get(guess) == value) {
             markRead(guess, event);
             return guess;
         }
@@ -227,12 +230,6 @@ public final class Records {
         lastRead.set(row, event);
     }
 
-
-
-
-
-
-
     /** Returns the row of a value at an offset. Adds a copy if the value was only observed at other offsets. */
     private int occurrence(int original, long offset, long event) {
         if (offsets.get(original) == Event.UNKNOWN_OFFSET) {
@@ -247,7 +244,9 @@ public final class Records {
         int copy = append(values.get(original));
         set(copy, COPY);
         set(original, DUPLICATED);
-        rowsByDuplicatedValue.computeIfAbsent(values.get(original), unused -> IntArrayList.of(original)).add(copy);
+        rowsByDuplicatedValue
+                .computeIfAbsent(values.get(original), unused -> IntArrayList.of(original))
+                .add(copy);
         shareSend(original);
         secondOffsets.add(new SecondOffset(original, copy, event));
         place(copy, offset, event);
@@ -265,18 +264,18 @@ public final class Records {
         if (!rowsBySharedOffset.containsKey(offset)) {
             conflicts.add(new Conflict(offset, other, row, event));
         }
-        rowsBySharedOffset.computeIfAbsent(offset, unused -> IntArrayList.of(other)).add(row);
+        rowsBySharedOffset
+                .computeIfAbsent(offset, unused -> IntArrayList.of(other))
+                .add(row);
         set(other, CONFLICTING);
         set(row, CONFLICTING);
     }
 
-
-
     private int add(long value) {
-int row = append(value);
-byValue.add(row);
-return row;
-}
+        int row = append(value);
+        byValue.add(row);
+        return row;
+    }
 
     private int append(long value) {
         if (size == flags.length) {
@@ -289,7 +288,7 @@ return row;
         completed.add(NONE);
         firstRead.add(NONE);
         lastRead.add(NONE);
-        
+
         return size++;
     }
 
@@ -375,8 +374,6 @@ return row;
     public IntList occurrences(int row) {
         return has(row, DUPLICATED | COPY) ? rowsByDuplicatedValue.get(values.get(row)) : IntList.of(row);
     }
-
-
 
     public boolean sent(int row) {
         return has(row, SENT);
@@ -526,11 +523,10 @@ return row;
         return sortedOffsets;
     }
 
-
-
     /** Returns the offsets at which a row's value was acknowledged or read. */
     public LongOpenHashSet offsetsOf(int row) {
-        return LongOpenHashSet.toSet(occurrences(row).intStream().mapToLong(offsets::get).filter(offset -> offset != Event.UNKNOWN_OFFSET));
+        return LongOpenHashSet.toSet(
+                occurrences(row).intStream().mapToLong(offsets::get).filter(offset -> offset != Event.UNKNOWN_OFFSET));
     }
 
     private boolean has(int row, int flag) {

@@ -35,7 +35,13 @@ public final class ReplicaIndex {
     private record EpochStart(int replica, long start) {}
 
     /** A replica reported a smaller high watermark than before. */
-    public record HighWatermarkDrop(int replica, long previous, long previousRequestEvent, long previousEvent, long highWatermark, long event) {}
+    public record HighWatermarkDrop(
+            int replica,
+            long previous,
+            long previousRequestEvent,
+            long previousEvent,
+            long highWatermark,
+            long event) {}
 
     /**
      * A replica no longer has records that were below its high watermark.
@@ -57,12 +63,13 @@ public final class ReplicaIndex {
             long observedAt,
             long committed,
             long event,
-            int firstReplaced, LongList offsets,
+            int firstReplaced,
+            LongList offsets,
             LongList values) {
         /** Returns whether any of the offsets now holds another value. */
-public boolean replaced() {
-return firstReplaced >= 0;
-}
+        public boolean replaced() {
+            return firstReplaced >= 0;
+        }
 
         /** Returns the number of affected records. */
         public long count() {
@@ -77,7 +84,9 @@ return firstReplaced >= 0;
         int replica = event.replicaLogs().replica();
         highWatermarks.addLater(event.replicaLogs().highWatermark(log), event.index());
         if (event.replicaLogs().start(log) == 0) {
-            fullReadEvents.computeIfAbsent(replica, unused -> new LongArrayList()).add(event.index());
+            fullReadEvents
+                    .computeIfAbsent(replica, unused -> new LongArrayList())
+                    .add(event.index());
         }
         if (event.replicaLogs().hasEnd(log)) {
             logEnds.add(new LogEnd(replica, event.replicaLogs().end(log), invoked, event.index()));
@@ -102,7 +111,10 @@ return firstReplaced >= 0;
         if (highWatermark < previousLog.highWatermark()) {
             highWatermarkDrops.add(new HighWatermarkDrop(
                     previousLog.replica(),
-                    previousLog.highWatermark(), previousLog.invoked(), previousLog.event(), highWatermark,
+                    previousLog.highWatermark(),
+                    previousLog.invoked(),
+                    previousLog.event(),
+                    highWatermark,
                     event.index()));
         }
         findLostRecords(previousLog, event, log);
@@ -138,7 +150,8 @@ return firstReplaced >= 0;
                     previousLog.value(first),
                     previousLog.observedAt(first),
                     previousLog.committed(),
-                    event.index(), firstReplaced,
+                    event.index(),
+                    firstReplaced,
                     offsets,
                     values));
         }
@@ -173,7 +186,10 @@ return firstReplaced >= 0;
 
     /** Returns whether a replica's log was read from offset 0 between two events. */
     boolean wasReadFully(int replica, long fromEvent, long toEvent) {
-        return fullReadEvents.getOrDefault(replica, LongList.of()).longStream().anyMatch(event -> fromEvent < event && event < toEvent);
+        return fullReadEvents
+                .getOrDefault(replica, LongList.of())
+                .longStream()
+                .anyMatch(event -> fromEvent < event && event < toEvent);
     }
 
     /** Returns the log end offsets of the reads that have one, in event order. */

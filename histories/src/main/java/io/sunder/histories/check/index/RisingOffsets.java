@@ -34,7 +34,9 @@ public final class RisingOffsets {
     /** Returns the first entry with an offset above the given one. */
     public Optional<Entry> firstAbove(long offset) {
         int position = countAtMost(offsets, offset);
-        return position == offsets.size() ? Optional.empty() : Optional.of(new Entry(offsets.getLong(position), events.getLong(position)));
+        return position == offsets.size()
+                ? Optional.empty()
+                : Optional.of(new Entry(offsets.getLong(position), events.getLong(position)));
     }
 
     /** Returns the highest offset reported before an event, or 0. */

@@ -57,7 +57,9 @@ final class Attempts {
     Optional<Stall> stall(int partition, Supplier<String> description, Service... peers) {
         long nanos = lastNanos - firstNanos;
         boolean enoughChances = count >= MIN_ATTEMPTS || (count > 0 && busyNanos >= period.limitNanos() / 2);
-        if ((count < 2 && !enoughChances) || !period.contains(lastEvent) || nanos < Math.min(MIN_STALL_NANOS, period.limitNanos())) {
+        if ((count < 2 && !enoughChances)
+                || !period.contains(lastEvent)
+                || nanos < Math.min(MIN_STALL_NANOS, period.limitNanos())) {
             return Optional.empty();
         }
         Stall.Evidence evidence = nanos < period.limitNanos()

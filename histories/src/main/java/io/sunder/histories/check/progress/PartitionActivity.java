@@ -70,9 +70,13 @@ final class PartitionActivity {
     void failed(Event event, OpenOperation send) {
         sends.failed(send.invokeTime(), event);
         if (send.producer() != Event.UNKNOWN_PRODUCER) {
-            byProducer.computeIfAbsent(send.producer(), unused -> new Attempts(period)).failed(send.invokeTime(), event);
+            byProducer
+                    .computeIfAbsent(send.producer(), unused -> new Attempts(period))
+                    .failed(send.invokeTime(), event);
         } else if (event.type() == EventType.FAIL) {
-            byProcess.computeIfAbsent(event.process(), unused -> new Attempts(period)).failed(send.invokeTime(), event);
+            byProcess
+                    .computeIfAbsent(event.process(), unused -> new Attempts(period))
+                    .failed(send.invokeTime(), event);
         } else {
             byProcess.remove(event.process()); // the client continues as another process
         }
@@ -125,11 +129,13 @@ final class PartitionActivity {
     List<Stall> stalls(Service allPartitions) {
         Optional<Stall> all = sends.stall(id, () -> name + " acknowledged no send", allPartitions);
         List<Stall> stalls = new ArrayList<>();
-        byProducer.forEach((producer, attempts) -> attempts.stall(id, () -> failing("producer " + producer), acknowledgements)
-                .filter(stall -> attempts.lastEvent() > newestProducerEvent)
-                .ifPresent(stalls::add));
-        byProcess.forEach((process, attempts) -> attempts.stall(id, () -> failing("process " + process), acknowledgements)
-                .ifPresent(stalls::add));
+        byProducer.forEach(
+                (producer, attempts) -> attempts.stall(id, () -> failing("producer " + producer), acknowledgements)
+                        .filter(stall -> attempts.lastEvent() > newestProducerEvent)
+                        .ifPresent(stalls::add));
+        byProcess.forEach(
+                (process, attempts) -> attempts.stall(id, () -> failing("process " + process), acknowledgements)
+                        .ifPresent(stalls::add));
         return all.isEmpty() || stalls.stream().anyMatch(Stall::isViolation) ? stalls : List.of(all.get());
     }
 

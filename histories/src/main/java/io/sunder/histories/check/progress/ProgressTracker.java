@@ -113,7 +113,9 @@ public final class ProgressTracker implements HistoryVisitor {
         for (int i = 0; i < event.partitionCount(); i++) {
             int partition = event.partition(i);
             stableOffsets.returned(partition, event.endOffset(i), event, operation);
-            if (i < operation.notes() && operation.partition(i) == partition && operation.mark(i) < event.endOffset(i)) {
+            if (i < operation.notes()
+                    && operation.partition(i) == partition
+                    && operation.mark(i) < event.endOffset(i)) {
                 partition(partition).available(operation.mark(i), event.index());
             }
         }
@@ -135,7 +137,10 @@ public final class ProgressTracker implements HistoryVisitor {
         JsonNode value = event.value().orElse(MissingNode.getInstance());
         boolean note = value.path("phase").asString("").equals("note");
         if (note && event.f().equals("progress")) {
-            awaited = Optional.of(value.path("problems").valueStream().map(client -> client.asString("")).toList());
+            awaited = Optional.of(value.path("problems")
+                    .valueStream()
+                    .map(client -> client.asString(""))
+                    .toList());
         } else if (!note || RESTARTING_NOTES.contains(event.f())) {
             period.restart(event);
             lastStartFaultEvent = value.path("at-start").asBoolean(false) ? event.index() : lastStartFaultEvent;

@@ -45,7 +45,8 @@ final class ReadPosition {
 
     /** Records a delivery. The members of a share group receive records in any order. */
     void delivered(long lastOffset, long nanos, boolean inOrder) {
-        long next = lastOffset == Event.UNKNOWN_OFFSET || lastOffset == Long.MAX_VALUE ? Long.MAX_VALUE : lastOffset + 1;
+        long next =
+                lastOffset == Event.UNKNOWN_OFFSET || lastOffset == Long.MAX_VALUE ? Long.MAX_VALUE : lastOffset + 1;
         moveTo(inOrder ? next : Math.max(next, nextOffset));
         whileAcknowledged.advanced(nanos);
         whileAvailable.advanced(nanos);
@@ -75,8 +76,8 @@ final class ReadPosition {
         if (nextOffset == Event.UNKNOWN_OFFSET || !partition.wasReadFrom(nextOffset)) {
             return Optional.empty();
         }
-        Supplier<String> description =
-                () -> reader + " received none of the records of " + partition.name() + " from offset " + nextOffset + " on";
+        Supplier<String> description = () ->
+                reader + " received none of the records of " + partition.name() + " from offset " + nextOffset + " on";
         return whileAvailable
                 .stall(partition.id(), description, allDeliveries, partition.acknowledgements())
                 .filter(Stall::isViolation)

@@ -128,7 +128,8 @@ final class ReadProgress {
                 partitions.apply(partition).read(lastOffset, event.index());
                 if (reader != null) {
                     position(reader, event.process(), partition)
-                            .delivered(lastOffset, event.time(), reader.group.isEmpty() || assignment != Assignment.SHARE);
+                            .delivered(
+                                    lastOffset, event.time(), reader.group.isEmpty() || assignment != Assignment.SHARE);
                 }
             }
         }

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.progress;
 
-
 /**
  * The latest period in which some kind of request kept succeeding. It shows that the machine and the cluster were
  * working while one client or partition stalled.

@@ -57,7 +57,10 @@ public final class StableOffsetProgress {
 
     /** Returns the names of the partitions that have an orphaned transaction. */
     public List<String> orphanedPartitions() {
-        return orphans.keySet().stream().map(OpenTransaction::partition).distinct().toList();
+        return orphans.keySet().stream()
+                .map(OpenTransaction::partition)
+                .distinct()
+                .toList();
     }
 
     /** Returns the orphaned transactions of a partition. */

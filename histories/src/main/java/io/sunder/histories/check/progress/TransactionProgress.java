@@ -50,8 +50,9 @@ final class TransactionProgress {
     }
 
     void initialized(Event event, OpenOperation operation) {
-        event.value().filter(JsonNode::isString).ifPresent(id -> byProcess.put(
-                event.process(), transactor("transactional id " + id.asString(), true)));
+        event.value()
+                .filter(JsonNode::isString)
+                .ifPresent(id -> byProcess.put(event.process(), transactor("transactional id " + id.asString(), true)));
         if (event.type() != EventType.OK) {
             failed(event, operation);
         }

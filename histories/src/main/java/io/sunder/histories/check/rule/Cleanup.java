@@ -6,7 +6,8 @@ import io.sunder.histories.history.Contract.CleanupPolicy;
 
 /** Rules on records that the topic's cleanup policy may have deleted. Deletion never lowers an end offset or reuses an offset. */
 public final class Cleanup {
-    private static final Ruling COMPACTED = Ruling.permitted("cleanup-policy=compact: older records with the same key may be removed");
+    private static final Ruling COMPACTED =
+            Ruling.permitted("cleanup-policy=compact: older records with the same key may be removed");
 
     private final Contract contract;
     private final Compaction compaction;

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.rule;
 
-
 /** Rules on a group's committed offset that is no longer in effect. Commits are records of the offsets topic. */
 public final class CommittedOffsets {
     private final PartitionEvidence partition;

@@ -72,7 +72,8 @@ public final class CommittedPrefix {
         RowsByOffset rows = committedRows();
         for (int i = 0; i < rows.size(); i++) {
             int row = rows.row(i);
-            boolean counts = records.invoked(row) >= scope.sinceEvent || (scope.withSurvivors && partition.survived(row));
+            boolean counts =
+                    records.invoked(row) >= scope.sinceEvent || (scope.withSurvivors && partition.survived(row));
             if (counts && scope.level == Level.REPLICATED) {
                 ofRecords.addHigher(records.offset(row) + 1, partition.committedEvent(row));
             } else if (counts && records.wasRead(row)) {
@@ -89,7 +90,9 @@ public final class CommittedPrefix {
     private RowsByOffset committedRows() {
         if (committedRows == null) {
             committedRows = new RowsByOffset(
-                    records, row -> records.offset(row) != Event.UNKNOWN_OFFSET && partition.committedEvent(row) != EventIndex.NEVER);
+                    records,
+                    row -> records.offset(row) != Event.UNKNOWN_OFFSET
+                            && partition.committedEvent(row) != EventIndex.NEVER);
         }
         return committedRows;
     }
@@ -103,7 +106,8 @@ public final class CommittedPrefix {
                 int row = rows.row(i);
                 if (partition.survived(row)) {
                     // Until its send completes, a retry can write a truncated record to the same offset again.
-                    survivors.addHigher(records.offset(row) + 1, Math.max(partition.committedEvent(row), records.completed(row)));
+                    survivors.addHigher(
+                            records.offset(row) + 1, Math.max(partition.committedEvent(row), records.completed(row)));
                 }
             }
         }

@@ -26,10 +26,7 @@ final class Compaction {
     Compaction(PartitionEvidence partition) {
         this.partition = partition;
         this.records = partition.records();
-        
     }
-
-
 
     /** Returns whether a later record has, or may have, the same key. */
     boolean mayRemove(int row) {
@@ -61,7 +58,7 @@ final class Compaction {
 
     /** Returns the highest offset that the record may have. */
     private long maxOffset(int row) {
-        
+
         boolean known = records.offset(row) != Event.UNKNOWN_OFFSET;
         return !known && mayBeAnywhere(row) ? Long.MAX_VALUE : records.offset(row);
     }
@@ -69,11 +66,7 @@ final class Compaction {
     /** Returns whether a record with an unknown offset may be the newest. A complete final read would have found it. */
     private boolean mayBeAnywhere(int row) {
         long sent = Math.max(records.invoked(row), records.completed(row));
-        return partition
-                .finalRead()
-                
-                .filter(read -> sent < read.requestEvent())
-                .isEmpty();
+        return partition.finalRead().filter(read -> sent < read.requestEvent()).isEmpty();
     }
 
     private IntToLongFunction recordKeys() {

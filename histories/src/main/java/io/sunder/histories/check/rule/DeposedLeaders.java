@@ -39,8 +39,10 @@ final class DeposedLeaders {
     /** Returns the first event at which a replica had certainly fetched from the elected leader or a later one. */
     long fetchedBy(int node, Election election) {
         long rejoined = timeline.rejoinedAfter(node, election.observedEvent() - 1);
-        // A record that was sent once the new leader was in office is committed only after the whole ISR has fetched it.
-        long committed = prefix.firstCommitOfSendAfter(Math.max(election.observedEvent(), timeline.reportedBy(election.to(), election)));
+        // A record that was sent once the new leader was in office is committed only after the whole ISR has fetched
+        // it.
+        long committed = prefix.firstCommitOfSendAfter(
+                Math.max(election.observedEvent(), timeline.reportedBy(election.to(), election)));
         return committed < rejoined && !timeline.mayHaveLeftIsr(node, election, committed) ? committed : rejoined;
     }
 
@@ -70,13 +72,15 @@ final class DeposedLeaders {
     Ruling staleEndOffset(long committedEvent, EndOffsets.Response response) {
         return Ruling.anyOf(timeline.elections().stream()
                 .filter(election -> election.changesLeader() && election.earliestEvent() <= committedEvent)
-                .map(election -> election.wasObserved() ? staleEndOffset(election, committedEvent, response) : unobserved()));
+                .map(election ->
+                        election.wasObserved() ? staleEndOffset(election, committedEvent, response) : unobserved()));
     }
 
     private Ruling unobserved() {
         return partition.contract().replicationFactor() == 1
                 ? Ruling.FORBIDDEN
-                : Ruling.undecided("a deposed leader may have responded, and the history does not record who led " + timeline.name());
+                : Ruling.undecided("a deposed leader may have responded, and the history does not record who led "
+                        + timeline.name());
     }
 
     private Ruling staleEndOffset(Election election, long committedEvent, EndOffsets.Response response) {
@@ -85,7 +89,8 @@ final class DeposedLeaders {
                 || response.leaderEpoch() < election.after().epoch();
         boolean possible = ofEarlierEpoch
                 && deposed(election)
-                        .anyMatch(node -> (election.afterMissedEpochs() || timeline.mayHaveLeftIsr(node, election, committedEvent))
+                        .anyMatch(node -> (election.afterMissedEpochs()
+                                        || timeline.mayHaveLeftIsr(node, election, committedEvent))
                                 && knewBy(node, election) > response.requestEvent()
                                 && !partition.nodes().wasStopped(node, response.requestEvent(), response.event()));
         return possible

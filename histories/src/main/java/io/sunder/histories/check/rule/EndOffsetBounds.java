@@ -38,7 +38,8 @@ public final class EndOffsetBounds {
         if (replicated.isEmpty()) {
             return Optional.empty();
         }
-        Ruling held = mayHoldBack(endOffset, Math.min(response.event(), replicated.get().event()));
+        Ruling held = mayHoldBack(
+                endOffset, Math.min(response.event(), replicated.get().event()));
         Level level = held.isPermitted() ? Level.VISIBLE : Level.REPLICATED;
         Optional<Commitment> first = before(response, Scope.all(level));
         if (first.isEmpty()) {
@@ -46,14 +47,22 @@ public final class EndOffsetBounds {
         }
         // The last stable offset also falls if a truncation further on removes a marker.
         long removedOffset = held.isPermitted() ? Event.UNKNOWN_OFFSET : endOffset;
-        Ruling revoked = losses.ofOffset(removedOffset, held.isPermitted() ? response.requestEvent() : first.get().event(), response.event());
-        Optional<Commitment> binding = revoked.isForbidden() ? first : before(response, losses.scope(level, removedOffset, response.event()));
-        return Optional.of(binding.map(commitment -> new Shortfall(commitment, deposed.staleEndOffset(commitment.event(), response)))
-                .orElseGet(() -> new Shortfall(first.get(), revoked.or(() -> deposed.staleEndOffset(first.get().event(), response)))));
+        Ruling revoked = losses.ofOffset(
+                removedOffset,
+                held.isPermitted() ? response.requestEvent() : first.get().event(),
+                response.event());
+        Optional<Commitment> binding =
+                revoked.isForbidden() ? first : before(response, losses.scope(level, removedOffset, response.event()));
+        return Optional.of(binding.map(
+                        commitment -> new Shortfall(commitment, deposed.staleEndOffset(commitment.event(), response)))
+                .orElseGet(() -> new Shortfall(
+                        first.get(),
+                        revoked.or(() -> deposed.staleEndOffset(first.get().event(), response)))));
     }
 
     private Optional<Commitment> before(EndOffsets.Response response, Scope scope) {
-        return prefix.first(response.endOffset(), scope).filter(commitment -> commitment.event() < response.requestEvent());
+        return prefix.first(response.endOffset(), scope)
+                .filter(commitment -> commitment.event() < response.requestEvent());
     }
 
     /**
@@ -64,7 +73,8 @@ public final class EndOffsetBounds {
         EndOffsets.Response previous = regression.previous();
         EndOffsets.Response response = regression.response();
         boolean held = mayHoldBack(response.endOffset(), previous.event()).isPermitted();
-        boolean unfenced = response.leaderEpoch() != EndOffsets.UNKNOWN_EPOCH && response.leaderEpoch() < previous.leaderEpoch();
+        boolean unfenced =
+                response.leaderEpoch() != EndOffsets.UNKNOWN_EPOCH && response.leaderEpoch() < previous.leaderEpoch();
         return losses.ofEndOffset(held ? Event.UNKNOWN_OFFSET : response.endOffset(), previous, response.event())
                 .or(() -> unfenced ? deposed.staleEndOffset(previous.event(), response) : Ruling.FORBIDDEN);
     }
@@ -72,7 +82,8 @@ public final class EndOffsetBounds {
     /** Rules on a final read that ended before an acknowledged record: an open transaction may have held it back. */
     public Ruling heldBack(PartitionFinalRead read) {
         Scope scope = losses.scope(Level.VISIBLE, Event.UNKNOWN_OFFSET, read.responseEvent());
-        return partition.index().hasTransactions() && prefix.firstEvent(read.targetOffset(), scope) > read.requestEvent()
+        return partition.index().hasTransactions()
+                        && prefix.firstEvent(read.targetOffset(), scope) > read.requestEvent()
                 ? mayHoldBack(read.targetOffset(), read.responseEvent())
                 : Ruling.FORBIDDEN;
     }
@@ -85,7 +96,9 @@ public final class EndOffsetBounds {
 
     private Ruling mayHoldBack(long endOffset, long sentByEvent) {
         boolean possible = partition.contract().isolation() == Isolation.READ_COMMITTED
-                && (partition.index().hasTransactions() || (!partition.history().expectations().complete() && partition.history().transactions().any()));
+                && (partition.index().hasTransactions()
+                        || (!partition.history().expectations().complete()
+                                && partition.history().transactions().any()));
         if (!possible) {
             return Ruling.FORBIDDEN;
         }

@@ -34,17 +34,19 @@ final class InternalTopic {
     Ruling loss(long writtenEvent, long committedEvent, long detectedEvent) {
         ClusterTimeline cluster = partition.history().cluster();
         List<String> observed = cluster.partitionsOf(topic);
-        return Ruling.anyOf((observed.isEmpty() ? List.of(topic) : observed).stream()
-                .map(cluster::partition)
-                .flatMap(timeline -> losses(timeline, writtenEvent, detectedEvent))
-                .filter(loss -> committedEvent >= loss.inSyncUntilEvent())
-                .map(LossyElections.Loss::ruling));
+        return Ruling.anyOf((observed.isEmpty() ? List.of(topic) : observed)
+                .stream()
+                        .map(cluster::partition)
+                        .flatMap(timeline -> losses(timeline, writtenEvent, detectedEvent))
+                        .filter(loss -> committedEvent >= loss.inSyncUntilEvent())
+                        .map(LossyElections.Loss::ruling));
     }
 
     private Stream<LossyElections.Loss> losses(PartitionTimeline timeline, long writtenEvent, long detectedEvent) {
         LossyElections elections = new LossyElections(partition.history(), timeline);
         return timeline.elections().stream()
-                .filter(election -> election.earliestEvent() <= detectedEvent && writtenEvent < steppedDownBy(timeline, election))
+                .filter(election ->
+                        election.earliestEvent() <= detectedEvent && writtenEvent < steppedDownBy(timeline, election))
                 .flatMap(election -> elections.of(election).stream());
     }
 
@@ -53,7 +55,9 @@ final class InternalTopic {
             return election.observedEvent();
         }
         long dead = partition.nodes().deadUntilAfter(election.from(), election.observedEvent());
-        long knew = Math.min(timeline.reportedBy(election.from(), election), timeline.rejoinedAfter(election.from(), election.observedEvent()));
+        long knew = Math.min(
+                timeline.reportedBy(election.from(), election),
+                timeline.rejoinedAfter(election.from(), election.observedEvent()));
         return Math.max(election.observedEvent(), Math.min(dead, knew));
     }
 }

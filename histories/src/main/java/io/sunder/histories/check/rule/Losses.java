@@ -40,10 +40,13 @@ public final class Losses {
             return Ruling.permitted("acks=0: delivery is not guaranteed");
         }
         boolean committed = partition.committedEvent(row) != EventIndex.NEVER || records.inTransaction(row);
-        return Ruling.anyOf((committed ? truncations.lossy() : truncations.all()).stream()
-                .filter(truncation -> truncation.covers(offset(row), records.invoked(row), detectedEvent))
-                .filter(truncation -> truncation.reversible() || !partition.survived(row))
-                .map(truncation -> truncation.removalOf(committedEvent(row, truncation.election().earliestEvent()))))
+        return Ruling.anyOf((committed ? truncations.lossy() : truncations.all())
+                        .stream()
+                                .filter(truncation ->
+                                        truncation.covers(offset(row), records.invoked(row), detectedEvent))
+                                .filter(truncation -> truncation.reversible() || !partition.survived(row))
+                                .map(truncation -> truncation.removalOf(committedEvent(
+                                        row, truncation.election().earliestEvent()))))
                 .or(() -> committed ? beforeRestoration(row, detectedEvent) : Ruling.FORBIDDEN);
     }
 
@@ -67,8 +70,10 @@ public final class Losses {
             return Ruling.FORBIDDEN;
         }
         return Ruling.anyOf(truncations.all().stream()
-                .filter(truncation -> truncation.reversible() && truncation.covers(offset(row), records.invoked(row), detectedEvent))
-                .filter(truncation -> !records.inTransaction(row) && partition.committedEvent(row) > Math.min(truncation.latestEvent(), detectedEvent))
+                .filter(truncation ->
+                        truncation.reversible() && truncation.covers(offset(row), records.invoked(row), detectedEvent))
+                .filter(truncation -> !records.inTransaction(row)
+                        && partition.committedEvent(row) > Math.min(truncation.latestEvent(), detectedEvent))
                 .filter(truncation -> records.firstSeen(row) < partition.committedEvent(row))
                 .map(Truncation::uncommitted));
     }
@@ -84,7 +89,9 @@ public final class Losses {
     /** Rules on a record that consumers do not receive. For a transaction, the loss of its commit marker suffices. */
     public Ruling ofVisibleRecord(int row, long detectedEvent) {
         return ofRecord(row, detectedEvent)
-                .or(() -> records.inTransaction(row) && !partition.survived(row) ? ofMarker(row, detectedEvent) : Ruling.FORBIDDEN);
+                .or(() -> records.inTransaction(row) && !partition.survived(row)
+                        ? ofMarker(row, detectedEvent)
+                        : Ruling.FORBIDDEN);
     }
 
     /**
@@ -98,8 +105,10 @@ public final class Losses {
         boolean hole = partition.acks(row) != Acks.NONE
                 && !partition.mayHaveInvisibleOffsets()
                 && contract.cleanupPolicy() == CleanupPolicy.DELETE
-                && (gaps.kind(gap) == Gaps.Kind.WITHIN_POLL || retention.ofRecord(row, gaps.completed(gap)).isForbidden())
-                && ofPosition(gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap)).isForbidden();
+                && (gaps.kind(gap) == Gaps.Kind.WITHIN_POLL
+                        || retention.ofRecord(row, gaps.completed(gap)).isForbidden())
+                && ofPosition(gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap))
+                        .isForbidden();
         return hole ? Ruling.FORBIDDEN : ofVisibleRecord(row, gaps.completed(gap));
     }
 
@@ -108,10 +117,13 @@ public final class Losses {
      * next marker. A marker has no deadline; it is known to exist only once consumers could read past the record.
      */
     public Ruling ofMarker(int row, long detectedEvent) {
-        long closedEvent = offset(row) == Event.UNKNOWN_OFFSET ? detectedEvent : Math.min(detectedEvent, prefix.firstEvent(offset(row), Scope.all(Level.VISIBLE)));
+        long closedEvent = offset(row) == Event.UNKNOWN_OFFSET
+                ? detectedEvent
+                : Math.min(detectedEvent, prefix.firstEvent(offset(row), Scope.all(Level.VISIBLE)));
         return Ruling.anyOf(truncations.lossy().stream()
                 .filter(truncation -> truncation.covers(Event.UNKNOWN_OFFSET, records.invoked(row), detectedEvent))
-                .filter(truncation -> sentBelow(truncation.fromOffset(), truncation.election().earliestEvent()) < closedEvent)
+                .filter(truncation ->
+                        sentBelow(truncation.fromOffset(), truncation.election().earliestEvent()) < closedEvent)
                 .map(truncation -> truncation.removalOf(closedEvent)));
     }
 
@@ -132,19 +144,25 @@ public final class Losses {
         if (position <= 0 || truncations.lossy().isEmpty()) {
             return Ruling.FORBIDDEN;
         }
-        int[] rows = records.rowsAt(position - 1).intStream()
+        int[] rows = records.rowsAt(position - 1)
+                .intStream()
                 .filter(row -> records.wasRead(row) && records.firstRead(row) <= positionEvent)
                 .toArray();
         Ruling ofRecords = Ruling.anyOf(Arrays.stream(rows).mapToObj(row -> ofRecord(row, detectedEvent)));
         // The consumer may also have passed markers and aborted records.
         return ofRecords.or(() -> rows.length == 0 || partition.index().hasTransactions()
-                ? ofOffset(rows.length == 0 ? position - 1 : nextVisibleOffset(position) - 1, sentBelow(position, positionEvent), positionEvent, detectedEvent)
+                ? ofOffset(
+                        rows.length == 0 ? position - 1 : nextVisibleOffset(position) - 1,
+                        sentBelow(position, positionEvent),
+                        positionEvent,
+                        detectedEvent)
                 : Ruling.FORBIDDEN);
     }
 
     /** Returns a bound for the position of a consumer that passed invisible offsets from the given one on. */
     private long nextVisibleOffset(long position) {
-        int next = records.firstBetween(position, Long.MAX_VALUE, row -> partition.survived(row) && !records.conflicting(row));
+        int next = records.firstBetween(
+                position, Long.MAX_VALUE, row -> partition.survived(row) && !records.conflicting(row));
         return next == Records.NONE ? Long.MAX_VALUE : Math.max(position + 1, records.offset(next));
     }
 
@@ -177,7 +195,9 @@ public final class Losses {
     public Ruling ofOutdatedReplica(int replica, long offset, long requestEvent, long detectedEvent) {
         return Ruling.anyOf(truncations.lossy().stream()
                 .filter(truncation -> truncation.covers(offset, EventIndex.NONE, detectedEvent))
-                .filter(truncation -> partition.timeline().since(truncation.election())
+                .filter(truncation -> partition
+                        .timeline()
+                        .since(truncation.election())
                         .noneMatch(phase -> phase.observedEvent() < requestEvent && phase.hasInIsr(replica)))
                 .map(Truncation::committed));
     }
@@ -186,21 +206,24 @@ public final class Losses {
      * Rules on a follower whose high watermark fell. A follower adopts the high watermark of its leader, and that of a new
      * leader may lag behind its predecessor's. The higher value must then be the predecessor's.
      */
-    public Ruling ofLaggingHighWatermark(int replica, long previousHighWatermark, long previousEvent, long detectedEvent) {
+    public Ruling ofLaggingHighWatermark(
+            int replica, long previousHighWatermark, long previousEvent, long detectedEvent) {
         long writtenAfterEvent = sentBelow(previousHighWatermark, previousEvent);
         return Ruling.anyOf(truncations.all().stream()
                 .filter(truncation -> truncation.covers(Event.UNKNOWN_OFFSET, writtenAfterEvent, detectedEvent))
                 .map(Truncation::election)
                 .filter(election -> election.to() != replica || election.afterMissedEpochs())
                 .map(election -> election.wasObserved()
-                        ? Ruling.permitted("a follower adopts the new leader's high watermark, which may lag: " + election.describe())
+                        ? Ruling.permitted("a follower adopts the new leader's high watermark, which may lag: "
+                                + election.describe())
                         : unobservedLeader()));
     }
 
     private Ruling unobservedLeader() {
         return partition.contract().replicationFactor() == 1
                 ? Ruling.FORBIDDEN
-                : Ruling.undecided("a new leader's high watermark may lag, and the history does not record who led " + partition.timeline().name());
+                : Ruling.undecided("a new leader's high watermark may lag, and the history does not record who led "
+                        + partition.timeline().name());
     }
 
     /** Returns whether any event shows that an acknowledged record was committed, given that it is missing at an event. */
@@ -223,26 +246,39 @@ public final class Losses {
             return EventIndex.NEVER;
         }
         long event = prefix.firstEvent(offset, scope(Level.REPLICATED, offset, records.completed(row)));
-        return records.invoked(row) < event && event < Math.max(electionEvent, offsetReusedAfter(row)) ? event : EventIndex.NEVER;
+        return records.invoked(row) < event && event < Math.max(electionEvent, offsetReusedAfter(row))
+                ? event
+                : EventIndex.NEVER;
     }
 
     /** Returns an event before which no other log than the record's had data at its offset. */
     private long offsetReusedAfter(int row) {
         long offset = records.offset(row);
-        if (truncations.lossy().stream().anyMatch(truncation -> truncation.covers(offset, records.invoked(row), EventIndex.NEVER))) {
+        if (truncations.lossy().stream()
+                .anyMatch(truncation -> truncation.covers(offset, records.invoked(row), EventIndex.NEVER))) {
             return EventIndex.NONE; // another log may have had committed data there, and lost it unseen
         }
-        if (partition.finalRead().filter(read -> read.targetOffset() <= offset && !partition.index().hasTransactions()).isPresent()) {
+        if (partition
+                .finalRead()
+                .filter(read ->
+                        read.targetOffset() <= offset && !partition.index().hasTransactions())
+                .isPresent()) {
             return partition.finalRead().get().responseEvent();
         }
-        return records.rowsAt(offset).intStream().filter(records::wasRead).mapToLong(records::invoked).min().orElse(EventIndex.NONE);
+        return records.rowsAt(offset)
+                .intStream()
+                .filter(records::wasRead)
+                .mapToLong(records::invoked)
+                .min()
+                .orElse(EventIndex.NONE);
     }
 
     /** Returns the evidence for an offset that no truncation before an event can have revoked. */
     Scope scope(Level level, long offset, long event) {
         long sinceEvent = EventIndex.NONE;
         long requestedSinceEvent = EventIndex.NONE;
-        boolean withSurvivors = level == Level.REPLICATED; // a record can survive without the marker that made it visible
+        boolean withSurvivors =
+                level == Level.REPLICATED; // a record can survive without the marker that made it visible
         for (Truncation truncation : truncations.lossy()) {
             if (truncation.covers(offset, EventIndex.NONE, event)) {
                 sinceEvent = Math.max(sinceEvent, truncation.latestEvent());
@@ -250,7 +286,9 @@ public final class Losses {
                 withSurvivors &= !truncation.reversible();
             }
         }
-        return sinceEvent == EventIndex.NONE ? Scope.all(level) : new Scope(level, sinceEvent, requestedSinceEvent, withSurvivors);
+        return sinceEvent == EventIndex.NONE
+                ? Scope.all(level)
+                : new Scope(level, sinceEvent, requestedSinceEvent, withSurvivors);
     }
 
     /**
@@ -258,14 +296,13 @@ public final class Losses {
      * showed. Only records that had been seen by then count, because a later one may belong to another log.
      */
     private long sentBelow(long offset, long seenEvent) {
-        return records.rowsBelow(offset).intStream()
+        return records.rowsBelow(offset)
+                .intStream()
                 .filter(row -> records.firstSeen(row) != Records.NONE && records.firstSeen(row) <= seenEvent)
                 .mapToLong(records::invoked)
                 .min()
                 .orElse(EventIndex.NONE);
     }
-
-
 
     private long offset(int row) {
         return records.offset(row) == Event.UNKNOWN_OFFSET ? records.claimedOffset(row) : records.offset(row);

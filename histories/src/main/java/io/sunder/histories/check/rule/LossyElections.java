@@ -50,7 +50,8 @@ final class LossyElections {
     /** Returns what an election may lose, or empty if the new leader has all committed records. */
     Optional<Loss> of(Election election) {
         if (!election.wasObserved()) {
-            return Optional.of(new Loss(unobserved(election), election.earliestEvent())).filter(loss -> !loss.ruling.isForbidden());
+            return Optional.of(new Loss(unobserved(election), election.earliestEvent()))
+                    .filter(loss -> !loss.ruling.isForbidden());
         }
         if (lostData(election.to(), election).isPresent()) {
             Ruling ruling = allCopiesLost(election.to(), election).or(() -> unclean(election));
@@ -60,7 +61,9 @@ final class LossyElections {
         if (!missedLeader.isForbidden()) {
             return Optional.of(new Loss(unclean(election).or(() -> missedLeader), EventIndex.NONE));
         }
-        return election.changesLeader() && mayBeUnclean(election) ? Optional.of(new Loss(unclean(election), inSyncUntil(election))) : Optional.empty();
+        return election.changesLeader() && mayBeUnclean(election)
+                ? Optional.of(new Loss(unclean(election), inSyncUntil(election)))
+                : Optional.empty();
     }
 
     private long inSyncUntil(Election election) {
@@ -74,7 +77,9 @@ final class LossyElections {
     private boolean mayBeUnclean(Election election) {
         return election.unclean()
                 || election.afterMissedEpochs()
-                || (!timeline.isComplete() && election.changesLeader() && (!timeline.isCurrent() || election.after().isr().size() <= 1));
+                || (!timeline.isComplete()
+                        && election.changesLeader()
+                        && (!timeline.isCurrent() || election.after().isr().size() <= 1));
     }
 
     private Ruling unclean(Election election) {
@@ -82,16 +87,20 @@ final class LossyElections {
         if (!mayBeUnclean(election) || !(contract.uncleanLeaderElection() || requested)) {
             return Ruling.FORBIDDEN;
         }
-        String clause = contract.uncleanLeaderElection() ? "unclean-leader-election=true: " : "an unclean election was requested: ";
+        String clause = contract.uncleanLeaderElection()
+                ? "unclean-leader-election=true: "
+                : "an unclean election was requested: ";
         return election.unclean()
                 ? Ruling.permitted(clause + election.describe())
-                : Ruling.undecided(clause + election.describe() + ", and the history does not show the ISR at that moment");
+                : Ruling.undecided(
+                        clause + election.describe() + ", and the history does not show the ISR at that moment");
     }
 
     /** Returns the faults that requested an unclean election. They justify nothing if the history claims a stricter contract. */
     private Stream<RecordedFault> requests() {
         boolean claimed = history.header().flatMap(HistoryHeader::claim).isPresent();
-        return nodes.faults().stream().filter(fault -> !claimed && fault.effects().on(timeline.name(), Effect.UNCLEAN_ELECTION));
+        return nodes.faults().stream()
+                .filter(fault -> !claimed && fault.effects().on(timeline.name(), Effect.UNCLEAN_ELECTION));
     }
 
     /** A request is not a setting: after its fault has ended, it accounts only for the first unclean election. */
@@ -115,7 +124,11 @@ final class LossyElections {
             }
         }
         List<Integer> isr = election.isrBefore();
-        boolean shrankUnobserved = !timeline.isComplete() && (election.afterOffline() || (election.afterMissedEpochs() && (!timeline.isCurrent() || election.after().isr().size() <= 1)));
+        boolean shrankUnobserved = !timeline.isComplete()
+                && (election.afterOffline()
+                        || (election.afterMissedEpochs()
+                                && (!timeline.isCurrent()
+                                        || election.after().isr().size() <= 1)));
         boolean noOtherCandidate = failed.containsAll(election.elrBefore())
                 && (lost.containsAll(isr) || (isr.contains(leader) && (failed.containsAll(isr) || shrankUnobserved)));
         if (failed.size() < failuresNeeded()) {
@@ -123,10 +136,14 @@ final class LossyElections {
         }
         if (!noOtherCandidate) {
             return election.afterMissedEpochs() && failed.containsAll(isr)
-                    ? Ruling.undecided("a replica that lost data may have been the last leader, in an epoch that was not observed: " + election.describe())
+                    ? Ruling.undecided(
+                            "a replica that lost data may have been the last leader, in an epoch that was not observed: "
+                                    + election.describe())
                     : Ruling.FORBIDDEN;
         }
-        String data = "the data on " + lost.stream().map(node -> "broker-" + node).collect(Collectors.joining(", ")) + " was deleted or corrupted";
+        String data =
+                "the data on " + lost.stream().map(node -> "broker-" + node).collect(Collectors.joining(", "))
+                        + " was deleted or corrupted";
         if (lost.size() >= minInsyncReplicas()) {
             return Ruling.permitted("min-insync-replicas=" + minInsyncReplicas() + ": " + data);
         }
@@ -140,15 +157,19 @@ final class LossyElections {
     private Ruling missedLeader(Election election) {
         boolean possible = election.afterMissedEpochs()
                 && timeline.replicas().stream()
-                        .anyMatch(node -> lostData(node, election).filter(fault -> fault.endEventOrNever() < election.observedEvent()).isPresent()
+                        .anyMatch(node -> lostData(node, election)
+                                        .filter(fault -> fault.endEventOrNever() < election.observedEvent())
+                                        .isPresent()
                                 && !allCopiesLost(node, election).isForbidden());
         return possible
-                ? Ruling.undecided("a replica that lost data may have led in an epoch that was not observed: " + election.describe())
+                ? Ruling.undecided("a replica that lost data may have led in an epoch that was not observed: "
+                        + election.describe())
                 : Ruling.FORBIDDEN;
     }
 
     private Ruling unobserved(Election election) {
-        boolean unclean = contract.replicationFactor() > 1 && (contract.uncleanLeaderElection() || requests().findAny().isPresent());
+        boolean unclean = contract.replicationFactor() > 1
+                && (contract.uncleanLeaderElection() || requests().findAny().isPresent());
         Set<Integer> lost = affectedNodes(election, Effect.DATA_LOSS, Effect.CORRUPTION);
         Set<Integer> failed = affectedNodes(election, Effect.DATA_LOSS, Effect.CORRUPTION, Effect.CRASH);
         boolean disks = !lost.isEmpty() && failed.size() >= failuresNeeded();
@@ -161,7 +182,8 @@ final class LossyElections {
 
     private Set<Integer> affectedNodes(Election unobserved, Effect... effects) {
         return nodes.faults().stream()
-                .flatMap(fault -> Arrays.stream(effects).flatMap(effect -> fault.effects().nodes(effect).stream())
+                .flatMap(fault -> Arrays.stream(effects)
+                        .flatMap(effect -> fault.effects().nodes(effect).stream())
                         .filter(node -> timeline.replicas().isEmpty()
                                 || (timeline.replicas().contains(node) && !recovered(node, fault, unobserved))))
                 .collect(Collectors.toSet());
@@ -179,7 +201,8 @@ final class LossyElections {
     Optional<RecordedFault> lostData(int node, Election election) {
         return nodes.faultsOn(node, Effect.DATA_LOSS, Effect.CORRUPTION, Effect.CRASH).stream()
                 .filter(fault -> fault.beginIndex() < election.observedEvent())
-                .filter(fault -> fault.effects().on(node, Effect.DATA_LOSS, Effect.CORRUPTION) || mayStillBeCorrupt(node, fault))
+                .filter(fault ->
+                        fault.effects().on(node, Effect.DATA_LOSS, Effect.CORRUPTION) || mayStillBeCorrupt(node, fault))
                 .reduce((earlier, later) -> later)
                 .filter(fault -> !recovered(node, fault, election));
     }
@@ -191,12 +214,14 @@ final class LossyElections {
     private boolean mayStillBeCorrupt(int node, RecordedFault crash) {
         return nodes.faultsOn(node, Effect.CORRUPTION).stream()
                 .anyMatch(corruption -> corruption.beginIndex() < crash.beginIndex()
-                        && !history.wasReplicaReadFully(timeline.name(), node, corruption.endEventOrNever(), crash.beginIndex()));
+                        && !history.wasReplicaReadFully(
+                                timeline.name(), node, corruption.endEventOrNever(), crash.beginIndex()));
     }
 
     private boolean crashed(int node, Election election, long beforeEvent) {
         return nodes.faultsOn(node, Effect.CRASH).stream()
-                .anyMatch(fault -> fault.beginIndex() < Math.min(beforeEvent, election.observedEvent()) && !recovered(node, fault, election));
+                .anyMatch(fault -> fault.beginIndex() < Math.min(beforeEvent, election.observedEvent())
+                        && !recovered(node, fault, election));
     }
 
     /** A node has recovered from a fault once it has rejoined the ISR, or once its own log has become the leader's. */
@@ -205,10 +230,16 @@ final class LossyElections {
         return timeline.rejoinedAfter(node, endEvent) < election.observedEvent()
                 || timeline.elections().stream()
                         .anyMatch(earlier -> earlier.to() == node
-                                && (earlier.earliestEvent() >= fault.beginIndex() || earlier.afterOffline() || earlier.afterMissedEpochs())
+                                && (earlier.earliestEvent() >= fault.beginIndex()
+                                        || earlier.afterOffline()
+                                        || earlier.afterMissedEpochs())
                                 // A leader that only restarted is replaced if another replica is in sync or eligible.
-                                && (earlier.changesLeader() || earlier.afterOffline() || earlier.isrBefore().size() + earlier.elrBefore().size() <= 1)
-&& earlier.observedEvent() >= endEvent
+                                && (earlier.changesLeader()
+                                        || earlier.afterOffline()
+                                        || earlier.isrBefore().size()
+                                                        + earlier.elrBefore().size()
+                                                <= 1)
+                                && earlier.observedEvent() >= endEvent
                                 && earlier.observedEvent() < election.observedEvent()
                                 && !mayNeverHaveLed(earlier, election));
     }

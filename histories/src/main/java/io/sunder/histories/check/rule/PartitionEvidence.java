@@ -19,7 +19,11 @@ import java.util.Optional;
  * @param finalRead the final read, if it was complete
  */
 public record PartitionEvidence(
-        HistoryIndex history, PartitionIndex index, Contract contract, PartitionTimeline timeline, Optional<PartitionFinalRead> finalRead) {
+        HistoryIndex history,
+        PartitionIndex index,
+        Contract contract,
+        PartitionTimeline timeline,
+        Optional<PartitionFinalRead> finalRead) {
     /** Returns the evidence for the partition with the given id. */
     public static PartitionEvidence of(HistoryIndex history, int partition) {
         PartitionIndex index = history.partition(partition);
@@ -51,21 +55,27 @@ public record PartitionEvidence(
     public long committedEvent(int row) {
         Records records = records();
         long read = records.wasRead(row) ? records.firstRead(row) : EventIndex.NEVER;
-        return records.isAcknowledgedOccurrence(row) && acks(row) == Acks.ALL ? Math.min(read, records.completed(row)) : read;
+        return records.isAcknowledgedOccurrence(row) && acks(row) == Acks.ALL
+                ? Math.min(read, records.completed(row))
+                : read;
     }
 
     /** Returns whether the complete final read found the record at its offset. */
     public boolean survived(int row) {
         Records records = records();
         long offset = records.offset(row);
-        if (finalRead.isEmpty() || offset == Event.UNKNOWN_OFFSET || offset >= finalRead.get().targetOffset()) {
+        if (finalRead.isEmpty()
+                || offset == Event.UNKNOWN_OFFSET
+                || offset >= finalRead.get().targetOffset()) {
             return false;
         }
         // Another consumer may still return a truncated record that it had fetched long before.
         long startEvent = finalRead.get().requestEvent();
         return records.lastRead(row) > startEvent
                 && (!records.conflicting(row)
-                        || records.rowsAt(offset).intStream().allMatch(other -> other == row || records.lastRead(other) < startEvent));
+                        || records.rowsAt(offset)
+                                .intStream()
+                                .allMatch(other -> other == row || records.lastRead(other) < startEvent));
     }
 
     /** Returns whether the log can have offsets that no consumer sees, or that belong to unrecorded sends. */

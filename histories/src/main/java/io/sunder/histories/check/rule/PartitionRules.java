@@ -2,7 +2,12 @@ package io.sunder.histories.check.rule;
 
 /** The rules for one partition. They share one committed prefix and one list of truncations. Not thread-safe. */
 public record PartitionRules(
-        Losses losses, EndOffsetBounds endOffsets, Cleanup cleanup, Retries retries, CommittedOffsets commits, ReplicaCopies copies) {
+        Losses losses,
+        EndOffsetBounds endOffsets,
+        Cleanup cleanup,
+        Retries retries,
+        CommittedOffsets commits,
+        ReplicaCopies copies) {
     /** Creates the rules. They derive what they need on first use. */
     public static PartitionRules of(PartitionEvidence partition) {
         CommittedPrefix prefix = new CommittedPrefix(partition);

@@ -37,8 +37,16 @@ public final class ReplicaCopies {
 
     /** Returns how many further replicas may have been in the ISR at that event, although none was ever observed there. */
     public int unobservedHolders(int row, long committedEvent) {
-        boolean known = timeline.isComplete() || exactPhases(partition.records().invoked(row), committedEvent).findAny().isPresent();
-        return known ? 0 : Math.max(0, partition.contract().replicationFactor() - timeline.replicas().size());
+        boolean known = timeline.isComplete()
+                || exactPhases(partition.records().invoked(row), committedEvent)
+                        .findAny()
+                        .isPresent();
+        return known
+                ? 0
+                : Math.max(
+                        0,
+                        partition.contract().replicationFactor()
+                                - timeline.replicas().size());
     }
 
     /** Returns whether the log of every replica was polled without a record, between its acknowledgement and an event. */
@@ -46,8 +54,9 @@ public final class ReplicaCopies {
         long offset = partition.records().offset(row);
         long acknowledgedEvent = partition.records().completed(row);
         return timeline.replicas().size() >= partition.contract().replicationFactor()
-                && timeline.replicas().stream().allMatch(node -> pollsOf(node).tailMap(acknowledgedEvent, false).values().stream()
-                        .anyMatch(poll -> poll.event() < event && poll.logEnd() <= offset));
+                && timeline.replicas().stream()
+                        .allMatch(node -> pollsOf(node).tailMap(acknowledgedEvent, false).values().stream()
+                                .anyMatch(poll -> poll.event() < event && poll.logEnd() <= offset));
     }
 
     /** Returns the observer's polls of a replica, by the event before which they were sent. */
@@ -56,7 +65,8 @@ public final class ReplicaCopies {
             polls = new HashMap<>();
             for (ReplicaReport report : timeline.replicaReports()) {
                 if (report.isPolled()) {
-                    polls.computeIfAbsent(report.broker(), unused -> new TreeMap<>()).putIfAbsent(report.asOfEvent(), report);
+                    polls.computeIfAbsent(report.broker(), unused -> new TreeMap<>())
+                            .putIfAbsent(report.asOfEvent(), report);
                 }
             }
         }
@@ -72,7 +82,8 @@ public final class ReplicaCopies {
         long polledEvent = next.getValue().event();
         return !timeline.mayHaveLostLog(node, sentEvent, polledEvent)
                 && timeline.elections().stream()
-                        .noneMatch(election -> election.earliestEvent() <= polledEvent && election.observedEvent() > sentEvent);
+                        .noneMatch(election ->
+                                election.earliestEvent() <= polledEvent && election.observedEvent() > sentEvent);
     }
 
     private boolean wasOutsideIsr(int node, long sentEvent, long committedEvent) {

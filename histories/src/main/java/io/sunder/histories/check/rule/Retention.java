@@ -57,12 +57,16 @@ final class Retention {
             return Ruling.FORBIDDEN;
         }
         // The end offsets only start a final read: a record may be deleted until the reader reaches it.
-        boolean ofFinalRead = partition.finalRead().filter(read -> read.responseEvent() == detectedEvent).isPresent();
+        boolean ofFinalRead = partition
+                .finalRead()
+                .filter(read -> read.responseEvent() == detectedEvent)
+                .isPresent();
         long deadlineEvent = ofFinalRead ? EventIndex.NEVER : detectedEvent;
         if (partition.index().logStartedBelow(offset + 1, detectedEvent)) {
             return Ruling.FORBIDDEN;
         }
-        return partition.contract()
+        return partition
+                .contract()
                 .retentionLimits()
                 .map(limits -> bySize(limits, offset, deadlineEvent).or(() -> byTime(limits, sendEvent, deadlineEvent)))
                 .orElse(Ruling.permitted("retention=limited: the oldest records may have been deleted"));
@@ -111,7 +115,9 @@ final class Retention {
     private Bounds bounds() {
         if (bounds == null) {
             long maxEntries = partition.index().knownEndOffset()
-                    + IntStream.range(0, records.size()).mapToLong(this::entriesBeyondKnownEnd).sum();
+                    + IntStream.range(0, records.size())
+                            .mapToLong(this::entriesBeyondKnownEnd)
+                            .sum();
             // If offsets were reused, a later send need not have added to the end of the log.
             long[] sendEvents = IntStream.range(0, partition.index().sendsOutOfOrder() ? 0 : records.size())
                     .mapToLong(records::invoked)
@@ -131,7 +137,8 @@ final class Retention {
     /** Returns how many entries a send may have appended that no known offset accounts for: its record and a marker. */
     private int entriesBeyondKnownEnd(int row) {
         boolean withoutOffset = records.offset(row) == Event.UNKNOWN_OFFSET || records.conflicting(row);
-        boolean marker = records.inTransaction(row) && (withoutOffset || partition.finalRead().isEmpty());
+        boolean marker = records.inTransaction(row)
+                && (withoutOffset || partition.finalRead().isEmpty());
         return (withoutOffset ? 1 : 0) + (marker ? 1 : 0);
     }
 }

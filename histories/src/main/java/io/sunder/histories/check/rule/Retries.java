@@ -29,18 +29,21 @@ public final class Retries {
      * @param detectedEvent index of the event that reveals the second copy
      */
     public Ruling duplicate(int row, long detectedEvent) {
-        return retried(row, "a retry may write a record twice").or(() -> earlierAbandonedSend(row, detectedEvent)
-                .map(earlier -> Ruling.permitted("its producer gave up on value " + partition.value(earlier) + " ("
-                        + partition.history().times().describe(records.completed(earlier))
-                        + "), and may resend the records that were in flight after it (KAFKA-14034)"))
-                .orElse(Ruling.FORBIDDEN));
+        return retried(row, "a retry may write a record twice")
+                .or(() -> earlierAbandonedSend(row, detectedEvent)
+                        .map(earlier ->
+                                Ruling.permitted("its producer gave up on value " + partition.value(earlier) + " ("
+                                        + partition.history().times().describe(records.completed(earlier))
+                                        + "), and may resend the records that were in flight after it (KAFKA-14034)"))
+                        .orElse(Ruling.FORBIDDEN));
     }
 
     /** Rules on a record that was written after a record that its producer sent later. */
     public Ruling overtaken(int row) {
-        return retried(row, "a retry may be written after later sends").or(() -> Ruling.permittedIf(
-                !records.acked(row) && !isIdempotent(row),
-                "idempotence=false: a request that timed out may arrive after later ones"));
+        return retried(row, "a retry may be written after later sends")
+                .or(() -> Ruling.permittedIf(
+                        !records.acked(row) && !isIdempotent(row),
+                        "idempotence=false: a request that timed out may arrive after later ones"));
     }
 
     private Ruling retried(int row, String effect) {
@@ -53,8 +56,11 @@ public final class Retries {
 
     /** Returns an earlier record of the same producer that completed with an error while this record was in flight. */
     private Optional<Integer> earlierAbandonedSend(int row, long detectedEvent) {
-        long untilEvent = records.completed(row) == Records.NONE ? detectedEvent : Math.min(detectedEvent, records.completed(row));
-        // A producer completes the sends to one partition in order, so the search can stop at the first that is too old.
+        long untilEvent = records.completed(row) == Records.NONE
+                ? detectedEvent
+                : Math.min(detectedEvent, records.completed(row));
+        // A producer completes the sends to one partition in order, so the search can stop at the first that is too
+        // old.
         return abandonedSends()
                 .getOrDefault(partition.index().sendAttributes().producer(row), Collections.emptyNavigableSet())
                 .headSet(row, false)
@@ -71,8 +77,12 @@ public final class Retries {
             abandonedSends = new HashMap<>();
             for (int row = 0; row < records.size(); row++) {
                 long producer = partition.index().sendAttributes().producer(row);
-                if (producer != Event.UNKNOWN_PRODUCER && !records.acked(row) && records.completed(row) != Records.NONE) {
-                    abandonedSends.computeIfAbsent(producer, none -> new TreeSet<>()).add(row);
+                if (producer != Event.UNKNOWN_PRODUCER
+                        && !records.acked(row)
+                        && records.completed(row) != Records.NONE) {
+                    abandonedSends
+                            .computeIfAbsent(producer, none -> new TreeSet<>())
+                            .add(row);
                 }
             }
         }

@@ -19,7 +19,6 @@ import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
  */
 final class StableOffsets {
 
-
     private final PartitionEvidence partition;
     private final Records records;
     private final Transactions transactions;
@@ -74,14 +73,16 @@ final class StableOffsets {
         IntList rowsAtEnd = records.rowsAt(endOffset);
         if (rowByOffset.containsKey(endOffset)) {
             int row = rowByOffset.get(endOffset);
-            boolean first = firstOffsets.get(records.operation(row)) == endOffset && records.invoked(row) <= sentByEvent;
+            boolean first =
+                    firstOffsets.get(records.operation(row)) == endOffset && records.invoked(row) <= sentByEvent;
             return first ? clause(row) : Ruling.FORBIDDEN;
         }
         if (rowsAtEnd.intStream().anyMatch(row -> partition.committedEvent(row) != EventIndex.NEVER)) {
             return Ruling.FORBIDDEN;
         }
         if (!partition.history().expectations().complete()) {
-            return Ruling.permitted("isolation=read_committed: a transaction omitted from the slice may have held back the end offset");
+            return Ruling.permitted(
+                    "isolation=read_committed: a transaction omitted from the slice may have held back the end offset");
         }
         int sent = sentBy(sentByEvent);
         int candidate = sent == 0 ? Records.NONE : openLongest.getInt(sent - 1);
@@ -90,7 +91,11 @@ final class StableOffsets {
 
     /** Returns the invocation index of the last record below an offset. A transaction that ended earlier wrote nothing after it. */
     private long sentBefore(long endOffset) {
-        return records.rowsBelow(endOffset).intStream().mapToLong(records::invoked).min().orElse(EventIndex.NONE);
+        return records.rowsBelow(endOffset)
+                .intStream()
+                .mapToLong(records::invoked)
+                .min()
+                .orElse(EventIndex.NONE);
     }
 
     /** Returns the number of records with unknown offsets that were sent by the given event. */
@@ -109,7 +114,7 @@ final class StableOffsets {
     }
 
     private Ruling clause(int row) {
-        return Ruling.permitted("isolation=read_committed: the transaction of value " + partition.value(row) + " of process "
-                + records.process(row) + " may have held back the end offset");
+        return Ruling.permitted("isolation=read_committed: the transaction of value " + partition.value(row)
+                + " of process " + records.process(row) + " may have held back the end offset");
     }
 }

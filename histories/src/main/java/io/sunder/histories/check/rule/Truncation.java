@@ -19,7 +19,14 @@ import io.sunder.histories.history.Event;
  * @param reversible whether a later election may have restored the data, so that its survival proves nothing
  */
 record Truncation(
-        Election election, long latestEvent, long servedUntilEvent, long fromOffset, Ruling uncommitted, Ruling committed, long inSyncUntilEvent, boolean reversible) {
+        Election election,
+        long latestEvent,
+        long servedUntilEvent,
+        long fromOffset,
+        Ruling uncommitted,
+        Ruling committed,
+        long inSyncUntilEvent,
+        boolean reversible) {
     /**
      * Returns whether the truncation can have removed data.
      *

@@ -32,7 +32,9 @@ final class Truncations {
     /** Returns one truncation for each election, in order. */
     List<Truncation> all() {
         if (all == null) {
-            all = IntStream.range(0, timeline.elections().size()).mapToObj(this::derive).toList();
+            all = IntStream.range(0, timeline.elections().size())
+                    .mapToObj(this::derive)
+                    .toList();
         }
         return all;
     }
@@ -62,7 +64,8 @@ final class Truncations {
         int count = timeline.elections().size();
         // An unobserved election stands for any number of elections, and one of them can reverse another.
         boolean repeats = !election.wasObserved() && partition.contract().replicationFactor() > 1;
-        boolean reversible = IntStream.range(repeats ? position : position + 1, count).anyMatch(later -> mayRestore(later, position));
+        boolean reversible = IntStream.range(repeats ? position : position + 1, count)
+                .anyMatch(later -> mayRestore(later, position));
         boolean restores = IntStream.range(0, position).anyMatch(earlier -> mayRestore(position, earlier));
         long fromOffset = reversible || restores ? 0 : prefix.survivingEndOffset(election.earliestEvent());
         if (!reversible && !restores && followedPreviousLeader(position)) {
@@ -71,7 +74,10 @@ final class Truncations {
         return new Truncation(
                 election,
                 deposed.steppedDownBy(election),
-                timeline.elections().subList(0, position + 1).stream().mapToLong(deposed::steppedDownBy).max().orElseThrow(),
+                timeline.elections().subList(0, position + 1).stream()
+                        .mapToLong(deposed::steppedDownBy)
+                        .max()
+                        .orElseThrow(),
                 fromOffset,
                 uncommitted(election),
                 loss(position).map(Loss::ruling).orElse(Ruling.FORBIDDEN),
@@ -84,7 +90,8 @@ final class Truncations {
         Election election = timeline.elections().get(position);
         Election earlier = timeline.elections().get(earlierPosition);
         boolean discards = isLossy(earlierPosition) || earlier.changesLeader();
-        boolean followed = election.to() == earlier.to() || deposed.fetchedBy(election.to(), earlier) < election.observedEvent();
+        boolean followed =
+                election.to() == earlier.to() || deposed.fetchedBy(election.to(), earlier) < election.observedEvent();
         return isLossy(position) && discards && (election.afterMissedEpochs() || !followed);
     }
 
@@ -92,7 +99,9 @@ final class Truncations {
     private boolean followedPreviousLeader(int position) {
         Election election = timeline.elections().get(position);
         return !election.afterMissedEpochs()
-                && (position == 0 || deposed.fetchedBy(election.to(), timeline.elections().get(position - 1)) < election.earliestEvent());
+                && (position == 0
+                        || deposed.fetchedBy(election.to(), timeline.elections().get(position - 1))
+                                < election.earliestEvent());
     }
 
     /** Returns the end of the records of earlier epochs in the final read, or 0 if it records no epochs. */
@@ -110,7 +119,10 @@ final class Truncations {
                 .mapToLong(PartitionIndex.EpochStart::offset)
                 .min()
                 .orElse(partition.finalRead().orElseThrow().reached());
-        return partition.records().rowsBelow(nextOffset).intStream()
+        return partition
+                .records()
+                .rowsBelow(nextOffset)
+                .intStream()
                 .filter(partition::survived)
                 .mapToLong(row -> partition.records().offset(row) + 1)
                 .findAny()
@@ -120,15 +132,18 @@ final class Truncations {
     /** With acks=1, a record is safe only while its leader stays leader and keeps its disk ({@code ProducerConfig}). */
     private Ruling uncommitted(Election election) {
         if (!election.wasObserved()) {
-            boolean possible = partition.contract().replicationFactor() > 1 || lossy.of(election).isPresent();
+            boolean possible = partition.contract().replicationFactor() > 1
+                    || lossy.of(election).isPresent();
             return possible
-                    ? Ruling.undecided("acks=1: an election would explain it, and the history does not record who led " + timeline.name())
+                    ? Ruling.undecided("acks=1: an election would explain it, and the history does not record who led "
+                            + timeline.name())
                     : Ruling.FORBIDDEN;
         }
         return election.changesLeader()
                 ? Ruling.permitted("acks=1: " + election.describe())
                 : lossy.lostData(election.to(), election)
-                        .map(fault -> Ruling.permitted("acks=1: fault " + fault.describe() + " destroyed data on the leader's disk"))
+                        .map(fault -> Ruling.permitted(
+                                "acks=1: fault " + fault.describe() + " destroyed data on the leader's disk"))
                         .orElse(Ruling.FORBIDDEN);
     }
 }

@@ -10,12 +10,14 @@ public final class Visibility {
     /** Rules on the read of a record whose transaction aborted. */
     public static Ruling abortedRead(Contract contract) {
         return Ruling.permittedIf(
-                contract.isolation() == Isolation.READ_UNCOMMITTED, "isolation=read_uncommitted: aborted records are visible");
+                contract.isolation() == Isolation.READ_UNCOMMITTED,
+                "isolation=read_uncommitted: aborted records are visible");
     }
 
     /** Rules on the read of a record before its transaction requested the commit. */
     public static Ruling precommittedRead(Contract contract) {
         return Ruling.permittedIf(
-                contract.isolation() == Isolation.READ_UNCOMMITTED, "isolation=read_uncommitted: records of open transactions are visible");
+                contract.isolation() == Isolation.READ_UNCOMMITTED,
+                "isolation=read_uncommitted: records of open transactions are visible");
     }
 }

@@ -94,11 +94,14 @@ public final class ClusterTimeline {
                         integer(entry.path("epoch")),
                         integers(entry.path("isr")),
                         integers(entry.path("elr"))),
-                Optional.of(LegacyNames.HISTORY.field(entry, "reported-by")).filter(JsonNode::isArray).map(ClusterTimeline::integers),
+                Optional.of(LegacyNames.HISTORY.field(entry, "reported-by"))
+                        .filter(JsonNode::isArray)
+                        .map(ClusterTimeline::integers),
                 entry.path("topic-id").asString(""),
                 event.index(),
                 event.time(),
-                Math.min(event.index(), entry.path("as-of").asLong(defaultAsOf)), entry.path("gap").asBoolean(false));
+                Math.min(event.index(), entry.path("as-of").asLong(defaultAsOf)),
+                entry.path("gap").asBoolean(false));
     }
 
     private static int integer(JsonNode node) {
@@ -106,7 +109,12 @@ public final class ClusterTimeline {
     }
 
     private static List<Integer> integers(JsonNode node) {
-        return node.isArray() ? node.valueStream().map(ClusterTimeline::integer).filter(id -> id >= 0).toList() : List.of();
+        return node.isArray()
+                ? node.valueStream()
+                        .map(ClusterTimeline::integer)
+                        .filter(id -> id >= 0)
+                        .toList()
+                : List.of();
     }
 
     public Precision precision() {
@@ -151,13 +159,16 @@ public final class ClusterTimeline {
 
     /** Returns the observed partitions of a topic, sorted by name. */
     public List<String> partitionsOf(String topic) {
-        return observed.keySet().stream().filter(name -> name.startsWith(topic + "-")).toList();
+        return observed.keySet().stream()
+                .filter(name -> name.startsWith(topic + "-"))
+                .toList();
     }
 
     /** Returns the partitions that were deleted or have a forked epoch. They must be checked even if no client used them. */
     public List<String> anomalousPartitions() {
         return observed.entrySet().stream()
-                .filter(entry -> !entry.getValue().forks().isEmpty() || entry.getValue().deletedEvent().isPresent())
+                .filter(entry -> !entry.getValue().forks().isEmpty()
+                        || entry.getValue().deletedEvent().isPresent())
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -32,7 +32,8 @@ public record Election(
     static Election unobserved(long earliestEvent) {
         int unknown = PartitionState.NO_LEADER;
         PartitionState after = new PartitionState(unknown, -1, List.of(), List.of());
-        return new Election(unknown, unknown, earliestEvent, EventIndex.NEVER, 0, List.of(), List.of(), after, false, true);
+        return new Election(
+                unknown, unknown, earliestEvent, EventIndex.NEVER, 0, List.of(), List.of(), after, false, true);
     }
 
     public boolean wasObserved() {
@@ -55,9 +56,13 @@ public record Election(
     public String describe() {
         String leaders = "leader " + from + " changed to " + to;
         if (from == to) {
-            leaders = afterMissedEpochs ? "leader " + to + " was elected again after unobserved epochs" : "leader " + to + " was elected again";
+            leaders = afterMissedEpochs
+                    ? "leader " + to + " was elected again after unobserved epochs"
+                    : "leader " + to + " was elected again";
         }
-        String outside = isrBefore.contains(to) ? " (outside the eligible leader replicas " + elrBefore + ")" : " (outside the ISR " + isrBefore + ")";
+        String outside = isrBefore.contains(to)
+                ? " (outside the eligible leader replicas " + elrBefore + ")"
+                : " (outside the ISR " + isrBefore + ")";
         return leaders + (unclean() ? outside : "") + " at " + EventTimes.seconds(observedNanos);
     }
 }

@@ -38,7 +38,9 @@ final class Elections {
         for (int i = 0; i < phases.size(); i++) {
             Phase phase = phases.get(i);
             if (phase.state().hasLeader()) {
-                boolean sameTopic = led >= 0 && observed.generation(phases.get(led).observedEvent()) == observed.generation(phase.observedEvent());
+                boolean sameTopic = led >= 0
+                        && observed.generation(phases.get(led).observedEvent())
+                                == observed.generation(phase.observedEvent());
                 if (sameTopic) {
                     election(phases.subList(led, i + 1), isr).ifPresent(elections::add);
                 }
@@ -53,7 +55,8 @@ final class Elections {
     private static Optional<Election> election(List<Phase> phases, List<Integer> isrBefore) {
         int from = phases.get(0).state().leader();
         Phase after = phases.get(phases.size() - 1);
-        Optional<Phase> afterMissed = phases.stream().skip(1).filter(Phase::afterMissedEpochs).findFirst();
+        Optional<Phase> afterMissed =
+                phases.stream().skip(1).filter(Phase::afterMissedEpochs).findFirst();
         boolean offline = phases.size() > 2;
         if (from == after.state().leader() && !offline && afterMissed.isEmpty()) {
             return Optional.empty();
@@ -75,15 +78,24 @@ final class Elections {
     private static Optional<Election> leaderRestart(RecordedFault fault, List<Phase> phases, List<Election> elections) {
         long endEvent = fault.endEventOrNever();
         boolean elected = elections.stream()
-                .anyMatch(election -> election.observedEvent() > fault.beginIndex() && election.earliestEvent() <= endEvent);
+                .anyMatch(election ->
+                        election.observedEvent() > fault.beginIndex() && election.earliestEvent() <= endEvent);
         return phases.stream()
                 .filter(phase -> !elected && fault.endIndex().isPresent() && phase.observedEvent() < endEvent)
                 .reduce((earlier, later) -> later)
                 .map(Phase::state)
                 .filter(state -> fault.effects().on(state.leader(), Effect.DATA_LOSS, Effect.CORRUPTION))
                 .map(state -> new Election(
-                        state.leader(), state.leader(), fault.beginIndex(), endEvent, fault.endTime().orElseThrow(),
-                        state.isr(), state.elr(), state, false, false));
+                        state.leader(),
+                        state.leader(),
+                        fault.beginIndex(),
+                        endEvent,
+                        fault.endTime().orElseThrow(),
+                        state.isr(),
+                        state.elr(),
+                        state,
+                        false,
+                        false));
     }
 
     private static boolean canDepose(FaultEffects effects, int leader, String partition) {

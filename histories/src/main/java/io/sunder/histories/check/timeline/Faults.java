@@ -58,8 +58,8 @@ public final class Faults {
             OptionalLong witnessTime,
             FaultEffects effects,
             Optional<String> problem,
-OptionalLong witnessEvent,
-OptionalLong healInvokedEvent) {
+            OptionalLong witnessEvent,
+            OptionalLong healInvokedEvent) {
         public RecordedFault {
             targets = List.copyOf(targets);
         }
@@ -80,7 +80,11 @@ OptionalLong healInvokedEvent) {
                     endTime,
                     optional,
                     Optional.of(proof),
-                    witnessTime.isPresent() ? witnessTime : OptionalLong.of(event.time()), effects, problem, witnessEvent.isPresent() ? witnessEvent : OptionalLong.of(event.index()), healInvokedEvent);
+                    witnessTime.isPresent() ? witnessTime : OptionalLong.of(event.time()),
+                    effects,
+                    problem,
+                    witnessEvent.isPresent() ? witnessEvent : OptionalLong.of(event.index()),
+                    healInvokedEvent);
         }
 
         /** Returns the index of the end event, or {@link EventIndex#NEVER} if the fault was not healed. */
@@ -119,7 +123,6 @@ OptionalLong healInvokedEvent) {
     private static final String NEVER_READY = "never-ready";
     /** The {@code f} of the event that reports a pause of the harness. */
     private static final String HARNESS = "harness";
-
 
     private final List<RecordedFault> ended = new ArrayList<>();
     private final Map<String, RecordedFault> active = new LinkedHashMap<>();
@@ -211,7 +214,9 @@ OptionalLong healInvokedEvent) {
                 optionalText(value.path("witness")),
                 OptionalLong.empty(),
                 FaultEffects.of(event.f(), strings(value.path("targets")), LegacyNames.HISTORY.field(value, "effects")),
-                optionalText(value.path("error")), OptionalLong.empty(), OptionalLong.empty());
+                optionalText(value.path("error")),
+                OptionalLong.empty(),
+                OptionalLong.empty());
         active.put(id, started);
     }
 
@@ -238,10 +243,12 @@ OptionalLong healInvokedEvent) {
                 optionalText(value.path("witness")).or(started::witness),
                 started.witnessTime(),
                 started.effects(),
-                joinErrors(started.problem(), error), started.witnessEvent(), value.path("heal-invoked").asLongOpt()));
+                joinErrors(started.problem(), error),
+                started.witnessEvent(),
+                value.path("heal-invoked").asLongOpt()));
         if (disruptsClients(started)) {
-lastDisruptionEvent = event.index();
-}
+            lastDisruptionEvent = event.index();
+        }
     }
 
     /** Returns whether a fault could not be healed because the cluster failed an administrative request. */

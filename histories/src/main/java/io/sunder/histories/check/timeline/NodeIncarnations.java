@@ -62,7 +62,9 @@ public final class NodeIncarnations {
     private static String details(JsonNode exit, ExitCause cause) {
         return (exit.has("status") ? " with status " + exit.path("status") : "")
                 + (cause == ExitCause.SELF ? "" : ": " + cause.description())
-                + (exit.has("exception") ? "; its log: " + exit.path("exception").asString("") : "");
+                + (exit.has("exception")
+                        ? "; its log: " + exit.path("exception").asString("")
+                        : "");
     }
 
     /** Returns the exits of all nodes in event order. */
@@ -82,6 +84,7 @@ public final class NodeIncarnations {
 
     /** Returns a node's incarnations in order. */
     public List<Incarnation> of(int node) {
-        return List.copyOf(byNode.getOrDefault(node, Collections.emptyNavigableMap()).values());
+        return List.copyOf(
+                byNode.getOrDefault(node, Collections.emptyNavigableMap()).values());
     }
 }

@@ -48,7 +48,8 @@ public final class NodeTimeline {
         List<Integer> nodes = fault.effects().nodes(effect);
         boolean exact = precision == Precision.EXACT;
         // A node serves requests while it shuts down, and several nodes may be shut down one after another.
-        long certainFrom = fault.witnessEvent().orElse(exact && cause != Cause.SHUTDOWN ? fault.beginIndex() : EventIndex.NEVER);
+        long certainFrom =
+                fault.witnessEvent().orElse(exact && cause != Cause.SHUTDOWN ? fault.beginIndex() : EventIndex.NEVER);
         if (cause == Cause.SHUTDOWN && (nodes.size() > 1 || !exact)) {
             certainFrom = EventIndex.NEVER;
         }
@@ -56,16 +57,28 @@ public final class NodeTimeline {
         for (int node : nodes) {
             // The exits of a node with recorded incarnations are known, and a restart also ends its pause.
             List<Incarnation> recorded = incarnations.of(node);
-            long restarted = recorded.stream().mapToLong(Incarnation::startedEvent).filter(event -> event > fault.beginIndex()).min().orElse(EventIndex.NEVER);
+            long restarted = recorded.stream()
+                    .mapToLong(Incarnation::startedEvent)
+                    .filter(event -> event > fault.beginIndex())
+                    .min()
+                    .orElse(EventIndex.NEVER);
             boolean certain = cause == Cause.PAUSE ? nodes.size() == 1 || exact : recorded.isEmpty();
-            add(node, new Outage(cause, fault.beginIndex(), certain ? certainFrom : EventIndex.NEVER, Math.min(certainUntil, restarted), fault.endEventOrNever()));
+            add(
+                    node,
+                    new Outage(
+                            cause,
+                            fault.beginIndex(),
+                            certain ? certainFrom : EventIndex.NEVER,
+                            Math.min(certainUntil, restarted),
+                            fault.endEventOrNever()));
         }
     }
 
     private void addExits(int node, List<Incarnation> incarnations) {
         for (int i = 0; i < incarnations.size(); i++) {
             long exited = incarnations.get(i).exitedEvent();
-            long restarted = i + 1 < incarnations.size() ? incarnations.get(i + 1).startedEvent() : EventIndex.NEVER;
+            long restarted =
+                    i + 1 < incarnations.size() ? incarnations.get(i + 1).startedEvent() : EventIndex.NEVER;
             if (Math.min(exited, restarted) != EventIndex.NEVER) {
                 add(node, new Outage(Cause.EXIT, Math.min(exited, restarted), exited, restarted, restarted));
             }
@@ -82,7 +95,9 @@ public final class NodeTimeline {
 
     /** Returns the faults that took effect and have any of the effects on a node, in order of injection. */
     public List<RecordedFault> faultsOn(int node, Effect... effects) {
-        return faults.stream().filter(fault -> fault.effects().on(node, effects)).toList();
+        return faults.stream()
+                .filter(fault -> fault.effects().on(node, effects))
+                .toList();
     }
 
     /** Returns the faults that took effect, in order of injection. */
@@ -93,12 +108,14 @@ public final class NodeTimeline {
     /** Returns whether the node's process may have been replaced between two events. A pause does not replace it. */
     public boolean mayHaveRestarted(int node, long fromEvent, long toEvent) {
         return outages(node)
-                .anyMatch(outage -> outage.cause != Cause.PAUSE && outage.beginEvent < toEvent && outage.endEvent > fromEvent);
+                .anyMatch(outage ->
+                        outage.cause != Cause.PAUSE && outage.beginEvent < toEvent && outage.endEvent > fromEvent);
     }
 
     /** Returns whether the node was certainly dead or paused from one event through another. */
     public boolean wasStopped(int node, long fromEvent, long toEvent) {
-        return outages(node).anyMatch(outage -> outage.certainFromEvent < fromEvent && toEvent < outage.certainUntilEvent);
+        return outages(node)
+                .anyMatch(outage -> outage.certainFromEvent < fromEvent && toEvent < outage.certainUntilEvent);
     }
 
     /**

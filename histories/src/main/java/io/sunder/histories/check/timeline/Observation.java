@@ -14,14 +14,23 @@ import java.util.Optional;
  * @param afterGap whether the source may have had other states since its previous report
  */
 record Observation(
-        PartitionState state, Optional<List<Integer>> reporters, String topicId, long event, long timeNanos, long asOfEvent, boolean afterGap) {
+        PartitionState state,
+        Optional<List<Integer>> reporters,
+        String topicId,
+        long event,
+        long timeNanos,
+        long asOfEvent,
+        boolean afterGap) {
     /** Returns the brokers that had the state. A report that names none describes the cluster as its leader knows it. */
     List<Integer> knownTo() {
         return reporters.orElse(List.of(state.leader()));
     }
 
     boolean isRepeatedBy(Observation next) {
-        return !next.afterGap && state.equals(next.state) && reporters.equals(next.reporters) && topicId.equals(next.topicId);
+        return !next.afterGap
+                && state.equals(next.state)
+                && reporters.equals(next.reporters)
+                && topicId.equals(next.topicId);
     }
 
     Observation confirmedAsOf(long laterEvent) {

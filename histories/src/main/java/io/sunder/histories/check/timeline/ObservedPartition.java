@@ -48,7 +48,8 @@ final class ObservedPartition {
         if (state.epoch() >= 0 && first.state().leader() != state.leader()) {
             forksByEpoch.putIfAbsent(
                     state.epoch(),
-                    new EpochFork(state.epoch(), first.state().leader(), first.event(), state.leader(), observation.event()));
+                    new EpochFork(
+                            state.epoch(), first.state().leader(), first.event(), state.leader(), observation.event()));
         }
     }
 
@@ -71,7 +72,10 @@ final class ObservedPartition {
 
     /** Returns how often the topic had been recreated at an event. */
     int generation(long event) {
-        return (int) recreatedEvents.longStream().filter(recreated -> recreated <= event).count();
+        return (int) recreatedEvents
+                .longStream()
+                .filter(recreated -> recreated <= event)
+                .count();
     }
 
     List<EpochFork> forks() {

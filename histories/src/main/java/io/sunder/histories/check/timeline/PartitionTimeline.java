@@ -22,7 +22,12 @@ public final class PartitionTimeline {
     private final List<Phase> phases;
     private final List<Election> elections;
 
-    PartitionTimeline(String name, ObservedPartition observed, List<ReplicaReport> reports, NodeTimeline nodes, Precision precision) {
+    PartitionTimeline(
+            String name,
+            ObservedPartition observed,
+            List<ReplicaReport> reports,
+            NodeTimeline nodes,
+            Precision precision) {
         this.name = name;
         this.observed = observed;
         this.reports = reports;
@@ -53,7 +58,9 @@ public final class PartitionTimeline {
 
     /** Returns the observed elections after which another replica may have led. */
     public List<Election> leaderChanges() {
-        return elections.stream().filter(election -> election.wasObserved() && election.changesLeader()).toList();
+        return elections.stream()
+                .filter(election -> election.wasObserved() && election.changesLeader())
+                .toList();
     }
 
     /** Returns the nodes that were ever observed as leader or in the ISR. */
@@ -68,7 +75,8 @@ public final class PartitionTimeline {
 
     /** Returns whether the phases come from the controller, so that none is missing. */
     public boolean isComplete() {
-        return !observed.fromController().isEmpty() && observed.fromController().stream().noneMatch(Observation::afterGap);
+        return !observed.fromController().isEmpty()
+                && observed.fromController().stream().noneMatch(Observation::afterGap);
     }
 
     /** Returns whether a report of a state proves that the state was current at that event. */
@@ -98,7 +106,8 @@ public final class PartitionTimeline {
         return nodes.diskFault(node, fromEvent, toEvent).isPresent()
                 || mayHaveBeenRecreated(fromEvent, toEvent)
                 || nodes.faults().stream()
-                        .anyMatch(fault -> fault.effects().on(name, Effect.REASSIGNMENT) && fault.overlaps(fromEvent, toEvent));
+                        .anyMatch(fault ->
+                                fault.effects().on(name, Effect.REASSIGNMENT) && fault.overlaps(fromEvent, toEvent));
     }
 
     /** Returns whether a node was certainly in the ISR from one event through another. */
@@ -126,14 +135,17 @@ public final class PartitionTimeline {
      * only the states that the controller committed for its epoch, but it may do so until it has entered a later epoch.
      */
     public boolean allLeadersHadIsrBelow(int size, long fromEvent, long toEvent) {
-        if (!isComplete() || phases.get(0).observedEvent() > fromEvent || phases.get(phases.size() - 1).confirmedEvent() <= toEvent) {
+        if (!isComplete()
+                || phases.get(0).observedEvent() > fromEvent
+                || phases.get(phases.size() - 1).confirmedEvent() <= toEvent) {
             return false;
         }
         for (int i = phases.size() - 1; i >= 0; i--) {
             Phase phase = phases.get(i);
             PartitionState state = phase.state();
             boolean large = state.hasLeader() && state.isr().size() >= size;
-            if (phase.earliestEvent() <= toEvent && (phase.afterMissedEpochs() || (large && !leftEpochBefore(phase, fromEvent)))) {
+            if (phase.earliestEvent() <= toEvent
+                    && (phase.afterMissedEpochs() || (large && !leftEpochBefore(phase, fromEvent)))) {
                 return false;
             }
         }
@@ -141,27 +153,35 @@ public final class PartitionTimeline {
     }
 
     private boolean leftEpochBefore(Phase phase, long event) {
-        return epochs.enteredBy(phase.state().leader(), observed.generation(phase.observedEvent()), phase.state().epoch() + 1) < event;
+        return epochs.enteredBy(
+                        phase.state().leader(),
+                        observed.generation(phase.observedEvent()),
+                        phase.state().epoch() + 1)
+                < event;
     }
 
     /** The last state of an exact history holds until the next fault that can change it. */
     private boolean isUndisturbedSinceLastReport(long event) {
         return precision == Precision.EXACT
                 && nodes.faults().stream()
-                        .noneMatch(fault -> canChangeIsr(fault.effects()) && fault.overlaps(observed.lastEvent(), event));
+                        .noneMatch(
+                                fault -> canChangeIsr(fault.effects()) && fault.overlaps(observed.lastEvent(), event));
     }
 
     /** Returns whether a fault affects this partition, one of its replicas, or a link between two of them. */
     private boolean canChangeIsr(FaultEffects effects) {
         return Stream.of(Effect.values()).anyMatch(effect -> effects.on(name, effect))
-                || replicas.stream().anyMatch(node -> effects.on(node, Effect.values())
-                        || replicas.stream().anyMatch(other -> effects.on(node + ">" + other, Effect.PARTITION)));
+                || replicas.stream()
+                        .anyMatch(node -> effects.on(node, Effect.values())
+                                || replicas.stream()
+                                        .anyMatch(other -> effects.on(node + ">" + other, Effect.PARTITION)));
     }
 
     /** Returns whether a leader may have committed records without a node, between an election and an event. */
     public boolean mayHaveLeftIsr(int node, Election election, long untilEvent) {
         // A replica can leave and rejoin between two reports of the brokers, or after the last one of the controller.
-        if (precision == Precision.LAGGING && !(isComplete() && untilEvent < phases.get(phases.size() - 1).confirmedEvent())) {
+        if (precision == Precision.LAGGING
+                && !(isComplete() && untilEvent < phases.get(phases.size() - 1).confirmedEvent())) {
             return true;
         }
         return since(election)
@@ -198,7 +218,10 @@ public final class PartitionTimeline {
         for (int i = 1; i < phases.size(); i++) {
             Phase phase = phases.get(i);
             boolean follows = phase.state().hasLeader() && phase.state().leader() != node;
-            if (phase.observedEvent() > event && follows && phase.hasInIsr(node) && !phases.get(i - 1).hasInIsr(node)) {
+            if (phase.observedEvent() > event
+                    && follows
+                    && phase.hasInIsr(node)
+                    && !phases.get(i - 1).hasInIsr(node)) {
                 return phase.observedEvent();
             }
         }
@@ -207,6 +230,9 @@ public final class PartitionTimeline {
 
     /** Returns the first event at which a node reported the epoch of an election or a later one, or {@link EventIndex#NEVER}. */
     public long reportedBy(int node, Election election) {
-        return epochs.enteredBy(node, observed.generation(election.observedEvent()), election.after().epoch());
+        return epochs.enteredBy(
+                node,
+                observed.generation(election.observedEvent()),
+                election.after().epoch());
     }
 }

@@ -24,6 +24,13 @@ public record Phase(
     }
 
     Phase confirmed(long reportEvent, long untilEvent) {
-        return new Phase(state, earliestEvent, observedEvent, observedNanos, Math.min(currentEvent, reportEvent), Math.max(confirmedEvent, untilEvent), afterMissedEpochs);
+        return new Phase(
+                state,
+                earliestEvent,
+                observedEvent,
+                observedNanos,
+                Math.min(currentEvent, reportEvent),
+                Math.max(confirmedEvent, untilEvent),
+                afterMissedEpochs);
     }
 }

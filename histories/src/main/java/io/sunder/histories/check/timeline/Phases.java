@@ -25,11 +25,15 @@ final class Phases {
         this.replicas = replicas;
     }
 
-    static List<Phase> of(ObservedPartition observed, ReplicaEpochs epochs, Set<Integer> replicas, Precision precision) {
+    static List<Phase> of(
+            ObservedPartition observed, ReplicaEpochs epochs, Set<Integer> replicas, Precision precision) {
         Phases builder = new Phases(observed, epochs, replicas);
         List<Observation> controller = observed.fromController();
-        int firstEpoch = controller.isEmpty() ? Integer.MAX_VALUE : controller.get(0).state().epoch();
-        int lastEpoch = controller.stream().mapToInt(one -> one.state().epoch()).max().orElse(Integer.MAX_VALUE);
+        int firstEpoch = controller.isEmpty()
+                ? Integer.MAX_VALUE
+                : controller.get(0).state().epoch();
+        int lastEpoch =
+                controller.stream().mapToInt(one -> one.state().epoch()).max().orElse(Integer.MAX_VALUE);
         observed.fromBrokers().stream()
                 .filter(one -> one.state().epoch() < firstEpoch)
                 .forEach(one -> builder.add(one, isCurrent(one, precision)));
@@ -41,7 +45,8 @@ final class Phases {
     }
 
     private static boolean isCurrent(Observation fromBrokers, Precision precision) {
-        return precision == Precision.EXACT && fromBrokers.knownTo().contains(fromBrokers.state().leader());
+        return precision == Precision.EXACT
+                && fromBrokers.knownTo().contains(fromBrokers.state().leader());
     }
 
     private void add(Observation observation, boolean current) {
@@ -51,21 +56,43 @@ final class Phases {
         int previousGeneration = generation;
         generation = observed.generation(observation.event());
         if (phases.isEmpty()) {
-            phases.add(new Phase(state, EventIndex.NONE, observation.event(), observation.timeNanos(), currentEvent, confirmedEvent, false));
+            phases.add(new Phase(
+                    state,
+                    EventIndex.NONE,
+                    observation.event(),
+                    observation.timeNanos(),
+                    currentEvent,
+                    confirmedEvent,
+                    false));
             return;
         }
         Phase last = phases.get(phases.size() - 1);
         boolean sameTopic = generation == previousGeneration;
         if (sameTopic && !observation.afterGap() && state.equals(last.state())) {
             phases.set(phases.size() - 1, last.confirmed(currentEvent, confirmedEvent));
-        } else if (!sameTopic || state.epoch() < 0 || state.epoch() >= last.state().epoch()) {
-            boolean missed = sameTopic && last.state().epoch() >= 0 && state.epoch() > last.state().epoch() + 1;
-            // Only the new leader bounds its epoch: its predecessor may have been deposed, or even elected, without knowing.
-            boolean newEpoch = sameTopic && last.state().epoch() >= 0 && state.epoch() > last.state().epoch();
+        } else if (!sameTopic
+                || state.epoch() < 0
+                || state.epoch() >= last.state().epoch()) {
+            boolean missed = sameTopic
+                    && last.state().epoch() >= 0
+                    && state.epoch() > last.state().epoch() + 1;
+            // Only the new leader bounds its epoch: its predecessor may have been deposed, or even elected, without
+            // knowing.
+            boolean newEpoch = sameTopic
+                    && last.state().epoch() >= 0
+                    && state.epoch() > last.state().epoch();
             long earliestEvent = newEpoch
-                    ? Math.min(observation.event(), epochStart(state, last.state().epoch() + 1, missed))
+                    ? Math.min(
+                            observation.event(), epochStart(state, last.state().epoch() + 1, missed))
                     : Math.max(last.earliestEvent(), last.confirmedEvent());
-            phases.add(new Phase(state, earliestEvent, observation.event(), observation.timeNanos(), currentEvent, confirmedEvent, missed));
+            phases.add(new Phase(
+                    state,
+                    earliestEvent,
+                    observation.event(),
+                    observation.timeNanos(),
+                    currentEvent,
+                    confirmedEvent,
+                    missed));
         }
     }
 

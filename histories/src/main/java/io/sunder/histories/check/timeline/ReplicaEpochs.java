@@ -73,7 +73,8 @@ final class ReplicaEpochs {
     /** Returns an event index before which a broker had not entered the epoch, or {@link EventIndex#NONE}. */
     long notEnteredBefore(int node, int generation, int epoch) {
         return Stream.of(node, ALL_BROKERS)
-                .flatMap(source -> find(stillIn, new Key(source, generation)).subMap(0, Math.max(0, epoch)).values().stream())
+                .flatMap(source ->
+                        find(stillIn, new Key(source, generation)).subMap(0, Math.max(0, epoch)).values().stream())
                 .reduce(EventIndex.NONE, Math::max);
     }
 

@@ -48,11 +48,11 @@ public final class ReplicaTimeline {
             long logEnd,
             long highWatermark,
             long truncatedTo,
-long asOfEvent) {
+            long asOfEvent) {
         /** Returns whether the observer polled this log end offset, after all events below {@code asOfEvent}. */
-public boolean isPolled() {
-return role.isEmpty() && truncatedTo == ABSENT && logEnd != ABSENT;
-}
+        public boolean isPolled() {
+            return role.isEmpty() && truncatedTo == ABSENT && logEnd != ABSENT;
+        }
 
         public boolean leads() {
             return role.equals("leader");
@@ -90,7 +90,8 @@ return role.isEmpty() && truncatedTo == ABSENT && logEnd != ABSENT;
                                 longField(entry, "epoch"),
                                 longField(entry, "leo"),
                                 longField(entry, "hw"),
-                                longField(entry, "truncated-to"), Math.min(event.index(), entry.path("as-of").asLong(defaultAsOf))));
+                                longField(entry, "truncated-to"),
+                                Math.min(event.index(), entry.path("as-of").asLong(defaultAsOf))));
             }
         }
     }
@@ -100,8 +101,8 @@ return role.isEmpty() && truncatedTo == ABSENT && logEnd != ABSENT;
     }
 
     List<ReplicaReport> inEventOrder(String partition) {
-return Collections.unmodifiableList(reports.getOrDefault(partition, List.of()));
-}
+        return Collections.unmodifiableList(reports.getOrDefault(partition, List.of()));
+    }
 
     /** Returns all observations of a partition, by time. */
     public List<ReplicaReport> of(String partition) {

@@ -17,7 +17,10 @@ class ElectionsTest {
     Path directory;
 
     private List<Election> changes(String history) {
-        return HistoryIndex.of(HistoryText.write(directory, history)).cluster().partition("a").leaderChanges();
+        return HistoryIndex.of(HistoryText.write(directory, history))
+                .cluster()
+                .partition("a")
+                .leaderChanges();
     }
 
     @Test
@@ -89,6 +92,8 @@ class ElectionsTest {
                 {"index":0,"time":0,"process":"observer","type":"info","f":"cluster","value":{"reported-by":1,"partitions":{"a":{"leader":1,"epoch":3,"isr":[1,2]}}}}
                 {"index":1,"time":0,"process":"observer","type":"info","f":"cluster","value":{"reported-by":2,"partitions":{"a":{"leader":2,"epoch":4,"isr":[2]}}}}
                 """);
-        assertEquals(1, HistoryIndex.of(file).cluster().partition("a").leaderChanges().size());
+        assertEquals(
+                1,
+                HistoryIndex.of(file).cluster().partition("a").leaderChanges().size());
     }
 }
