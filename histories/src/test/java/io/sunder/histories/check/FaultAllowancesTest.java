@@ -181,7 +181,7 @@ class FaultAllowancesTest extends HistoryCases {
                 historyCase("the replica's log is recreated", "valid", moved.formatted("a")),
                 historyCase(
                         "another partition was reassigned",
-                        "invalid high-watermark-regression/violation*1",
+                        "invalid high-watermark-regression/violation*1 incomplete-isr-member/violation*1",
                         moved.formatted("b")));
     }
 

@@ -252,6 +252,26 @@ class SimulationFindingsTest extends HistoryCases {
         assertEquals(Outcome.VALID, HistoryCheck.check(file).outcome());
     }
 
+    @Test
+    void aCleanElectionMayRestoreAnUncommittedTail() {
+        String history = """
+                header acks=1 min-insync-replicas=2 replication-factor=2
+                observer: a 1 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                observer: a 2 epoch=1 isr=2 elr=[1]
+                2: send a 11 @ 0
+                %s
+                observer: a 2 epoch=1 isr=2 elr=[1]
+                observer: a 1 epoch=2 isr=1 elr=[2]
+                observer: a 1 epoch=2 isr=1,2
+                3: end a=1
+                4: assign-beginning a
+                4: read a 0=10
+                """;
+        expectOutcome(Outcome.VALID, history.formatted(""));
+        expectOutcome(Outcome.INVALID, history.formatted("5: read a 0=11"));
+    }
+
     private void expectOutcome(Outcome expected, String history) {
         Verdict verdict = verdict(history);
         assertEquals(expected, verdict.outcome(), verdict::toPrettyJson);

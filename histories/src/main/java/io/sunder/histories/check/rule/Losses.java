@@ -11,6 +11,7 @@ import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Event;
 import java.util.Arrays;
+import java.util.stream.Stream;
 
 /**
  * Rules on data that has disappeared from a log, and on the consequences for readers. A truncation excuses only what lay
@@ -40,14 +41,13 @@ public final class Losses {
             return Ruling.permitted("acks=0: delivery is not guaranteed");
         }
         boolean committed = partition.committedEvent(row) != EventIndex.NEVER || records.inTransaction(row);
-        return Ruling.anyOf((committed ? truncations.lossy() : truncations.all())
-                        .stream()
-                                .filter(truncation ->
-                                        truncation.covers(offset(row), records.invoked(row), detectedEvent))
-                                .filter(truncation -> truncation.reversible() || !partition.survived(row))
-                                .map(truncation -> truncation.removalOf(committedEvent(
-                                        row, truncation.election().earliestEvent()))))
-                .or(() -> committed ? beforeRestoration(row, detectedEvent) : Ruling.FORBIDDEN);
+        return Ruling.anyOf((committed ? truncations.lossy() : truncations.all()).stream()
+                .filter(truncation -> truncation.covers(offset(row), records.invoked(row), detectedEvent))
+                .filter(truncation -> truncation.reversible() || !partition.survived(row))
+                .map(truncation -> truncation.removalOf(committedEvent(row, truncation.election().earliestEvent()))))
+                .or(() -> committed && !truncations.lossy().isEmpty()
+                        ? beforeRestoration(row, detectedEvent, truncations.all().stream().filter(Truncation::reversible))
+                        : Ruling.FORBIDDEN);
     }
 
     /**
@@ -59,21 +59,16 @@ public final class Losses {
         if (!partition.survived(survivor)) {
             return Ruling.FORBIDDEN;
         }
-        Ruling removal = ofRecord(survivor, detectedEvent);
+        Ruling removal = ofRecord(survivor, detectedEvent).or(() -> beforeRestoration(survivor, detectedEvent, truncations.escaped()));
         Ruling restoration = ofRecord(other, records.lastRead(survivor));
         return removal.isStricterThan(restoration) ? removal : restoration;
     }
 
-    /** Rules on the removal of a record that may have been committed only after a lossy election restored it. */
-    private Ruling beforeRestoration(int row, long detectedEvent) {
-        if (truncations.lossy().isEmpty()) {
-            return Ruling.FORBIDDEN;
-        }
-        return Ruling.anyOf(truncations.all().stream()
-                .filter(truncation ->
-                        truncation.reversible() && truncation.covers(offset(row), records.invoked(row), detectedEvent))
-                .filter(truncation -> !records.inTransaction(row)
-                        && partition.committedEvent(row) > Math.min(truncation.latestEvent(), detectedEvent))
+    /** Rules on the removal of a record that may have been committed only after a later election restored it. */
+    private Ruling beforeRestoration(int row, long detectedEvent, Stream<Truncation> reversed) {
+        return Ruling.anyOf(reversed
+                .filter(truncation -> truncation.covers(Event.UNKNOWN_OFFSET, records.invoked(row), detectedEvent))
+                .filter(truncation -> !records.inTransaction(row) && partition.committedEvent(row) > Math.min(truncation.latestEvent(), detectedEvent))
                 .filter(truncation -> records.firstSeen(row) < partition.committedEvent(row))
                 .map(Truncation::uncommitted));
     }

@@ -68,9 +68,15 @@ final class LossyElections {
 
     private long inSyncUntil(Election election) {
         return (election.afterMissedEpochs() ? timeline.replicas().stream() : Stream.of(election.to()))
-                .mapToLong(node -> timeline.inSyncUntil(node, election))
+                .mapToLong(node -> lostDataSinceJoining(node, election) ? EventIndex.NONE : timeline.inSyncUntil(node, election))
                 .min()
                 .orElse(EventIndex.NONE);
+    }
+
+    private boolean lostDataSinceJoining(int node, Election election) {
+        return nodes.faultsOn(node, Effect.DATA_LOSS, Effect.CORRUPTION).stream()
+                .anyMatch(fault -> fault.beginIndex() < election.observedEvent()
+                        && timeline.rejoinedAfter(node, fault.endEventOrNever()) > election.observedEvent());
     }
 
     /** An unclean leader starts with an ISR of its own. The observer may have missed that it had left the old ISR. */

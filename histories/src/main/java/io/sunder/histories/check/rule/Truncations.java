@@ -8,6 +8,7 @@ import io.sunder.histories.check.timeline.PartitionTimeline;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the truncations of a partition from its elections. Each is bounded and justified once, on first use. */
@@ -85,14 +86,25 @@ final class Truncations {
                 reversible);
     }
 
-    /** Returns whether the leader of a lossy election may still have had the log that an earlier election discarded. */
+    /** Returns the truncations that a later leader may have escaped, so that it kept the uncommitted tail of its log. */
+    Stream<Truncation> escaped() {
+        int count = all().size();
+        return IntStream.range(0, count)
+                .filter(position -> IntStream.range(position + 1, count).anyMatch(later -> mayEscape(later, position)))
+                .mapToObj(all()::get);
+    }
+
     private boolean mayRestore(int position, int earlierPosition) {
+        return isLossy(position) && mayEscape(position, earlierPosition);
+    }
+
+    /** Returns whether an elected leader may still have had the log that an earlier election discarded. */
+    private boolean mayEscape(int position, int earlierPosition) {
         Election election = timeline.elections().get(position);
         Election earlier = timeline.elections().get(earlierPosition);
         boolean discards = isLossy(earlierPosition) || earlier.changesLeader();
-        boolean followed =
-                election.to() == earlier.to() || deposed.fetchedBy(election.to(), earlier) < election.observedEvent();
-        return isLossy(position) && discards && (election.afterMissedEpochs() || !followed);
+        boolean followed = election.to() == earlier.to() || deposed.fetchedBy(election.to(), earlier) < election.observedEvent();
+        return discards && (election.afterMissedEpochs() || !followed);
     }
 
     /** Returns whether the new leader's log was a prefix of the previous leader's, and not a branch of an older one. */

@@ -204,7 +204,9 @@ public final class PartitionTimeline {
         for (int i = 0; i + 1 < phases.size() && phases.get(i).observedEvent() < election.observedEvent(); i++) {
             Phase phase = phases.get(i);
             if (phase.hasInIsr(node) || phase.state().elr().contains(node)) {
-                untilEvent = Math.max(phase.earliestEvent(), phase.confirmedEvent());
+                // The leader of a later phase may have acted first, if this one never learned of its election.
+                long ledEvent = phases.subList(i, phases.size()).stream().mapToLong(Phase::earliestEvent).min().orElseThrow();
+                untilEvent = Math.max(ledEvent, phase.confirmedEvent());
             }
         }
         return untilEvent;
