@@ -110,4 +110,23 @@ class TruncationsTest extends HistoryCases {
                         "invalid lost-write/violation*1",
                         history.formatted("all", "0", "1", "0=41")));
     }
+
+    @TestFactory
+    Stream<DynamicTest> aTransactionInTheNewLog() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1
+                observer: a 3 epoch=7 isr=3
+                5: replica 3 a start=0 hw=1
+                observer: a 1 epoch=8 isr=1,3 reported-by=[1,3]
+                1: whole a 40 @ 0
+                %s
+                6: end a=0
+                8: end a=2
+                8: assign-beginning a
+                8: read a 0=40
+                """;
+        return Stream.of(
+                historyCase("it may hold back the end offset", "valid stale-end-offset/allowed*1", history.formatted("#")),
+                historyCase("not once it was read", "invalid stale-end-offset/violation*1", history.formatted("2: read a 0=40")));
+    }
 }

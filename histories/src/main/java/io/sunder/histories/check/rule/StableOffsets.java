@@ -7,7 +7,7 @@ import io.sunder.histories.history.Event;
 import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.ints.IntList;
-import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
+import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 
 /**
  * Decides whether an open transaction may have held back an end offset. Under read_committed, the end offset is the
@@ -30,7 +30,7 @@ final class StableOffsets {
      * Transactional records by offset, including offsets returned to transactions that aborted or have an unknown
      * outcome.
      */
-    private final Long2IntOpenHashMap rowByOffset = new Long2IntOpenHashMap();
+    private final Long2ObjectOpenHashMap<IntList> rowsByOffset = new Long2ObjectOpenHashMap<>();
 
     /** The smallest offset of each transaction in this partition. */
     private final Int2LongOpenHashMap firstOffsets = new Int2LongOpenHashMap(0);
@@ -39,7 +39,7 @@ final class StableOffsets {
         this.partition = partition;
         this.records = partition.records();
         this.transactions = partition.history().transactions();
-        rowByOffset.defaultReturnValue(Records.NONE);
+        
         firstOffsets.defaultReturnValue(Event.UNKNOWN_OFFSET);
         for (int row = 0; records.hasOperations() && row < records.size(); row++) {
             if (records.inTransaction(row)) {
@@ -51,7 +51,7 @@ final class StableOffsets {
 
     private void place(int row, long offset) {
         if (offset != Event.UNKNOWN_OFFSET) {
-            rowByOffset.put(offset, row);
+            rowsByOffset.computeIfAbsent(offset, unused -> new IntArrayList(1)).add(row);
             long first = firstOffsets.get(records.operation(row));
             if (first == Event.UNKNOWN_OFFSET || offset < first) {
                 firstOffsets.put(records.operation(row), offset);
@@ -71,11 +71,10 @@ final class StableOffsets {
     /** Rules on whether a transaction may have started at an offset, with a record that was sent by the given event. */
     Ruling mayHoldBack(long endOffset, long sentByEvent) {
         IntList rowsAtEnd = records.rowsAt(endOffset);
-        if (rowByOffset.containsKey(endOffset)) {
-            int row = rowByOffset.get(endOffset);
-            boolean first =
-                    firstOffsets.get(records.operation(row)) == endOffset && records.invoked(row) <= sentByEvent;
-            return first ? clause(row) : Ruling.FORBIDDEN;
+        if (rowsByOffset.containsKey(endOffset)) {
+            return Ruling.anyOf(rowsByOffset.get(endOffset).intStream()
+                    .filter(row -> firstOffsets.get(records.operation(row)) == endOffset && records.invoked(row) <= sentByEvent)
+                    .mapToObj(this::clause));
         }
         if (rowsAtEnd.intStream().anyMatch(row -> partition.committedEvent(row) != EventIndex.NEVER)) {
             return Ruling.FORBIDDEN;
