@@ -3,6 +3,8 @@ package io.sunder.testkit.planted;
 import io.sunder.testkit.planted.Leadership.ReplicaPoll;
 import io.sunder.testkit.planted.Leadership.State;
 import io.sunder.testkit.planted.PartitionHistory.Send;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -105,19 +107,29 @@ final class ReplicaPlants {
 
     /**
      * A record that was acknowledged with {@code acks=1} while the leader was alone in the ISR gets {@code acks=all}.
-     * That is forbidden if the leader had reported that ISR, and the controller kept it until the acknowledgement.
+     * That is forbidden if the leader had reported that ISR, the controller kept it until the acknowledgement, and no
+     * follower had the record when it was next polled. The last condition is needed because a broker updates its metadata
+     * before its replicas: for a moment, the leader can still count a follower that it reports outside the ISR.
      */
     static Stream<Plant> sendsBelowMinIsr(PartitionHistory partition) {
         Leadership leadership = partition.leadership;
         return partition.log().stream()
                 .flatMap(record -> partition.acknowledgement(record).stream())
                 .filter(send -> !send.acksAll())
-                .flatMap(send -> latestBefore(send.event(), leadership).stream()
+.flatMap(send -> latestBefore(send.event(), leadership).stream()
                         .filter(state -> state.isr().size() == 1)
                         .map(alone -> new Plant(
                                 send.toString(),
-                                () -> leaderKnew(partition, send, alone),
+                                () -> leaderKnew(partition, send, alone) && followersLack(leadership, send, alone),
                                 editor -> editor.setAcksAll(send))));
+    }
+
+    private static boolean followersLack(Leadership leadership, Send send, State alone) {
+        Set<Integer> polled = new HashSet<>();
+        return leadership.replicaPolls().stream()
+                .filter(poll -> poll.replica() != alone.leader() && poll.asOfEvent() > send.event())
+                .filter(poll -> polled.add(poll.replica()))
+                .allMatch(poll -> poll.logEndOffset() <= send.offset());
     }
 
     private static boolean leaderKnew(PartitionHistory partition, Send send, State alone) {

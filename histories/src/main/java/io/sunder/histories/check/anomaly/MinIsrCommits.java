@@ -27,8 +27,7 @@ public final class MinIsrCommits {
         int minimum = partition.evidence().minInsyncReplicas();
         List<Phase> phases = partition.timeline().phases();
         // An ISR that is too small only selects the records. The proof is the number of replicas that can have had
-        // them,
-        // or the ISRs that a leader can have used.
+        // them, or the ISRs that a leader can have used.
         NavigableMap<Long, Boolean> tooSmallFrom = new TreeMap<>(Map.of(EventIndex.NONE, false));
         phases.forEach(phase -> tooSmallFrom.put(
                 phase.observedEvent(),
