@@ -56,8 +56,8 @@ final class ObserverRows {
         if (series.reporters.addAll(row.path("reported-by").valueStream().toList())) {
             selected.add(event.index());
         }
-        if (row.has("as-of")) {
-            series.confirmedEvent = event.index();
+        if (row.has("as-of") || !event.isFromController()) {
+series.confirmedEvent = event.index();
         }
     }
 

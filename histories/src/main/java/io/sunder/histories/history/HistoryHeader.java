@@ -185,10 +185,7 @@ public record HistoryHeader(
     }
 
     private static Expectations expectations(JsonNode node) {
-        JsonNode expect = node.get("expect");
-        if (expect == null || !expect.isObject()) {
-            return Expectations.none();
-        }
+        JsonNode expect = node.path("expect").isObject() ? node.get("expect") : JsonNodeFactory.instance.objectNode();
         return new Expectations(
                 number(expect, "min-acknowledged", 1),
                 limit(expect, "unavailable-limit-ms"),

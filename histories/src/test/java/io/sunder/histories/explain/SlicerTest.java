@@ -37,6 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** A slice reproduces its finding, and consists of events of the original history. */
 class SlicerTest {
     private static final Path EXAMPLES = Path.of("examples");
+    private static final Path STALL = EXAMPLES.resolve("no-progress.jsonl");
     private static final JsonMapper MAPPER = new JsonMapper();
 
     @TempDir
@@ -55,7 +56,14 @@ class SlicerTest {
                     .toList();
         }
         return examples.stream()
-                .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> sliceAll(file, "")));
+.filter(file -> !file.equals(STALL))
+.map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> sliceAll(file, "")));
+    }
+
+    /** A stall is the absence of progress, which a history with omitted operations cannot show. */
+    @Test
+    void aStalledClientNeedsTheWholeHistory() {
+        assertThrows(Slicer.SliceException.class, () -> sliceAll(STALL, ""));
     }
 
     /** Applies many kinds of mutation, so that findings overlap. */

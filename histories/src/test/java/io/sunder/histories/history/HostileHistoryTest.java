@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.github.luben.zstd.ZstdOutputStream;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.check.index.HistoryIndex;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -68,9 +69,9 @@ class HostileHistoryTest {
                     .append(i)
                     .append(']');
         }
-        Verdict verdict =
-                HistoryCheck.check(file("million.jsonl", text.append("]}]]}\n").toString()));
-        assertEquals(1_000_000, verdict.findings().get(0).count(), "phantoms, because they were never sent");
+        Path file = file("million.jsonl", text.append("]}]]}\n").toString());
+assertEquals(List.of(), HistoryCheck.check(file).findings(), "a history without sends has no phantoms");
+        assertEquals(1_000_000, HistoryIndex.of(file).partition(0).records().size());
     }
 
     @Test

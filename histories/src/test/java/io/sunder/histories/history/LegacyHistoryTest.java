@@ -21,15 +21,15 @@ import tools.jackson.databind.JsonNode;
 
 /** Histories with the field names and fault effects of earlier versions keep their verdicts. */
 class LegacyHistoryTest {
-    /** A deposed leader returns a stale end offset. Only the recorded effects of the fault can excuse that. */
+    /** An end offset is stale. Only the recorded effects of the fault show that the deposed leader did not return it. */
     private static final String HISTORY = String.join("\n", HistoryText.lines("""
-            observer: a 2 epoch=4 isr=2,3
+            observer: a 2 epoch=4 isr=1,2,3
             1: send a 10 @ 0
             @11s
-            nemesis: custom f1 begin 2 effects controller-partition=2
+            nemesis: custom f1 begin 2 effects pause=2
             nemesis: custom f1 witness seen
             @12s
-            observer: a 3 epoch=5 isr=3
+            observer: a 3 epoch=5 isr=1,3
             @14s
             1: send a 11 @ 1
             5: end a=1
@@ -66,7 +66,7 @@ class LegacyHistoryTest {
     @ParameterizedTest
     @EnumSource(names = {"JSONL", "EDN"})
     void oldNamesGiveTheSameVerdict(ExportFormat format) throws IOException {
-        String old = HISTORY.replace("\"effects\"", "\"does\"").replace("controller-partition", "deafens");
+        String old = HISTORY.replace("\"effects\"", "\"does\"").replace("pause", "stills");
         String ignored = HISTORY.replace("\"effects\"", "\"unknown\"");
         assertEquals(verdict(HISTORY, format), verdict(old, format));
         assertNotEquals(verdict(HISTORY, format), verdict(ignored, format), "the effects must decide the verdict");

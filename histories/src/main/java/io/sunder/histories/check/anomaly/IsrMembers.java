@@ -50,7 +50,7 @@ public final class IsrMembers {
                 && !timeline.mayHaveBeenRecreated(commitment.event(), log.event())
                 && partition.evidence().nodes().faultsOn(log.replica(), Effect.DATA_LOSS, Effect.CORRUPTION).stream()
                         .noneMatch(fault -> fault.beginIndex() < log.event()
-                                && timeline.rejoinedAfter(log.replica(), fault.endEventOrNever()) > log.requestEvent());
+                                && timeline.rejoinedAfter(log.replica(), fault) > log.requestEvent());
     }
 
     /** Returns whether the first record that a log lacks is lost for all consumers, which is a violation of its own. */

@@ -76,7 +76,7 @@ final class LossyElections {
     private boolean lostDataSinceJoining(int node, Election election) {
         return nodes.faultsOn(node, Effect.DATA_LOSS, Effect.CORRUPTION).stream()
                 .anyMatch(fault -> fault.beginIndex() < election.observedEvent()
-                        && timeline.rejoinedAfter(node, fault.endEventOrNever()) > election.observedEvent());
+                        && timeline.rejoinedAfter(node, fault) > election.observedEvent());
     }
 
     /** An unclean leader starts with an ISR of its own. The observer may have missed that it had left the old ISR. */
@@ -233,7 +233,7 @@ final class LossyElections {
     /** A node has recovered from a fault once it has rejoined the ISR, or once its own log has become the leader's. */
     private boolean recovered(int node, RecordedFault fault, Election election) {
         long endEvent = fault.endEventOrNever();
-        return timeline.rejoinedAfter(node, endEvent) < election.observedEvent()
+        return timeline.rejoinedAfter(node, fault) < election.observedEvent()
                 || timeline.elections().stream()
                         .anyMatch(earlier -> earlier.to() == node
                                 && (earlier.earliestEvent() >= fault.beginIndex()

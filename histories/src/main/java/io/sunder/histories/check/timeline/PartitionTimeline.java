@@ -1,5 +1,6 @@
 package io.sunder.histories.check.timeline;
 
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
@@ -217,10 +218,21 @@ public final class PartitionTimeline {
      * {@link EventIndex#NEVER}. The node has then fetched all committed records from that leader.
      */
     public long rejoinedAfter(int node, long event) {
+        return rejoinedAfter(node, event, EventIndex.NONE);
+    }
+
+    /** Returns the first event that shows a node rejoining the ISR after a fault, or {@link EventIndex#NEVER}. */
+    public long rejoinedAfter(int node, RecordedFault fault) {
+        // A late report may describe a rejoin that preceded the fault. Only the controller's reports can rule that out.
+        return rejoinedAfter(node, fault.endEventOrNever(), isComplete() ? fault.beginIndex() : EventIndex.NONE);
+    }
+
+    private long rejoinedAfter(int node, long observedAfterEvent, long notBeforeEvent) {
         for (int i = 1; i < phases.size(); i++) {
             Phase phase = phases.get(i);
             boolean follows = phase.state().hasLeader() && phase.state().leader() != node;
-            if (phase.observedEvent() > event
+            if (phase.observedEvent() > observedAfterEvent
+                    && phase.earliestEvent() >= notBeforeEvent
                     && follows
                     && phase.hasInIsr(node)
                     && !phases.get(i - 1).hasInIsr(node)) {
