@@ -72,7 +72,7 @@ class ArchitectureTest {
     void onlyDirectBrokerConnectionsUseTheWireProtocol() {
         noClasses()
                 .that()
-                .haveNameNotMatching(".*(ReplicaConnection|BrokerConnection|LeaderEndOffsets)")
+                .haveNameNotMatching(".*(ReplicaConnection|BrokerConnection|LeaderEndOffsets)(\\$.*)?")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
                         "org.apache.kafka.common.protocol..",

@@ -129,7 +129,7 @@ final class ReplicaPlants {
         return leadership.replicaPolls().stream()
                 .filter(poll -> poll.replica() != alone.leader() && poll.asOfEvent() > send.event())
                 .filter(poll -> polled.add(poll.replica()))
-                .allMatch(poll -> poll.logEndOffset() <= send.offset());
+                .allMatch(poll -> poll.logEndOffset() <= send.offset().orElse(-1));
     }
 
     private static boolean leaderKnew(PartitionHistory partition, Send send, State alone) {
