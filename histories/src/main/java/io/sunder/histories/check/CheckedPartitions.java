@@ -2,7 +2,7 @@ package io.sunder.histories.check;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.SendWindows;
-import io.sunder.histories.check.progress.Stall;
+import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict.Availability;
@@ -36,7 +36,7 @@ public record CheckedPartitions(List<Findings> findings, List<String> crashes, L
             String name,
             Optional<String> incompleteRead,
             Optional<String> shortReread,
-            List<Stall> stalls,
+            List<StalledService> stalls,
             Optional<Availability> availability) {}
 
     static CheckedPartitions of(HistoryIndex history, Checkers.Result checked, IntPredicate partitions) {

@@ -1,7 +1,7 @@
 package io.sunder.histories.check;
 
 import io.sunder.histories.check.index.HistoryIndex;
-import io.sunder.histories.check.progress.Stall;
+import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
@@ -94,7 +94,7 @@ final class UnknownReasons {
 
     /** Reports the stalls that are not violations. The run's own list is less specific, so it is only a fallback. */
     private void stalls(CheckedPartitions checked) {
-        List<Stall> stalls = checked.partitions().stream()
+        List<StalledService> stalls = checked.partitions().stream()
                 .flatMap(partition -> partition.stalls().stream())
                 .toList();
         stalls.stream()

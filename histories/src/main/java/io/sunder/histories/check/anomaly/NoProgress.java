@@ -2,7 +2,7 @@ package io.sunder.histories.check.anomaly;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
-import io.sunder.histories.check.progress.Stall;
+import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -21,7 +21,7 @@ public final class NoProgress {
 
     public static PartitionFindings check(PartitionCheck partition) {
         PartitionFindings found = new PartitionFindings(partition);
-        for (Stall stall : partition.history().stalls(partition.number())) {
+        for (StalledService stall : partition.history().stalls(partition.number())) {
             if (stall.isViolation()) {
                 found.addAnomaly(
                         AnomalyKind.NO_PROGRESS,

@@ -2,7 +2,7 @@ package io.sunder.histories.check.index;
 
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.progress.ProgressTracker;
-import io.sunder.histories.check.progress.Stall;
+import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults;
@@ -50,7 +50,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private final Transactions transactions = new Transactions();
     private final Groups groups = new Groups(this::partition, faults);
     private final ProgressTracker progress = new ProgressTracker(partitionIds);
-    private Map<Integer, List<Stall>> stalls = Map.of();
+    private Map<Integer, List<StalledService>> stalls = Map.of();
     private boolean inGroups;
     private boolean acksClaimed;
     private boolean idempotenceClaimed;
@@ -87,7 +87,7 @@ public final class HistoryIndex implements HistoryVisitor {
         index.cluster.anomalousPartitions().forEach(partition -> index.partition(index.partitionIds.id(partition)));
         index.byPartition.forEach(partition -> partition.windows().end(index.times.lastTime()));
         if (index.requiresProgress()) {
-            index.stalls = index.progress.stalls().stream().collect(Collectors.groupingBy(Stall::partition));
+            index.stalls = index.progress.stalls().stream().collect(Collectors.groupingBy(StalledService::partition));
         }
         index.progress
                 .stableOffsets()
@@ -531,7 +531,7 @@ public final class HistoryIndex implements HistoryVisitor {
     }
 
     /** Returns the stalls after the last heal that affect a partition. */
-    public List<Stall> stalls(int partition) {
+    public List<StalledService> stalls(int partition) {
         return stalls.getOrDefault(partition, List.of());
     }
 

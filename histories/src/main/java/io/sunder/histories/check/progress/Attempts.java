@@ -54,7 +54,7 @@ final class Attempts {
     }
 
     /** Returns the stall, if there is one. It is a violation only if one of the {@code peers} covers it. */
-    Optional<Stall> stall(int partition, Supplier<String> description, Service... peers) {
+    Optional<StalledService> stall(int partition, Supplier<String> description, Service... peers) {
         long nanos = lastNanos - firstNanos;
         boolean enoughChances = count >= MIN_ATTEMPTS || (count > 0 && busyNanos >= period.limitNanos() / 2);
         if ((count < 2 && !enoughChances)
@@ -62,11 +62,11 @@ final class Attempts {
                 || nanos < Math.min(MIN_STALL_NANOS, period.limitNanos())) {
             return Optional.empty();
         }
-        Stall.Evidence evidence = nanos < period.limitNanos()
-                ? Stall.Evidence.WITHIN_LIMIT
+        StalledService.Evidence evidence = nanos < period.limitNanos()
+                ? StalledService.Evidence.WITHIN_LIMIT
                 : enoughChances && Stream.of(peers).anyMatch(peer -> peer.covers(firstNanos, lastNanos))
-                        ? Stall.Evidence.PEERS_SERVED
-                        : Stall.Evidence.UNATTRIBUTED;
-        return Optional.of(new Stall(partition, description.get(), firstEvent, lastEvent, nanos, evidence));
+                        ? StalledService.Evidence.PEERS_SERVED
+                        : StalledService.Evidence.UNATTRIBUTED;
+        return Optional.of(new StalledService(partition, description.get(), firstEvent, lastEvent, nanos, evidence));
     }
 }

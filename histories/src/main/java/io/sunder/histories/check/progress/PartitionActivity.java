@@ -126,9 +126,9 @@ final class PartitionActivity {
     }
 
     /** Returns the stall of the partition or else those of its producers, given all partitions' acknowledgements. */
-    List<Stall> stalls(Service allPartitions) {
-        Optional<Stall> all = sends.stall(id, () -> name + " acknowledged no send", allPartitions);
-        List<Stall> stalls = new ArrayList<>();
+    List<StalledService> stalls(Service allPartitions) {
+        Optional<StalledService> all = sends.stall(id, () -> name + " acknowledged no send", allPartitions);
+        List<StalledService> stalls = new ArrayList<>();
         byProducer.forEach(
                 (producer, attempts) -> attempts.stall(id, () -> failing("producer " + producer), acknowledgements)
                         .filter(stall -> attempts.lastEvent() > newestProducerEvent)
@@ -136,7 +136,7 @@ final class PartitionActivity {
         byProcess.forEach(
                 (process, attempts) -> attempts.stall(id, () -> failing("process " + process), acknowledgements)
                         .ifPresent(stalls::add));
-        return all.isEmpty() || stalls.stream().anyMatch(Stall::isViolation) ? stalls : List.of(all.get());
+        return all.isEmpty() || stalls.stream().anyMatch(StalledService::isViolation) ? stalls : List.of(all.get());
     }
 
     private String failing(String client) {

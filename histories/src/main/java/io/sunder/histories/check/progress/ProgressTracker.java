@@ -156,14 +156,14 @@ public final class ProgressTracker implements HistoryVisitor {
     }
 
     /** Returns the stalls. One within the limit is omitted if the run saw every client advance after its recovery. */
-    public List<Stall> stalls() {
+    public List<StalledService> stalls() {
         boolean allAdvanced = awaited.filter(List::isEmpty).isPresent();
         return Stream.of(
                         partitions.stream().flatMap(partition -> partition.stalls(acknowledgements).stream()),
                         transactions.stalls(acknowledgements).stream(),
                         reads.stalls().stream())
                 .flatMap(stalls -> stalls)
-                .filter(stall -> !allAdvanced || stall.evidence() != Stall.Evidence.WITHIN_LIMIT)
+                .filter(stall -> !allAdvanced || stall.evidence() != StalledService.Evidence.WITHIN_LIMIT)
                 .map(stall -> faultsUnknown ? stall.unattributed() : stall)
                 .toList();
     }

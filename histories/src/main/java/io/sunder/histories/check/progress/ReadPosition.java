@@ -72,7 +72,7 @@ final class ReadPosition {
     }
 
     /** Returns the stall, if another reader proved that there was a record to receive. */
-    Optional<Stall> stall(Service allDeliveries) {
+    Optional<StalledService> stall(Service allDeliveries) {
         if (nextOffset == Event.UNKNOWN_OFFSET || !partition.wasReadFrom(nextOffset)) {
             return Optional.empty();
         }
@@ -80,7 +80,7 @@ final class ReadPosition {
                 reader + " received none of the records of " + partition.name() + " from offset " + nextOffset + " on";
         return whileAvailable
                 .stall(partition.id(), description, allDeliveries, partition.acknowledgements())
-                .filter(Stall::isViolation)
+                .filter(StalledService::isViolation)
                 .or(() -> whileAcknowledged.stall(partition.id(), description));
     }
 }

@@ -174,7 +174,7 @@ final class ReadProgress {
                 .computeIfAbsent(partition, id -> new ReadPosition(description, partitions.apply(id), period));
     }
 
-    List<Stall> stalls() {
+    List<StalledService> stalls() {
         return Stream.concat(
                         groups.values().stream().flatMap(group -> group.values().stream()),
                         readers.values().stream()

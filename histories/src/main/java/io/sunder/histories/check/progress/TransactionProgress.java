@@ -39,7 +39,7 @@ final class TransactionProgress {
             partition = operation.notes() > 0 ? operation.partition(0) : partition;
         }
 
-        Optional<Stall> stall(Service peers) {
+        Optional<StalledService> stall(Service peers) {
             return attempts.stall(partition, () -> description, peers);
         }
     }
@@ -102,11 +102,11 @@ final class TransactionProgress {
     }
 
     /** Returns the stalls, given the acknowledgements of all partitions. */
-    List<Stall> stalls(Service peers) {
-        List<Stall> stalls = byName.values().stream()
+    List<StalledService> stalls(Service peers) {
+        List<StalledService> stalls = byName.values().stream()
                 .flatMap(transactor -> transactor.stall(peers).stream())
                 .toList();
-        return stalls.stream().anyMatch(Stall::isViolation)
+        return stalls.stream().anyMatch(StalledService::isViolation)
                 ? stalls
                 : all.stall(peers).map(List::of).orElse(stalls);
     }

@@ -89,8 +89,8 @@ public final class ClusterTimeline {
             defaultAsOf = ofController || recentRows.size() < LEGACY_LAG_ROWS ? EventIndex.NONE : recentRows.getFirst();
         }
         return new Observation(
-                new PartitionState(
-                        Math.max(PartitionState.NO_LEADER, integer(entry.path("leader"))),
+                new ObservedState(
+                        Math.max(ObservedState.NO_LEADER, integer(entry.path("leader"))),
                         integer(entry.path("epoch")),
                         integers(entry.path("isr")),
                         integers(entry.path("elr"))),

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * A replica becomes the leader of a partition. All other replicas then truncate their logs to match it (KIP-101).
  *
- * @param from the previous leader, or {@link PartitionState#NO_LEADER} if it is unknown
- * @param to the new leader, which may be the previous one, or {@link PartitionState#NO_LEADER} if it is unknown
+ * @param from the previous leader, or {@link ObservedState#NO_LEADER} if it is unknown
+ * @param to the new leader, which may be the previous one, or {@link ObservedState#NO_LEADER} if it is unknown
  * @param earliestEvent all events below this index preceded the new leader's first action
  * @param observedEvent index of the event that reported the election, or {@link EventIndex#NEVER} if the history
  *     only leaves room for one
@@ -25,13 +25,13 @@ public record Election(
         long observedNanos,
         List<Integer> isrBefore,
         List<Integer> elrBefore,
-        PartitionState after,
+        ObservedState after,
         boolean afterOffline,
         boolean afterMissedEpochs) {
     /** Returns any number of elections that may have taken place from an event on, without being observed. */
     static Election unobserved(long earliestEvent) {
-        int unknown = PartitionState.NO_LEADER;
-        PartitionState after = new PartitionState(unknown, -1, List.of(), List.of());
+        int unknown = ObservedState.NO_LEADER;
+        ObservedState after = new ObservedState(unknown, -1, List.of(), List.of());
         return new Election(
                 unknown, unknown, earliestEvent, EventIndex.NEVER, 0, List.of(), List.of(), after, false, true);
     }

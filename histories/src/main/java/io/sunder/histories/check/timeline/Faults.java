@@ -355,7 +355,7 @@ public final class Faults {
     }
 
     /** Adds the nodes of an observed state of the offsets topic. Until the first call, any node may be a coordinator. */
-    void addPossibleCoordinators(PartitionState state) {
+    void addPossibleCoordinators(ObservedState state) {
         possibleCoordinators.addAll(state.isr());
         if (state.hasLeader()) {
             possibleCoordinators.add(state.leader());

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param afterGap whether the source may have had other states since its previous report
  */
 record Observation(
-        PartitionState state,
+        ObservedState state,
         Optional<List<Integer>> reporters,
         String topicId,
         long event,

@@ -43,7 +43,7 @@ final class ObservedPartition {
     }
 
     private void findFork(Observation observation) {
-        PartitionState state = observation.state();
+        ObservedState state = observation.state();
         Observation first = firstByEpoch.computeIfAbsent(state.epoch(), epoch -> observation);
         if (state.epoch() >= 0 && first.state().leader() != state.leader()) {
             forksByEpoch.putIfAbsent(

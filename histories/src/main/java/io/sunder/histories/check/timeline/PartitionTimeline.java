@@ -41,7 +41,7 @@ public final class PartitionTimeline {
                 .forEach(replicas::add);
         this.epochs = new ReplicaEpochs(observed, reports);
         this.phases = List.copyOf(Phases.of(observed, epochs, replicas, precision));
-        this.elections = List.copyOf(Elections.of(name, observed, phases, nodes));
+        this.elections = List.copyOf(ElectionFinder.of(name, observed, phases, nodes));
     }
 
     public String name() {
@@ -143,7 +143,7 @@ public final class PartitionTimeline {
         }
         for (int i = phases.size() - 1; i >= 0; i--) {
             Phase phase = phases.get(i);
-            PartitionState state = phase.state();
+            ObservedState state = phase.state();
             boolean large = state.hasLeader() && state.isr().size() >= size;
             if (phase.earliestEvent() <= toEvent
                     && (phase.afterMissedEpochs() || (large && !leftEpochBefore(phase, fromEvent)))) {

@@ -12,7 +12,7 @@ package io.sunder.histories.check.timeline;
  * @param afterMissedEpochs whether leader epochs before this phase were not observed
  */
 public record Phase(
-        PartitionState state,
+        ObservedState state,
         long earliestEvent,
         long observedEvent,
         long observedNanos,

@@ -50,7 +50,7 @@ final class Phases {
     }
 
     private void add(Observation observation, boolean current) {
-        PartitionState state = observation.state();
+        ObservedState state = observation.state();
         long confirmedEvent = current ? observation.asOfEvent() : EventIndex.NONE;
         long currentEvent = current ? observation.event() : EventIndex.NEVER;
         int previousGeneration = generation;
@@ -97,7 +97,7 @@ final class Phases {
     }
 
     /** Returns an event index before which no broker led in the epoch. After missed epochs, any replica may have led. */
-    private long epochStart(PartitionState state, int epoch, boolean missed) {
+    private long epochStart(ObservedState state, int epoch, boolean missed) {
         return (missed || !state.hasLeader() ? replicas.stream() : Stream.of(state.leader()))
                 .mapToLong(node -> epochs.notEnteredBefore(node, generation, epoch))
                 .min()

@@ -53,7 +53,7 @@ final class ReplicaEpochs {
 
     /** Adds a metadata report. One without reporters describes the cluster, and is known at least to the leader. */
     private void add(Observation observation, int generation) {
-        PartitionState state = observation.state();
+        ObservedState state = observation.state();
         for (int node : observation.reporters().orElse(List.of(ALL_BROKERS))) {
             epochs(stillIn, new Key(node, generation)).merge(state.epoch(), observation.asOfEvent(), Math::max);
         }

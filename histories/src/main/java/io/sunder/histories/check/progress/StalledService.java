@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * @param nanos the length of the stall
  * @param evidence what the history shows about its cause
  */
-public record Stall(int partition, String description, long firstEvent, long lastEvent, long nanos, Evidence evidence) {
+public record StalledService(int partition, String description, long firstEvent, long lastEvent, long nanos, Evidence evidence) {
     /** What a history shows about the cause of a stall. */
     public enum Evidence {
         /** The timeouts and backoffs could explain a stall of this length. */
@@ -29,9 +29,9 @@ public record Stall(int partition, String description, long firstEvent, long las
     }
 
     /** Returns a copy that is not a violation. */
-    Stall unattributed() {
+    StalledService unattributed() {
         return isViolation()
-                ? new Stall(partition, description, firstEvent, lastEvent, nanos, Evidence.UNATTRIBUTED)
+                ? new StalledService(partition, description, firstEvent, lastEvent, nanos, Evidence.UNATTRIBUTED)
                 : this;
     }
 

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the elections of a partition: those in its phases, and those that faults imply although no phase shows them. */
-final class Elections {
-    private Elections() {}
+final class ElectionFinder {
+    private ElectionFinder() {}
 
     static List<Election> of(String partition, ObservedPartition observed, List<Phase> phases, NodeTimeline nodes) {
         if (phases.isEmpty()) {
@@ -22,7 +22,7 @@ final class Elections {
             leaderRestart(fault, phases, elections).ifPresent(elections::add);
         }
         elections.sort(Comparator.comparingLong(Election::observedEvent));
-        PartitionState last = phases.get(phases.size() - 1).state();
+        ObservedState last = phases.get(phases.size() - 1).state();
         nodes.faults().stream()
                 .filter(fault -> fault.beginIndex() > observed.lastEvent())
                 .filter(fault -> !last.hasLeader() || canDepose(fault.effects(), last.leader(), partition))

@@ -10,11 +10,11 @@ import java.util.List;
  * @param isr the in-sync replicas
  * @param elr the eligible leader replicas (KIP-966); empty if the source does not report them
  */
-public record PartitionState(int leader, int epoch, List<Integer> isr, List<Integer> elr) {
+public record ObservedState(int leader, int epoch, List<Integer> isr, List<Integer> elr) {
     /** The leader of a partition that has none, or whose leader is unknown. */
     public static final int NO_LEADER = -1;
 
-    public PartitionState {
+    public ObservedState {
         isr = isr.stream().sorted().toList();
         elr = elr.stream().sorted().toList();
     }
