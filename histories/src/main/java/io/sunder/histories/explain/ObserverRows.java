@@ -57,7 +57,7 @@ final class ObserverRows {
             selected.add(event.index());
         }
         if (row.has("as-of") || !event.isFromController()) {
-series.confirmedEvent = event.index();
+            series.confirmedEvent = event.index();
         }
     }
 

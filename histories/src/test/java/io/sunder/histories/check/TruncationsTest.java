@@ -126,7 +126,11 @@ class TruncationsTest extends HistoryCases {
                 8: read a 0=40
                 """;
         return Stream.of(
-                historyCase("it may hold back the end offset", "valid stale-end-offset/allowed*1", history.formatted("#")),
-                historyCase("not once it was read", "invalid stale-end-offset/violation*1", history.formatted("2: read a 0=40")));
+                historyCase(
+                        "it may hold back the end offset", "valid stale-end-offset/allowed*1", history.formatted("#")),
+                historyCase(
+                        "not once it was read",
+                        "invalid stale-end-offset/violation*1",
+                        history.formatted("2: read a 0=40")));
     }
 }

@@ -56,8 +56,8 @@ class SlicerTest {
                     .toList();
         }
         return examples.stream()
-.filter(file -> !file.equals(STALL))
-.map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> sliceAll(file, "")));
+                .filter(file -> !file.equals(STALL))
+                .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> sliceAll(file, "")));
     }
 
     /** A stall is the absence of progress, which a history with omitted operations cannot show. */

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.github.luben.zstd.ZstdOutputStream;
 import io.sunder.histories.check.HistoryCheck;
-import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.verdict.Verdict;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -70,7 +70,7 @@ class HostileHistoryTest {
                     .append(']');
         }
         Path file = file("million.jsonl", text.append("]}]]}\n").toString());
-assertEquals(List.of(), HistoryCheck.check(file).findings(), "a history without sends has no phantoms");
+        assertEquals(List.of(), HistoryCheck.check(file).findings(), "a history without sends has no phantoms");
         assertEquals(1_000_000, HistoryIndex.of(file).partition(0).records().size());
     }
 

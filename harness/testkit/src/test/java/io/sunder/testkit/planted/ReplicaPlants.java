@@ -4,9 +4,9 @@ import io.sunder.testkit.planted.Leadership.ReplicaPoll;
 import io.sunder.testkit.planted.Leadership.State;
 import io.sunder.testkit.planted.PartitionHistory.Send;
 import java.util.HashSet;
-import java.util.Set;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
@@ -116,7 +116,7 @@ final class ReplicaPlants {
         return partition.log().stream()
                 .flatMap(record -> partition.acknowledgement(record).stream())
                 .filter(send -> !send.acksAll())
-.flatMap(send -> latestBefore(send.event(), leadership).stream()
+                .flatMap(send -> latestBefore(send.event(), leadership).stream()
                         .filter(state -> state.isr().size() == 1)
                         .map(alone -> new Plant(
                                 send.toString(),

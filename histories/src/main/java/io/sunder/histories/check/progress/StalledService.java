@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
  * @param nanos the length of the stall
  * @param evidence what the history shows about its cause
  */
-public record StalledService(int partition, String description, long firstEvent, long lastEvent, long nanos, Evidence evidence) {
+public record StalledService(
+        int partition, String description, long firstEvent, long lastEvent, long nanos, Evidence evidence) {
     /** What a history shows about the cause of a stall. */
     public enum Evidence {
         /** The timeouts and backoffs could explain a stall of this length. */

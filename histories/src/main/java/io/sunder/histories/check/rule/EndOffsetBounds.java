@@ -39,7 +39,9 @@ public final class EndOffsetBounds {
             return Optional.empty();
         }
         // A transaction that starts at the end offset was sent before the current log went beyond it.
-        long sentByEvent = before(response, losses.scope(Level.REPLICATED, endOffset, response.event())).map(Commitment::event).orElse(response.event());
+        long sentByEvent = before(response, losses.scope(Level.REPLICATED, endOffset, response.event()))
+                .map(Commitment::event)
+                .orElse(response.event());
         Ruling held = mayHoldBack(endOffset, sentByEvent);
         Level level = held.isPermitted() ? Level.VISIBLE : Level.REPLICATED;
         Optional<Commitment> first = before(response, Scope.all(level));

@@ -41,12 +41,16 @@ public final class Losses {
             return Ruling.permitted("acks=0: delivery is not guaranteed");
         }
         boolean committed = partition.committedEvent(row) != EventIndex.NEVER || records.inTransaction(row);
-        return Ruling.anyOf((committed ? truncations.lossy() : truncations.all()).stream()
-                .filter(truncation -> truncation.covers(offset(row), records.invoked(row), detectedEvent))
-                .filter(truncation -> truncation.reversible() || !partition.survived(row))
-                .map(truncation -> truncation.removalOf(committedEvent(row, truncation.election().earliestEvent()))))
+        return Ruling.anyOf((committed ? truncations.lossy() : truncations.all())
+                        .stream()
+                                .filter(truncation ->
+                                        truncation.covers(offset(row), records.invoked(row), detectedEvent))
+                                .filter(truncation -> truncation.reversible() || !partition.survived(row))
+                                .map(truncation -> truncation.removalOf(committedEvent(
+                                        row, truncation.election().earliestEvent()))))
                 .or(() -> committed && !truncations.lossy().isEmpty()
-                        ? beforeRestoration(row, detectedEvent, truncations.all().stream().filter(Truncation::reversible))
+                        ? beforeRestoration(
+                                row, detectedEvent, truncations.all().stream().filter(Truncation::reversible))
                         : Ruling.FORBIDDEN);
     }
 
@@ -59,16 +63,18 @@ public final class Losses {
         if (!partition.survived(survivor)) {
             return Ruling.FORBIDDEN;
         }
-        Ruling removal = ofRecord(survivor, detectedEvent).or(() -> beforeRestoration(survivor, detectedEvent, truncations.escaped()));
+        Ruling removal = ofRecord(survivor, detectedEvent)
+                .or(() -> beforeRestoration(survivor, detectedEvent, truncations.escaped()));
         Ruling restoration = ofRecord(other, records.lastRead(survivor));
         return removal.isStricterThan(restoration) ? removal : restoration;
     }
 
     /** Rules on the removal of a record that may have been committed only after a later election restored it. */
     private Ruling beforeRestoration(int row, long detectedEvent, Stream<Truncation> reversed) {
-        return Ruling.anyOf(reversed
-                .filter(truncation -> truncation.covers(Event.UNKNOWN_OFFSET, records.invoked(row), detectedEvent))
-                .filter(truncation -> !records.inTransaction(row) && partition.committedEvent(row) > Math.min(truncation.latestEvent(), detectedEvent))
+        return Ruling.anyOf(reversed.filter(
+                        truncation -> truncation.covers(Event.UNKNOWN_OFFSET, records.invoked(row), detectedEvent))
+                .filter(truncation -> !records.inTransaction(row)
+                        && partition.committedEvent(row) > Math.min(truncation.latestEvent(), detectedEvent))
                 .filter(truncation -> records.firstSeen(row) < partition.committedEvent(row))
                 .map(Truncation::uncommitted));
     }

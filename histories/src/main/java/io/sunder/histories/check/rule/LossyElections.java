@@ -68,7 +68,8 @@ final class LossyElections {
 
     private long inSyncUntil(Election election) {
         return (election.afterMissedEpochs() ? timeline.replicas().stream() : Stream.of(election.to()))
-                .mapToLong(node -> lostDataSinceJoining(node, election) ? EventIndex.NONE : timeline.inSyncUntil(node, election))
+                .mapToLong(node ->
+                        lostDataSinceJoining(node, election) ? EventIndex.NONE : timeline.inSyncUntil(node, election))
                 .min()
                 .orElse(EventIndex.NONE);
     }

@@ -39,7 +39,7 @@ final class StableOffsets {
         this.partition = partition;
         this.records = partition.records();
         this.transactions = partition.history().transactions();
-        
+
         firstOffsets.defaultReturnValue(Event.UNKNOWN_OFFSET);
         for (int row = 0; records.hasOperations() && row < records.size(); row++) {
             if (records.inTransaction(row)) {
@@ -72,8 +72,11 @@ final class StableOffsets {
     Ruling mayHoldBack(long endOffset, long sentByEvent) {
         IntList rowsAtEnd = records.rowsAt(endOffset);
         if (rowsByOffset.containsKey(endOffset)) {
-            return Ruling.anyOf(rowsByOffset.get(endOffset).intStream()
-                    .filter(row -> firstOffsets.get(records.operation(row)) == endOffset && records.invoked(row) <= sentByEvent)
+            return Ruling.anyOf(rowsByOffset
+                    .get(endOffset)
+                    .intStream()
+                    .filter(row -> firstOffsets.get(records.operation(row)) == endOffset
+                            && records.invoked(row) <= sentByEvent)
                     .mapToObj(this::clause));
         }
         if (rowsAtEnd.intStream().anyMatch(row -> partition.committedEvent(row) != EventIndex.NEVER)) {

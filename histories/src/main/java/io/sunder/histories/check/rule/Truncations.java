@@ -103,7 +103,8 @@ final class Truncations {
         Election election = timeline.elections().get(position);
         Election earlier = timeline.elections().get(earlierPosition);
         boolean discards = isLossy(earlierPosition) || earlier.changesLeader();
-        boolean followed = election.to() == earlier.to() || deposed.fetchedBy(election.to(), earlier) < election.observedEvent();
+        boolean followed =
+                election.to() == earlier.to() || deposed.fetchedBy(election.to(), earlier) < election.observedEvent();
         return discards && (election.afterMissedEpochs() || !followed);
     }
 

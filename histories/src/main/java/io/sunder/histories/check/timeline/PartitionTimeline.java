@@ -206,7 +206,10 @@ public final class PartitionTimeline {
             Phase phase = phases.get(i);
             if (phase.hasInIsr(node) || phase.state().elr().contains(node)) {
                 // The leader of a later phase may have acted first, if this one never learned of its election.
-                long ledEvent = phases.subList(i, phases.size()).stream().mapToLong(Phase::earliestEvent).min().orElseThrow();
+                long ledEvent = phases.subList(i, phases.size()).stream()
+                        .mapToLong(Phase::earliestEvent)
+                        .min()
+                        .orElseThrow();
                 untilEvent = Math.max(ledEvent, phase.confirmedEvent());
             }
         }
