@@ -12,29 +12,39 @@ import java.util.function.UnaryOperator;
  */
 record Transformation(String description, Predicate<JsonHistory> appliesTo, UnaryOperator<JsonHistory> change) {
     private static final long HOUR_NANOS = 3_600_000_000_000L;
-    private static final Predicate<JsonHistory> ANY = history -> true;
-    private static final Predicate<JsonHistory> TIMELESS = history -> !Clocks.matter(history);
 
     /** The number of transformations at the start of {@link #ALL} that change time. */
     static final int TIME_CHANGES = 4;
 
     static final List<Transformation> ALL = List.of(
-            new Transformation("100 times slower", TIMELESS, history -> Clocks.map(history, nanos -> nanos * 100)),
-            new Transformation("100 times faster", TIMELESS, history -> Clocks.map(history, nanos -> nanos / 100)),
-            new Transformation("an hour later", ANY, history -> Clocks.map(history, nanos -> nanos + HOUR_NANOS)),
-            new Transformation("without times", TIMELESS, Clocks::remove),
-            new Transformation("gaps in the index", ANY, history -> history.withIndexes(index -> 1000 * index + 7)),
-            new Transformation("other topic names", ANY, Names::renameTopics),
-            new Transformation("other process numbers", ANY, Names::renumberProcesses),
-            new Transformation("other node names", ANY, Names::renameNodes),
-            new Transformation("other node numbers", ANY, Names::renumberNodes),
-            new Transformation("faults on other links", ANY, UnrelatedFaults::onLinks),
+            new Transformation(
+                    "100 times slower",
+                    Transformation::isTimeless,
+                    history -> Clocks.map(history, nanos -> nanos * 100)),
+            new Transformation(
+                    "100 times faster",
+                    Transformation::isTimeless,
+                    history -> Clocks.map(history, nanos -> nanos / 100)),
+            new Transformation(
+                    "an hour later", history -> true, history -> Clocks.map(history, nanos -> nanos + HOUR_NANOS)),
+            new Transformation("without times", Transformation::isTimeless, Clocks::remove),
+            new Transformation(
+                    "gaps in the index", history -> true, history -> history.withIndexes(index -> 1000 * index + 7)),
+            new Transformation("other topic names", history -> true, Names::renameTopics),
+            new Transformation("other process numbers", history -> true, Names::renumberProcesses),
+            new Transformation("other node names", history -> true, Names::renameNodes),
+            new Transformation("other node numbers", history -> true, Names::renumberNodes),
+            new Transformation("faults on other links", history -> true, UnrelatedFaults::onLinks),
             new Transformation("faults on other nodes", UnrelatedFaults::nodesAreKnown, UnrelatedFaults::onNodes),
-            new Transformation("a config fault", ANY, UnrelatedFaults::onSettings),
-            new Transformation("elections of another topic", ANY, UnrelatedFaults::onAnotherTopic));
+            new Transformation("a config fault", history -> true, UnrelatedFaults::onSettings),
+            new Transformation("elections of another topic", history -> true, UnrelatedFaults::onAnotherTopic));
 
     @Override
     public String toString() {
         return description;
+    }
+
+    private static boolean isTimeless(JsonHistory history) {
+        return !Clocks.matter(history);
     }
 }
