@@ -120,7 +120,8 @@ public final class LostWrites {
         Optional<CompleteRead> complete = completeReadWithout(row);
         if (rowAtOffset != Records.NONE && !records.wasRead(row) && records.wasRead(rowAtOffset)) {
             replaced(row, rowAtOffset);
-        } else if (complete.isPresent()) {
+        } else if (complete.isPresent()
+                && !(skips.containsKey(row) && skips.get(row).ruling.isForbidden())) {
             long detectedEvent = complete.get().endEvent();
             lost(
                     row,

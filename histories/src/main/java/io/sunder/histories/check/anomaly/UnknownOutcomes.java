@@ -88,11 +88,26 @@ public final class UnknownOutcomes {
         }
     }
 
-    /** Reports the records that a reader without a recorded assignment has passed. */
+    /** Reports the records that a complete read, or a reader without a recorded assignment, has passed. */
     private void findPassed(BitSet unread) {
         long highestOffset = partition.index().highestUnassignedRead();
-        long detectedEvent = partition.index().highestUnassignedReadEvent();
-        long latestSent = highestOffset < 0 ? Records.NONE : records.latestSentRead(highestOffset + 1);
+        if (highestOffset >= 0) {
+            findPassed(
+                    unread,
+                    records.latestSentRead(highestOffset + 1),
+                    partition.index().highestUnassignedReadEvent());
+        }
+        partition.index().completeRead().ifPresent(read -> {
+            long latestSent = IntStream.range(0, records.size())
+                    .filter(row -> records.lastRead(row) > read.startEvent() && records.lastRead(row) < read.endEvent())
+                    .mapToLong(records::invoked)
+                    .max()
+                    .orElse(Records.NONE);
+            findPassed(unread, latestSent, read.endEvent());
+        });
+    }
+
+    private void findPassed(BitSet unread, long latestSent, long detectedEvent) {
         String detail = ", but it was never consumed, although a consumer reached a record that was sent later ("
                 + partition.at(detectedEvent) + ")";
         unread.stream()
