@@ -57,7 +57,7 @@ final class SettingsFile {
                 .add(DurationText.format(scenario.limits().time()))
                 .add(scenario.workload().get(Workload.PRODUCERS) + " producers")
                 .add("rate " + scenario.workload().get(Workload.RATE))
-                .add("client " + scenario.workload().get(Workload.CLIENT).replaceAll("\\s+", " "));
+                .add("client " + SecretSettings.maskedText(scenario.workload().get(Workload.CLIENT)).replaceAll("\\s+", " "));
         scenario.nemesis().ifPresent(nemesis -> parts.add(nemesis.toString()));
         return parts.add("file " + Long.toHexString(checksum.getValue())).toString();
     }

@@ -15,6 +15,7 @@ import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
+import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
 import io.sunder.workloads.client.Clock;
@@ -172,6 +173,7 @@ final class RunCommand implements Callable<Integer> {
     private String asRun(String text) {
         List<String> arguments = command.commandLine().getParseResult().originalArgs().stream()
                 .map(SecretSettings::masked)
+                .map(Printable::line)
                 .toList();
         return arguments.isEmpty() ? text : "# as run by: sunder " + String.join(" ", arguments) + "\n" + text;
     }

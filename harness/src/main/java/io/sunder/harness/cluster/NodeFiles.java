@@ -3,6 +3,7 @@ package io.sunder.harness.cluster;
 import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.io.InputStream;
@@ -111,6 +112,7 @@ public record NodeFiles(Path directory) {
             return new String(bytes, StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !isStackFrame(line))
+                    .map(SecretSettings::maskedText)
                     .toList();
         }
     }

@@ -3,6 +3,7 @@ package io.sunder.harness.evidence;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.target.LogPatterns;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.yaml.SecretSettings;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -163,7 +164,7 @@ public final class ServerLogs {
                         && patterns.warning().matcher(line).find()
                         && seenWarnings.add(
                                 node.id() + " " + ms / 1000 + head(text.replaceAll("\\d+", ""), WARNING_PREFIX_CHARS)));
-        return kept ? Optional.of(new LogLine(ms, node.name(), text)) : Optional.empty();
+        return kept ? Optional.of(new LogLine(ms, node.name(), SecretSettings.maskedText(text))) : Optional.empty();
     }
 
     private static String head(String text, int maxChars) {

@@ -1,5 +1,6 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
@@ -87,6 +88,16 @@ public record CommandFault(String command, String heal, String witness, Optional
     @Override
     public Fault mapSelectors(UnaryOperator<Selector> replacement) {
         return new CommandFault(command, heal, witness, node.map(replacement), effects);
+    }
+
+    @Override
+    public Fault withoutSecrets() {
+        return new CommandFault(
+                SecretSettings.maskedText(command),
+                SecretSettings.maskedText(heal),
+                SecretSettings.maskedText(witness),
+                node,
+                effects);
     }
 
     @Override

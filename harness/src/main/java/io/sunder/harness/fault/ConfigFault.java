@@ -100,7 +100,7 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
 
     @Override
     public Fault withoutSecrets() {
-        return topic.isPresent() ? this : ofBrokers(brokers, SecretSettings.masked(settings));
+        return new ConfigFault(topic, brokers, SecretSettings.masked(settings));
     }
 
     @Override

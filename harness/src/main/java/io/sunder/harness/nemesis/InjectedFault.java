@@ -1,6 +1,7 @@
 package io.sunder.harness.nemesis;
 
 import io.sunder.harness.fault.Fault;
+import io.sunder.harness.yaml.SecretSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,5 +31,7 @@ public record InjectedFault(
         Optional<String> problem) {
     public InjectedFault {
         targets = List.copyOf(targets);
+        witness = witness.map(SecretSettings::maskedText);
+        problem = problem.map(SecretSettings::maskedText);
     }
 }

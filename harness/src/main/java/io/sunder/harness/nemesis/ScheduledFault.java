@@ -4,6 +4,7 @@ import io.sunder.harness.fault.AdminException;
 import io.sunder.harness.fault.FaultContext.Prepared;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.SunderException;
@@ -368,7 +369,9 @@ final class ScheduledFault {
         if (spec.optional()) {
             value.put("optional", true);
         }
-        value.putAll(details);
+        // Witnesses and errors may quote the user's commands.
+        details.forEach((key, detail) ->
+                value.put(key, detail instanceof String text ? SecretSettings.maskedText(text) : detail));
         try {
             log.record(spec.fault().name(), value);
         } catch (RuntimeException | Error e) {

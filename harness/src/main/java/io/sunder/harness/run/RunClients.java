@@ -6,6 +6,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.history.EventType;
 import io.sunder.workloads.client.JavaAdapter;
 import io.sunder.workloads.client.ProgramClients;
@@ -60,9 +61,7 @@ public final class RunClients implements AutoCloseable {
                 LoggerFactory.getLogger(RunClients.class).warn("{}", message);
                 int number = problems.incrementAndGet();
                 if (number <= MAX_REPORTED_PROBLEMS + 1) {
-                    String note = number <= MAX_REPORTED_PROBLEMS
-                            ? message
-                            : "more client program errors occurred; see sunder.log";
+                    String note = number <= MAX_REPORTED_PROBLEMS ? SecretSettings.maskedText(message) : "more client program errors occurred; see sunder.log";
                     journal.ifPresent(open -> {
                         console.event(open.elapsed(), "client  " + note);
                         open.note("client", List.of(note));
@@ -134,7 +133,7 @@ public final class RunClients implements AutoCloseable {
     /** Throws {@link ScenarioException} if the client program does not start or fails the handshake. */
     static void checkHandshake(RunContext run) {
         program(run.scenario()).ifPresent(client -> {
-            run.console().print("client    " + client);
+            run.console().print("client    " + SecretSettings.maskedText(client));
             try (ProgramClients probe = programs(run, client, List.of(), alsoThrown -> {})) {
                 probe.handshake();
             } catch (ProgramException e) {
@@ -193,7 +192,7 @@ public final class RunClients implements AutoCloseable {
     }
 
     private static ScenarioException invalidClient(String client, String problem) {
-        return new ScenarioException("client '" + client + "'", problem);
+        return new ScenarioException("client '" + SecretSettings.maskedText(client) + "'", SecretSettings.maskedText(problem));
     }
 
     KafkaClients kafka() {

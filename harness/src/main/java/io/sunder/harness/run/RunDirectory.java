@@ -8,9 +8,11 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.FileAppender;
 import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.target.AtomicFile;
+import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -303,7 +305,12 @@ public final class RunDirectory {
 
         RunLog(Path file) {
             LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-            PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+            PatternLayoutEncoder encoder = new PatternLayoutEncoder() {
+                @Override
+                public byte[] encode(ILoggingEvent event) {
+                    return SecretSettings.maskedText(getLayout().doLayout(event)).getBytes(StandardCharsets.UTF_8);
+                }
+            };
             encoder.setContext(context);
             encoder.setPattern("%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level [%thread] %logger{30} - %msg%n");
             encoder.start();

@@ -10,11 +10,14 @@ import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -40,6 +43,9 @@ public record RunSettings(
 
     /** The id of the random stream for random schedules. */
     private static final int RANDOM_SCHEDULE_STREAM = 0x5EED;
+
+    /** A comment may contain a setting that was commented out. */
+    private static final Pattern COMMENT = Pattern.compile("(?<!\\S)#.*");
 
     public RunSettings {
         scenario.requireSecrets();
@@ -146,11 +152,12 @@ public record RunSettings(
     String scenarioFile() {
         boolean secrets = !scenario.withoutSecrets().equals(scenario);
         if (!secrets && textMatchesScenario()) {
-            return text;
+            return COMMENT.matcher(text)
+                    .replaceAll(comment -> Matcher.quoteReplacement(SecretSettings.maskedText(comment.group())));
         }
         String comments = text.lines()
                 .takeWhile(line -> line.startsWith("#"))
-                .map(line -> line + "\n")
+                .map(line -> SecretSettings.maskedText(line) + "\n")
                 .collect(Collectors.joining());
         return comments + ScenarioWriter.text(scenario);
     }

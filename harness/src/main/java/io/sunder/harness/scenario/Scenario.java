@@ -131,7 +131,9 @@ public record Scenario(
     public Scenario withoutSecrets() {
         return withCluster(cluster.withProperties(SecretSettings.masked(cluster.properties())))
                 .withWorkload(workload.with(Workload.PRODUCER, SecretSettings.masked(workload.get(Workload.PRODUCER)))
-                        .with(Workload.CONSUMER, SecretSettings.masked(workload.get(Workload.CONSUMER))))
+                        .with(Workload.CONSUMER, SecretSettings.masked(workload.get(Workload.CONSUMER)))
+                        .with(Workload.CLIENT, SecretSettings.maskedText(workload.get(Workload.CLIENT))))
+                .withTopics(topics.stream().map(TopicSpec::withoutSecrets).toList())
                 .withFaults(faults.stream().map(FaultSpec::withoutSecrets).toList());
     }
 
@@ -144,10 +146,17 @@ public record Scenario(
                 .forEach(name -> missing.add(name + " (in its workload's 'producer')"));
         SecretSettings.missing(workload.get(Workload.CONSUMER))
                 .forEach(name -> missing.add(name + " (in its workload's 'consumer')"));
+        if (SecretSettings.isMasked(workload.get(Workload.CLIENT))) {
+            missing.add("a part of its workload's 'client'");
+        }
+        topics.forEach(topic -> SecretSettings.missing(topic.config())
+                .forEach(name -> missing.add(name + " (in its topic " + topic.name() + ")")));
         for (FaultSpec spec : faults) {
-            if (spec.fault() instanceof ConfigFault config && config.topic().isEmpty()) {
+            if (spec.fault() instanceof ConfigFault config) {
                 SecretSettings.missing(config.settings())
                         .forEach(name -> missing.add(name + " (in its fault " + spec.id() + ")"));
+            } else if (SecretSettings.isMasked(spec.fault().yaml().toString())) {
+                missing.add("a part of its fault " + spec.id());
             }
         }
         if (!missing.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.sunder.harness.scenario;
 
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
+import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
@@ -59,6 +60,10 @@ public record TopicSpec(
     /** Returns the names of the topic's partitions: {@code orders-0}, {@code orders-1} and so on. */
     public Stream<String> partitionNames() {
         return IntStream.range(0, partitions).mapToObj(partition -> name + "-" + partition);
+    }
+
+    TopicSpec withoutSecrets() {
+        return new TopicSpec(name, partitions, replicationFactor, replicas, SecretSettings.masked(config), existing);
     }
 
     /** Returns a copy with an explicit replica assignment. */

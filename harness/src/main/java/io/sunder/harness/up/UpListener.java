@@ -11,6 +11,7 @@ import io.sunder.harness.run.RunListener.LiveRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
@@ -134,7 +135,7 @@ public final class UpListener implements RunListener, AutoCloseable {
                 keyboard.setDaemon(true);
                 keyboard.start();
             } else {
-                console.print("command   " + String.join(" ", command));
+                console.print("command   " + SecretSettings.maskedText(String.join(" ", command)));
                 ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
                 Map<String, String> environment = builder.environment();
                 environment.put("SUNDER_BOOTSTRAP", live.cluster().bootstrapServers());
