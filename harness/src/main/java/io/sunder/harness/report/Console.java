@@ -80,6 +80,13 @@ public final class Console {
         out.flush();
     }
 
+    /** Prints a command for the CI system. It is written as bytes, because text is escaped to prevent such commands. */
+    public synchronized void printWorkflowCommand(String command) {
+        clear();
+        out.writeBytes((Printable.line(command) + "\n").getBytes(StandardCharsets.UTF_8));
+        out.flush();
+    }
+
     /** Prints a permanent line in colour. */
     public void print(ScreenLine line) {
         print(painted(line.colour, line.text));
