@@ -4,12 +4,16 @@ import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.summary.CampaignPlan;
+import io.sunder.harness.summary.CampaignPlan.CampaignCase;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.summary.CampaignTrend;
 import io.sunder.harness.trial.ResultFile;
 import io.sunder.harness.trial.RunStore;
 import io.sunder.harness.trial.TimeBudget;
+import io.sunder.harness.trial.TrialKey;
 import io.sunder.harness.trial.TrialListener;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.TrialResult.Category;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
@@ -17,6 +21,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs every scenario with every seed, and saves the results and summaries in a directory. A campaign on a directory
@@ -136,8 +143,9 @@ public final class Campaign {
         CampaignPlan plan = all.withCases(shard.of(all.cases()));
         Optional<Baseline> baseline = compareWith.map(earlier -> Baseline.read(earlier, plan));
         try (CampaignDirectory directory = CampaignDirectory.lock(path)) {
-            prepare(directory, all, baseline);
             ResultFile results = directory.results();
+            Optional<String> caveat = fresh ? Optional.empty() : checkReuse(scenarios, plan, results);
+            prepare(directory, all, baseline);
             runner.resume(
                     plan.cases().stream().map(scenarios::trial).toList(),
                     jobs,
@@ -146,10 +154,42 @@ public final class Campaign {
                     new KeepPolicy(keepAll, runsWithNodes, results.latest()),
                     listener);
             directory.runs().unlink();
-            CampaignReport report = CampaignReport.of(plan, results, directory.runs());
+            CampaignReport own = CampaignReport.of(plan, results, directory.runs());
+            CampaignReport report = own.withRemarks(
+                    Stream.concat(own.remarks().stream(), caveat.stream()).toList());
             return directory.summarize(
                     baseline.map(earlier -> earlier.compare(report)).orElse(report));
         }
+    }
+
+    /**
+     * Decides whether earlier results count although a program under test may have changed unnoticed. They do while an
+     * interrupted campaign is being completed. After a campaign has ended, another call is probably for a new build.
+     *
+     * @return a remark for the summaries if such results are reused
+     * @throws UsageException if the results cannot be reused
+     */
+    private Optional<String> checkReuse(CampaignSources scenarios, CampaignPlan plan, ResultFile file) {
+        List<TrialResult> done = file.latest().stream().filter(TrialResult::hasVerdict).toList();
+        Set<TrialKey> planned = plan.cases().stream().map(CampaignCase::key).collect(Collectors.toSet());
+        String programs = done.stream()
+                .filter(result -> result.category() == Category.AS_EXPECTED && planned.contains(result.key()))
+                .map(result -> result.key().scenario())
+                .distinct()
+                .flatMap(name -> scenarios.unidentifiedPrograms(name).stream())
+                .distinct()
+                .collect(Collectors.joining(" or "));
+        if (programs.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean interrupted = ShardFile.read(path)
+                .filter(earlier -> !earlier.ownPlan().notRun(done).isEmpty())
+                .isPresent();
+        if (!interrupted || plan.notRun(done).isEmpty()) {
+            throw new UsageException(path + " has the results of a finished campaign, and Sunder cannot determine whether "
+                    + programs + " has changed since. Start again with --fresh, or choose another directory with --folder");
+        }
+        return Optional.of("resumed: the results of an earlier call count, assuming that " + programs + " has not changed");
     }
 
     private void prepare(CampaignDirectory directory, CampaignPlan all, Optional<Baseline> baseline) {

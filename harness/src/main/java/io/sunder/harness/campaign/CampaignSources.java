@@ -2,10 +2,14 @@ package io.sunder.harness.campaign;
 
 import io.sunder.harness.campaign.Campaign.RunConfigurer;
 import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.run.RunSettings.Containers;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.summary.CampaignPlan.CampaignCase;
+import io.sunder.harness.target.Target;
+import io.sunder.harness.trial.TestedBuild;
 import io.sunder.harness.trial.Trial;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.Suggestion;
@@ -66,6 +70,19 @@ final class CampaignSources {
         byName.forEach((name, source) -> settings.put(
                 name, SettingsFile.describe(source.settings.scenario(), source.settings.containers(), source.text)));
         return settings;
+    }
+
+    /** Returns the programs of a scenario that can change without a change of its {@link #settings}. */
+    List<String> unidentifiedPrograms(String scenario) {
+        RunSettings settings = Objects.requireNonNull(byName.get(scenario)).settings;
+        List<String> programs = new ArrayList<>(TestedBuild.of(settings.scenario()).unidentified());
+        Containers containers = settings.containers();
+        boolean isRelease = Target.parse(settings.scenario().target()).expectedVersion().isPresent()
+                && containers.images().kafka().isEmpty();
+        if (containers.runtime() != RuntimeKind.PROCESS && !isRelease) {
+            programs.add("the nodes' image");
+        }
+        return programs;
     }
 
     Trial trial(CampaignCase planned) {

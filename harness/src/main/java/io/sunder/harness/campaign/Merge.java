@@ -47,9 +47,7 @@ public final class Merge {
             if (file.hunted().isPresent()) {
                 return !results.isEmpty() && file.ended();
             }
-            CampaignPlan share =
-                    file.plan().withCases(file.shard().of(file.plan().cases()));
-            return share.notRun(results).isEmpty();
+            return file.ownPlan().notRun(results).isEmpty();
         }
     }
 

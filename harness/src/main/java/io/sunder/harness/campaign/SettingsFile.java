@@ -6,7 +6,9 @@ import io.sunder.harness.run.RunSettings.Containers;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.target.Target;
+import io.sunder.harness.target.StateFile;
+import io.sunder.harness.trial.TestedBuild;
+import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.workloads.workload.Workload;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -48,7 +51,7 @@ final class SettingsFile {
         RuntimeKind runtime = containers.runtime();
 
         StringJoiner parts = new StringJoiner(", ").add(scenario.target());
-        Target.parse(scenario.target()).build().ifPresent(build -> parts.add("build " + build));
+        parts.add("build " + TestedBuild.of(scenario).checksum());
         parts.add("runtime " + runtime.name().toLowerCase(Locale.ROOT)
                         + (runtime == RuntimeKind.PROCESS ? "" : " with " + containers.images()))
                 .add(cluster.brokers() + " brokers")
@@ -63,12 +66,22 @@ final class SettingsFile {
     }
 
     boolean exists() {
-        return Files.isRegularFile(file);
+        return RunException.wrapIo("the settings cannot be read", () -> StateFile.exists(file));
     }
 
     /** Describes the first scenario whose saved settings differ from the given ones, if any. */
     Optional<String> conflict(Map<String, String> settings) {
         return conflict(read(), settings);
+    }
+
+    /** Describes the first of these results whose settings were not saved, if any. */
+    Optional<String> missingFor(List<TrialResult> results) {
+        Set<String> saved = read().keySet();
+        return results.stream()
+                .map(result -> result.key().scenario())
+                .filter(name -> !saved.contains(name))
+                .map(name -> file + " does not say what " + name + " ran with")
+                .findFirst();
     }
 
     /** Describes the first scenario that has different settings in the two maps, if any. */

@@ -16,6 +16,17 @@ import java.util.Optional;
 public record ShardFile(WorkShard shard, CampaignPlan plan, Optional<String> hunted, boolean ended) {
     static final String NAME = "shard.json";
 
+    public ShardFile {
+        if (hunted.isEmpty() && plan.cases().isEmpty()) {
+            throw new IllegalArgumentException("a campaign has at least one case");
+        }
+    }
+
+    /** Returns the part of the plan that is assigned to this shard. */
+    CampaignPlan ownPlan() {
+        return plan.withCases(shard.of(plan.cases()));
+    }
+
     public ShardFile asEnded() {
         return new ShardFile(shard, plan, hunted, true);
     }

@@ -111,15 +111,16 @@ final class CampaignOutput implements TrialListener {
             console.print(notRun + " of " + report.plan().cases().size() + " cases not run"
                     + (Merge.isMerged(directory) ? "" : "; run the command again to resume"));
         }
-        report.remarks().forEach(console::print);
+        report.notes().forEach(console::print);
         report.comparison().ifPresent(comparison -> console.print(comparison.text()));
         console.print("see        " + directory.resolve(CampaignHtml.FILE));
-        GitHubNotes.annotations(report.results(), System.getenv()).forEach(console::print);
+        GitHubNotes.annotations(report.results(), System.getenv()).forEach(console::printWorkflowCommand);
         GitHubNotes.summarize(report, System.getenv());
     }
 
     static int exitCode(CampaignReport report) {
-        return exitCode(report.results(), report.plan().cases().size());
+        int code = exitCode(report.results(), report.plan().cases().size());
+        return report.shortfalls().isEmpty() ? code : ExitCode.worse(code, ExitCode.UNKNOWN);
     }
 
     /** Returns the worst exit code. An expected verdict counts as valid, and a case that was not run as unknown. */

@@ -6,6 +6,7 @@ import io.sunder.harness.hunt.Hunt;
 import io.sunder.harness.hunt.HuntSettings;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.RunException;
+import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -37,7 +38,8 @@ import picocli.CommandLine.Option;
             "  sunder hunt --defect RP-3003 --budget 3m --folder store/try",
             "  sunder hunt --target kafka-home:build --corpus corpus --folder tonight",
             "",
-            "Exit code: 1 for a violation, else 255 for a harness error, else 2 if a cluster did not recover, else 0."
+            "Exit code: 1 for a violation, else 255 for a harness error, else 2 if a cluster did not recover, the hunt",
+            "was stopped, or fewer than half of the episodes reached a verdict, else 0."
         })
 final class HuntCommand implements Callable<Integer> {
     @Option(
@@ -130,9 +132,10 @@ final class HuntCommand implements Callable<Integer> {
         Console console = StandardOutput.console();
         try (GracefulShutdown shutdown = new GracefulShutdown();
                 Hunt hunt = Hunt.open(settings, shutdown.runs(), console)) {
-            int code = shutdown.exitWith(CampaignOutput.exitCode(hunt.run(), 1));
-            CampaignOutput.print(folder, hunt.summarize(), console);
-            return code;
+            shutdown.exitWith(ExitCode.worse(CampaignOutput.exitCode(hunt.run(), 1), ExitCode.UNKNOWN));
+            CampaignReport report = hunt.summarize();
+            CampaignOutput.print(folder, report, console);
+            return shutdown.exitWith(CampaignOutput.exitCode(report));
         } catch (IOException e) {
             throw new RunException("the hunt's files cannot be used: " + IoReason.of(e), e);
         }

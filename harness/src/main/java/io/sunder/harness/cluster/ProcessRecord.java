@@ -2,6 +2,7 @@ package io.sunder.harness.cluster;
 
 import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.ClusterException;
+import io.sunder.harness.target.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,7 +120,7 @@ record ProcessRecord(Path file) {
 
     private List<RecordedProcess> entries() {
         try {
-            return Files.readAllLines(file).stream()
+            return StateFile.text(file).orElse("").lines()
                     .flatMap(line -> RecordedProcess.parse(line).stream())
                     .toList();
         } catch (IOException e) {

@@ -1,12 +1,14 @@
 package io.sunder.harness.evidence;
 
-import java.io.EOFException;
+import io.sunder.harness.target.StateFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,13 +25,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import java.util.zip.ZipException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -254,11 +254,11 @@ public record ReplicaDump(
 
     /** Reads one of the {@link #files}. */
     public static ReplicaDump read(Path file) throws IOException {
-        try (InputStream raw = Files.newInputStream(file);
-                InputStream in = new GZIPInputStream(raw)) {
-            return JsonMapper.shared().readValue(in, ReplicaDump.class);
-        } catch (JacksonException | ZipException | EOFException e) {
-            throw new IOException(file + " is damaged", e);
-        }
+        return StateFile.read(file, content -> {
+                    try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(content))) {
+                        return StateFile.json(in.readAllBytes(), ReplicaDump.class);
+                    }
+                })
+                .orElseThrow(() -> new NoSuchFileException(file.toString()));
     }
 }

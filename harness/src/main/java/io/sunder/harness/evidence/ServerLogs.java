@@ -3,6 +3,7 @@ package io.sunder.harness.evidence;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.target.LogPatterns;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.target.StateFile;
 import io.sunder.harness.yaml.SecretSettings;
 import java.io.File;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,7 +28,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -195,18 +196,16 @@ public final class ServerLogs {
 
     /** Returns the saved lines in time order, or none if the file is absent. Skips an incomplete last line. */
     public static List<LogLine> kept(Path run) throws IOException {
-        if (!Files.isRegularFile(run.resolve(FILE))) {
-            return List.of();
+        return StateFile.read(run.resolve(FILE), ServerLogs::parse).orElse(List.of());
+    }
+
+    private static List<LogLine> parse(byte[] content) throws IOException {
+        String text = new String(content, StandardCharsets.UTF_8);
+        List<LogLine> lines = new ArrayList<>();
+        for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
+            lines.add(StateFile.json(line.getBytes(StandardCharsets.UTF_8), LogLine.class));
         }
-        String text = new String(Files.readAllBytes(run.resolve(FILE)), StandardCharsets.UTF_8);
-        try {
-            return text.substring(0, text.lastIndexOf('\n') + 1)
-                    .lines()
-                    .map(line -> JsonMapper.shared().readValue(line, LogLine.class))
-                    .sorted(Comparator.comparingLong(LogLine::ms))
-                    .toList();
-        } catch (JacksonException e) {
-            throw new IOException(run.resolve(FILE) + " is damaged: " + e.getOriginalMessage(), e);
-        }
+        lines.sort(Comparator.comparingLong(LogLine::ms));
+        return lines;
     }
 }

@@ -6,8 +6,10 @@ import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.JvmTarget;
+import io.sunder.harness.target.StateFile;
 import io.sunder.harness.target.Target;
 import io.sunder.histories.history.IoReason;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -85,11 +87,12 @@ final class Coverage {
     }
 
     private static void load(Path file, ExecutionDataStore into) {
-        if (Files.exists(file)) {
+        RunException.wrapIo("the coverage cannot be read", () -> StateFile.read(file, content -> {
             ExecFileLoader loader = new ExecFileLoader();
-            RunException.wrapIo(file + " cannot be read", () -> loader.load(file.toFile()));
+            loader.load(new ByteArrayInputStream(content));
             loader.getExecutionDataStore().accept(into);
-        }
+            return into;
+        }));
     }
 
     private long probes() {

@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -74,7 +75,13 @@ public final class Hunt implements AutoCloseable {
     private final Map<String, List<Long>> findings;
     private int episodes;
     private int vacuous;
+    private int savedResults;
     private int errors;
+
+    /** The episodes of this invocation, and how many of them were valid or invalid. */
+    private int executedNow;
+
+    private int verdictsNow;
     private double lastNewSeconds;
     private volatile boolean foundViolation;
     private BooleanSupplier stopCondition = () -> false;
@@ -113,7 +120,13 @@ public final class Hunt implements AutoCloseable {
         HuntState state = saved.orElse(HuntState.EMPTY);
         earlierSeconds = state.seconds();
         findings = new LinkedHashMap<>(state.findings());
-        episodes = state.episodes();
+        List<TrialResult> earlier = directory.results().latest();
+        // A killed hunt may not have saved its latest numbers. Reusing one would replace that episode's result.
+        episodes = earlier.stream()
+                .mapToInt(result -> (int) ((result.key().seed() - 1) / shardFile.shard().count() + 1))
+                .reduce(state.episodes(), Math::max);
+        
+        savedResults = Math.max(state.savedResults(), earlier.size());
         vacuous = state.vacuous();
         lastNewSeconds = state.lastNewSeconds();
         budget = new TimeBudget(settings.budget());
@@ -185,7 +198,17 @@ public final class Hunt implements AutoCloseable {
     /** Writes the summaries of all invocations, and returns their report. */
     public CampaignReport summarize() throws IOException {
         Map<String, String> description = shardFile.plan().settings();
-        return directory.summarize(state().report(settings.directory(), description, corpus, coverage, console));
+        CampaignReport report = state().report(settings.directory(), description, corpus, coverage, console);
+        return directory.summarize(report.withShortfalls(shortfalls()));
+    }
+
+    /** Earlier invocations cannot make this one pass: the program under test may have changed since. */
+    private synchronized List<String> shortfalls() {
+        if (runs.isStopped()) {
+            return List.of("the hunt was stopped before its budget was used up");
+        }
+        boolean resumed = executedNow < savedResults + vacuous;
+        return resumed ? HuntState.tooFewVerdicts(verdictsNow, executedNow, "this call").stream().toList() : List.of();
     }
 
     /** Unlocks the directory. */
@@ -228,6 +251,9 @@ public final class Hunt implements AutoCloseable {
     synchronized Disposition record(TrialResult result, Optional<Diagnosis> diagnosis) {
         listener.accept(result);
         foundViolation |= result.category() == TrialResult.Category.FAILED;
+        executedNow++;
+        verdictsNow += HuntState.isConclusive(result) ? 1 : 0;
+        int vacuousBefore = vacuous;
         Disposition disposition = Disposition.DELETE;
         if (diagnosis.flatMap(Diagnosis::symptom).isPresent()) {
             disposition = recordFinding(result, diagnosis.get());
@@ -241,6 +267,7 @@ public final class Hunt implements AutoCloseable {
             directory.results().add(disposition == Disposition.KEEP ? result : result.deleteRun());
             note("episode " + result.key().seed() + " has no verdict: " + result.message());
         }
+        savedResults += vacuous == vacuousBefore ? 1 : 0;
         saveState();
         return disposition;
     }
@@ -281,8 +308,9 @@ public final class Hunt implements AutoCloseable {
     }
 
     private synchronized HuntState state() {
-        return new HuntState(
-                episodes, earlierSeconds + budget.elapsed().toMillis() / 1e3, lastNewSeconds, vacuous, findings);
+        double seconds = earlierSeconds + budget.elapsed().toMillis() / 1e3;
+        OptionalInt skipped = OptionalInt.of(Math.max(0, episodes - vacuous - savedResults));
+        return new HuntState(episodes, seconds, lastNewSeconds, vacuous, skipped, findings);
     }
 
     private synchronized void saveState() {

@@ -6,6 +6,7 @@ import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.trial.DefectCatalogue;
+import io.sunder.harness.trial.TestedBuild;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -102,7 +103,7 @@ public record HuntSettings(
     /** Describes the settings that must not change when a hunt resumes. Omits secrets, and so the details of faults. */
     String describe() {
         StringBuilder text = new StringBuilder(target);
-        Target.parse(target).build().ifPresent(build -> text.append(", build ").append(build));
+        text.append(", build ").append(TestedBuild.of(Target.parse(target)).checksum());
         text.append(", ").append(new TreeMap<>(SecretSettings.masked(properties)));
         known.stream().sorted().forEach(kind -> text.append(", known ").append(kind.json()));
         faults.stream()

@@ -2,6 +2,7 @@ package io.sunder.harness.hunt;
 
 import io.sunder.harness.campaign.Merge;
 import io.sunder.harness.report.Console;
+import io.sunder.harness.run.RunException;
 import io.sunder.harness.summary.CampaignPlan.CampaignCase;
 import io.sunder.harness.summary.CampaignReport;
 import java.io.IOException;
@@ -37,7 +38,9 @@ public final class HuntShards {
         boolean guided = mergeCorpora(
                 corpus, shards.stream().map(shard -> shard.resolve(CORPUS)).toList(), console);
         HuntState state = shards.stream()
-                .flatMap(shard -> HuntState.read(shard).stream())
+                .map(shard -> HuntState.read(shard)
+                        .orElseThrow(() -> new RunException(
+                                shard.resolve(HuntState.FILE) + " is missing; copy the shard's entire directory")))
                 .reduce(HuntState.EMPTY, HuntState::merge);
         state.write(directory);
         Optional<Coverage> coverage = guided ? Coverage.of(merge.hunted().orElseThrow(), corpus) : Optional.empty();

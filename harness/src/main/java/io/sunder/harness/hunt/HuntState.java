@@ -8,6 +8,8 @@ import io.sunder.harness.trial.JsonFile;
 import io.sunder.harness.trial.ResultFile;
 import io.sunder.harness.trial.RunStore;
 import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.TrialResult.Status;
+import io.sunder.histories.verdict.Printable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,11 +31,24 @@ import java.util.stream.Stream;
  * @param episodes the number of episodes that were planned
  * @param lastNewSeconds the time into the hunt at which something new was last reached
  * @param vacuous the number of episodes without a verdict because too many faults had no effect
+ * @param skipped the number of planned episodes that have not run; the rest are vacuous or have a result
  * @param findings the numbers of the episodes that showed each symptom
  */
-record HuntState(int episodes, double seconds, double lastNewSeconds, int vacuous, Map<String, List<Long>> findings) {
-    static final HuntState EMPTY = new HuntState(0, 0, 0, 0, Map.of());
-    private static final String FILE = "hunt.json";
+record HuntState(
+        int episodes,
+        double seconds,
+        double lastNewSeconds,
+        int vacuous,
+        OptionalInt skipped,
+        Map<String, List<Long>> findings) {
+    static final HuntState EMPTY = new HuntState(0, 0, 0, 0, OptionalInt.empty(), Map.of());
+    static final String FILE = "hunt.json";
+
+    HuntState {
+        if (vacuous < 0 || skipped.orElse(0) < 0 || episodes < vacuous || findings.containsValue(List.of())) {
+            throw new IllegalArgumentException("the numbers of episodes are inconsistent");
+        }
+    }
 
     static Optional<HuntState> read(Path directory) {
         return JsonFile.read(directory.resolve(FILE), HuntState.class);
@@ -52,7 +70,43 @@ record HuntState(int episodes, double seconds, double lastNewSeconds, int vacuou
                 Math.max(seconds, other.seconds),
                 Math.max(lastNewSeconds, other.lastNewSeconds),
                 vacuous + other.vacuous,
+                OptionalInt.of(skipped.orElse(0) + other.skipped.orElse(0)),
                 merged);
+    }
+
+    /** Returns the number of results that the hunt has saved. */
+    int savedResults() {
+        return episodes - vacuous - skipped.orElse(0);
+    }
+
+    /** Describes a hunt that has tested too little: fewer than half of its episodes, or none, have a verdict. */
+    static Optional<String> tooFewVerdicts(long verdicts, long executed, String scope) {
+        return verdicts > 0 && 2 * verdicts >= executed
+                ? Optional.empty()
+                : Optional.of(verdicts + " of the " + executed + " episodes of " + scope + " reached a verdict");
+    }
+
+    private List<String> shortfalls(List<TrialResult> results) {
+        List<String> shortfalls = new ArrayList<>();
+        if (results.size() < savedResults()) {
+            shortfalls.add(FILE + " counts " + savedResults() + " results, but results.jsonl has " + results.size());
+        }
+        Set<Long> notValid = results.stream()
+                .filter(result -> result.status() != Status.VALID)
+                .map(result -> result.key().seed())
+                .collect(Collectors.toSet());
+        findings.forEach((symptom, numbers) -> numbers.stream()
+                .filter(number -> !notValid.contains(number))
+                .findFirst()
+                .ifPresent(number -> shortfalls.add(
+                        "episode " + number + " found " + Printable.line(symptom) + ", but its result is missing")));
+        long verdicts = results.stream().filter(HuntState::isConclusive).count();
+        tooFewVerdicts(verdicts, (long) results.size() + vacuous, "the hunt").ifPresent(shortfalls::add);
+        return shortfalls;
+    }
+
+    static boolean isConclusive(TrialResult result) {
+        return result.status() == Status.VALID || result.status() == Status.INVALID;
     }
 
     /** Returns the episodes as a campaign report, with remarks on the hunt's thoroughness. Writes JaCoCo's report. */
@@ -90,7 +144,7 @@ record HuntState(int episodes, double seconds, double lastNewSeconds, int vacuou
         }
         findings.forEach((symptom, numbers) -> {
             String first = scenarios.getOrDefault(numbers.get(0), Hunt.NAME);
-            remarks.add(symptom + ", in " + numbers.size() + " of the episodes: " + first);
+            remarks.add(Printable.line(symptom) + ", in " + numbers.size() + " of the episodes: " + first);
             numbers.forEach(number -> scenarios.put(number, first));
         });
         List<CampaignCase> cases = results.stream()
@@ -99,6 +153,7 @@ record HuntState(int episodes, double seconds, double lastNewSeconds, int vacuou
                 .toList();
         String seeds = "1.." + cases.stream().mapToLong(CampaignCase::seed).reduce(episodes, Math::max);
         return CampaignReport.of(new CampaignPlan(cases, seeds, settings, List.of()), file, new RunStore(directory))
-                .withRemarks(remarks);
+                .withRemarks(remarks)
+                .withShortfalls(shortfalls(results));
     }
 }

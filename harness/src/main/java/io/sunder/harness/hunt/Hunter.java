@@ -22,6 +22,7 @@ import io.sunder.harness.trial.Symptom;
 import io.sunder.harness.trial.TimeBudget;
 import io.sunder.harness.trial.Trial;
 import io.sunder.harness.trial.TrialExecutor;
+import io.sunder.harness.trial.TrialKey;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.TrialSource;
@@ -206,7 +207,7 @@ final class Hunter implements TrialSource {
         String summary;
         try {
             anomaly.ifPresent(kind -> new ShrinkDirectory(directory).writeHistory(directory, kind));
-            Rerun rerun = candidate -> rerun(plan, candidate);
+            Rerun rerun = candidate -> rerun(plan, candidate, finding);
             TimeBudget unlimited = new TimeBudget(TimeBudget.UNLIMITED);
             ShrinkResult shrunk = new Shrinker(
                             rerun,
@@ -233,7 +234,7 @@ final class Hunter implements TrialSource {
     }
 
     /** Runs the faults that are left in a candidate, on a new topic. Returns empty if the hunt is over. */
-    private Optional<TrialResult> rerun(EpisodePlan plan, Scenario candidate) throws InterruptedException {
+    private Optional<TrialResult> rerun(EpisodePlan plan, Scenario candidate, TrialResult finding) throws InterruptedException {
         if (hunt.isOver()) {
             return Optional.empty();
         }
@@ -247,10 +248,23 @@ final class Hunter implements TrialSource {
             diagnosis = Optional.of(Diagnosis.of(verdict, settings.known()));
             return diagnosis.get().result(trial.key(), directory);
         });
+        Optional<TrialResult> other = result.filter(rerun -> rerun.category() == TrialResult.Category.FAILED
+                && !finding.violations().keySet().containsAll(rerun.violations().keySet()));
+        other.ifPresent(rerun -> recordAsEpisode(rerun, finding));
         if (isClusterSuspect()) {
             cluster.close();
         }
-        return result.map(TrialResult::deleteRun);
+        return result.map(rerun -> other.isPresent() ? rerun.withRunPath("") : rerun.deleteRun());
+    }
+
+    /** Saves a rerun that showed a violation which the original episode did not have. It is not shrunk in turn. */
+    private void recordAsEpisode(TrialResult rerun, TrialResult original) {
+        List<String> details = new ArrayList<>(rerun.details());
+        details.add("found in a rerun of episode " + original.key().seed() + ", with that episode's seed");
+        TrialResult result = rerun.withKey(new TrialKey(Hunt.NAME, hunt.nextEpisode())).withDetails(details);
+        if (hunt.record(result, diagnosis) != Disposition.DELETE) {
+            result.directory().ifPresent(directory -> saveEvidence(directory, true));
+        }
     }
 
     /** Returns whether the last run may have left the cluster broken. */

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.FileAppender;
 import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.target.AtomicFile;
+import io.sunder.harness.target.StateFile;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
@@ -271,7 +272,7 @@ public final class RunDirectory {
     /** Returns the run's current progress, or empty if the run has finished or its process has exited. */
     public Optional<String> live() {
         try {
-            String[] parts = Files.readString(path.resolve(LIVE)).split("\n", 2);
+            String[] parts = StateFile.text(path.resolve(LIVE)).orElse("").split("\n", 2);
             return ProcessHandle.of(Long.parseLong(parts[0])).map(alive -> parts[parts.length - 1]);
         } catch (IOException | NumberFormatException e) {
             return Optional.empty();

@@ -142,7 +142,7 @@ public record RunSettings(
     }
 
     /** Returns the node capabilities that a scenario's faults require. */
-    static FaultSupport faultSupport(Scenario scenario) {
+    public static FaultSupport faultSupport(Scenario scenario) {
         return scenario.faults().stream()
                 .map(spec -> spec.fault().requiredSupport())
                 .reduce(FaultSupport.none(), FaultSupport::and);

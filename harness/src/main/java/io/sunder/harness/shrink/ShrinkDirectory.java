@@ -4,6 +4,7 @@ import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.target.StateFile;
 import io.sunder.harness.trial.ResultFile;
 import io.sunder.harness.trial.RunStore;
 import io.sunder.harness.trial.UsageException;
@@ -68,7 +69,11 @@ public final class ShrinkDirectory {
                     Files.deleteIfExists(path.resolve(name));
                 }
             }
-            String earlier = Files.exists(taskFile) ? Files.readString(taskFile).strip() : task;
+            String earlier = StateFile.text(taskFile).map(String::strip).orElse(task);
+            if (!Files.exists(taskFile) && new ResultFile(path).exists()) {
+                throw new UsageException(path + " has results, but no " + TASK
+                        + "; choose another directory with --folder, or start again with --fresh");
+            }
             if (!earlier.equals(task)) {
                 throw new UsageException(path + " has the results of another task (" + earlier
                         + "); choose another directory with --folder, or start again with --fresh");

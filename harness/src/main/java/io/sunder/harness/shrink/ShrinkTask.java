@@ -8,6 +8,7 @@ import io.sunder.harness.trial.Proportion;
 import io.sunder.harness.trial.RunStore;
 import io.sunder.harness.trial.SavedRun;
 import io.sunder.harness.trial.Symptom;
+import io.sunder.harness.trial.TestedBuild;
 import io.sunder.harness.trial.TimeBudget;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialRunner;
@@ -43,8 +44,10 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
             throws InterruptedException {
         DirectoryLock lock = DirectoryLock.acquire(directory.path());
         try (lock) {
+            String build = TestedBuild.of(original()).checksum();
             directory.open(
-                    run.directory() + ", " + anomaly.json() + ", " + times + " times" + (exact ? ", exact" : ""),
+                    run.directory() + ", " + anomaly.json() + ", " + times + " times" + (exact ? ", exact" : "")
+                            + ", build " + build,
                     fresh);
             Path store = new RunStore(directory.path()).root();
             Rerun rerun = candidate -> runner.sample(run.trial(candidate, store), runner.executor());

@@ -35,7 +35,7 @@ public final class CampaignHtml {
                 "about",
                 TIME.format(report.at()) + ", seeds " + plan.seeds() + ": "
                         + report.results().size() + " of " + plan.cases().size() + " cases run.");
-        model.put("remarks", report.remarks());
+        model.put("remarks", report.notes());
         model.put("rows", ScenarioResults.of(report.results()));
         model.put("grid", CampaignTrend.grid(trend.all()));
         model.put("unexpected", cases(report, result -> result.category() != Category.AS_EXPECTED));

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The content of all summaries of a campaign or hunt.
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
  * @param results the results of the plan's cases, as far as they have run
  * @param files the files of each case's run, as returned by {@link RunStore#files}
  * @param remarks additional lines for every summary
+ * @param shortfalls the reasons, other than cases that were not run, why the work cannot pass even if no result fails
  * @param comparison the comparison with an earlier campaign, if one was requested
  */
 public record CampaignReport(
@@ -32,6 +34,7 @@ public record CampaignReport(
         List<TrialResult> results,
         Map<TrialKey, List<String>> files,
         List<String> remarks,
+        List<String> shortfalls,
         Optional<Comparison> comparison) {
 
     private static final int MAX_NAMED_CASES = 10;
@@ -40,6 +43,7 @@ public record CampaignReport(
         results = List.copyOf(results);
         files = Map.copyOf(files);
         remarks = List.copyOf(remarks);
+        shortfalls = List.copyOf(shortfalls);
     }
 
     /** Returns the current report on the results and runs in a campaign's directory. */
@@ -51,19 +55,31 @@ public record CampaignReport(
                 results,
                 results.stream().collect(Collectors.toMap(TrialResult::key, runs::files)),
                 notShown(file.latest(), Set.copyOf(plan.keys())),
+                List.of(),
                 Optional.empty());
     }
 
     public CampaignReport withPlan(CampaignPlan plan) {
-        return new CampaignReport(at, plan, results, files, remarks, comparison);
+        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison);
     }
 
     public CampaignReport withRemarks(List<String> remarks) {
-        return new CampaignReport(at, plan, results, files, remarks, comparison);
+        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison);
+    }
+
+    public CampaignReport withShortfalls(List<String> more) {
+        List<String> all = Stream.concat(shortfalls.stream(), more.stream()).distinct().toList();
+        return new CampaignReport(at, plan, results, files, remarks, all, comparison);
+    }
+
+    /** Returns the remarks, followed by the shortfalls. */
+    public List<String> notes() {
+        return Stream.concat(remarks.stream(), shortfalls.stream().map(reason -> "incomplete: " + reason))
+                .toList();
     }
 
     public CampaignReport withComparison(Comparison comparison) {
-        return new CampaignReport(at, plan, results, files, remarks, Optional.of(comparison));
+        return new CampaignReport(at, plan, results, files, remarks, shortfalls, Optional.of(comparison));
     }
 
     /**

@@ -56,7 +56,7 @@ public final class GitHubNotes {
         if (unexpected.size() > MAX_CASES) {
             text.append(unexpected.size() - MAX_CASES).append(" more are in summary.html.\n\n");
         }
-        report.remarks().forEach(line -> text.append(line).append("\n\n"));
+        report.notes().forEach(line -> text.append(line).append("\n\n"));
         report.comparison().ifPresent(comparison -> text.append(comparison.markdown() + "\n"));
         return text.toString();
     }

@@ -7,6 +7,7 @@ import java.io.StringWriter;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
@@ -61,16 +62,22 @@ public final class JUnitXml {
                 .distinct()
                 .map(name -> ScenarioTest.of(name, report))
                 .toList();
-        List<String> elements = tests.stream().map(ScenarioTest::element).toList();
+        List<String> elements = Stream.concat(
+                        tests.stream().map(ScenarioTest::element),
+                        report.shortfalls().stream().limit(1).map(reason -> "error"))
+                .toList();
         xml.writeStartElement("testsuite");
         xml.writeAttribute("name", "sunder campaign");
-        xml.writeAttribute("tests", Integer.toString(tests.size()));
+        xml.writeAttribute("tests", Integer.toString(elements.size()));
         xml.writeAttribute("failures", Integer.toString(Collections.frequency(elements, "failure")));
         xml.writeAttribute("errors", Integer.toString(Collections.frequency(elements, "error")));
         xml.writeAttribute("skipped", Integer.toString(Collections.frequency(elements, "skipped")));
         xml.writeAttribute("time", seconds(report.results()));
         for (ScenarioTest test : tests) {
             writeTestCase(xml, test, report);
+        }
+        if (!report.shortfalls().isEmpty()) {
+            writeShortfalls(xml, report.shortfalls());
         }
         xml.writeCharacters("\n");
         xml.writeEndElement();
@@ -101,6 +108,20 @@ public final class JUnitXml {
             xml.writeEmptyElement(test.element());
             xml.writeAttribute("message", test.notRun + " of " + (test.notRun + run) + " seeds not run");
         }
+        xml.writeEndElement();
+    }
+
+    /** Writes an additional test case, so that a CI system that reads only this file does not show a pass. */
+    private static void writeShortfalls(XMLStreamWriter xml, List<String> shortfalls) throws XMLStreamException {
+        xml.writeCharacters("\n  ");
+        xml.writeStartElement("testcase");
+        xml.writeAttribute("classname", "sunder");
+        xml.writeAttribute("name", "completeness");
+        xml.writeStartElement("error");
+        xml.writeAttribute("type", "incomplete");
+        xml.writeAttribute("message", sanitize(shortfalls.get(0)));
+        xml.writeCharacters(sanitize(String.join("\n", shortfalls)));
+        xml.writeEndElement();
         xml.writeEndElement();
     }
 

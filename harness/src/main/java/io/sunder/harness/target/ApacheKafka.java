@@ -13,7 +13,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32;
 
 /** Apache Kafka in KRaft mode: a published release or a local build. */
 public sealed interface ApacheKafka extends JvmTarget {
@@ -120,6 +119,11 @@ public sealed interface ApacheKafka extends JvmTarget {
             return new MavenClassPath(version, progress).resolveSources();
         }
 
+        @Override
+        public boolean isIdentified() {
+            return !version.endsWith("-SNAPSHOT");
+        }
+
         private static void requireDynamicQuorum(String version) {
             Matcher parts = MAJOR_MINOR.matcher(version);
             if (parts.matches()) {
@@ -173,11 +177,12 @@ public sealed interface ApacheKafka extends JvmTarget {
 
         @Override
         public Optional<String> build() {
-            CRC32 sum = new CRC32();
-            for (Path jar : jarsIn(directory.resolve("libs"))) {
-                sum.update(ClusterException.wrapIo(this + " cannot be read", () -> Files.readAllBytes(jar)));
-            }
-            return Optional.of(Long.toHexString(sum.getValue()));
+            return Optional.of(ProgramFiles.checksum(jarsIn(directory.resolve("libs"))));
+        }
+
+        @Override
+        public boolean isIdentified() {
+            return true;
         }
 
         @Override

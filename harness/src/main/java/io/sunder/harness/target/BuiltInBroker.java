@@ -58,6 +58,16 @@ public record BuiltInBroker() implements JvmTarget {
     }
 
     @Override
+    public Optional<String> build() {
+        return Optional.of(ProgramFiles.checksum(jars()));
+    }
+
+    @Override
+    public boolean isIdentified() {
+        return true;
+    }
+
+    @Override
     public Server server() {
         return new Server(
                 "io.sunder.broker.TargetBroker", List.of("-Dorg.slf4j.simpleLogger.logFile=System.out"), 96, 96);

@@ -32,7 +32,7 @@ record ClassPathCache(Path cacheDirectory) {
             return Optional.empty();
         }
         try {
-            List<String> lines = Files.readAllLines(file);
+            List<String> lines = StateFile.text(file).orElse("").lines().toList();
             if (lines.size() < 2 || !lines.get(0).equals(FORMAT)) {
                 return Optional.empty();
             }

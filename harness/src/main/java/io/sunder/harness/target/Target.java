@@ -105,6 +105,11 @@ public interface Target {
         return Optional.empty();
     }
 
+    /** Returns whether the name and the {@link #build} change whenever the program under test does. */
+    default boolean isIdentified() {
+        return false;
+    }
+
     /** Returns the patterns that select evidence from the nodes' logs. */
     LogPatterns logPatterns();
 

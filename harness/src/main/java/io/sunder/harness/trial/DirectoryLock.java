@@ -1,6 +1,7 @@
 package io.sunder.harness.trial;
 
 import io.sunder.harness.run.RunException;
+import io.sunder.harness.target.StateFile;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -27,8 +28,9 @@ public final class DirectoryLock implements AutoCloseable {
     public static DirectoryLock acquire(Path directory) {
         return RunException.wrapIo(directory + " cannot be used", () -> {
             Files.createDirectories(directory);
-            FileChannel channel =
-                    FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            Path file = directory.resolve("lock");
+            StandardOpenOption creation = StateFile.exists(file) ? StandardOpenOption.WRITE : StandardOpenOption.CREATE;
+            FileChannel channel = FileChannel.open(file, creation, StandardOpenOption.WRITE);
             try {
                 if (channel.tryLock() != null) {
                     return new DirectoryLock(channel);

@@ -2,6 +2,7 @@ package io.sunder.harness.trial;
 
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
+import io.sunder.harness.target.StateFile;
 import io.sunder.harness.trial.TrialResult.Liveness;
 import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.histories.history.LegacyNames;
@@ -41,7 +42,7 @@ public final class ResultFile {
 
     /** Returns whether the file exists, with or without results. */
     public boolean exists() {
-        return Files.isRegularFile(file);
+        return RunException.wrapIo("the results cannot be read", () -> StateFile.exists(file));
     }
 
     /** Appends a result, and returns it. */

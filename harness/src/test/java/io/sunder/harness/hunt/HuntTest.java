@@ -40,6 +40,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs hunts through their Java entry point, with example histories instead of clusters. */
 class HuntTest {
@@ -240,5 +242,33 @@ class HuntTest {
 
         assertThat(hunt(1, scenario -> VALID)).hasSize(1);
         assertThat(printed()).containsPattern("warning +ignoring .*corpus.json");
+    }
+
+    @Test
+    void anotherViolationInARerunBecomesAFindingOfItsOwn() throws IOException, InterruptedException {
+        CheckedHistory lost = example("lost-write");
+        List<TrialResult> results = hunt(1, scenario -> executed.size() == 2 ? lost : DUPLICATE);
+
+        assertThat(results).hasSize(2);
+        assertThat(results.get(1).violations()).containsKey("lost-write");
+        assertThat(results.get(1).details()).anyMatch(detail -> detail.contains("rerun of episode 1"));
+        assertThat(Path.of(results.get(1).runPath())).isDirectory();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStoppedHuntIsIncompleteAndAFinishedOneIsNot(boolean stopped) throws IOException, InterruptedException {
+        firstOnly = true;
+        try (Hunt hunt = Hunt.open(settings(Duration.ofHours(1)), runs, console)) {
+            hunt.run(() -> new FakeCluster(scenario -> {
+                if (scenario.seed() == 3 && stopped) {
+                    runs.stop();
+                }
+                return scenario.seed() == 4 ? DUPLICATE : VALID;
+            }));
+
+            assertThat(hunt.summarize().shortfalls())
+                    .isEqualTo(stopped ? List.of("the hunt was stopped before its budget was used up") : List.of());
+        }
     }
 }

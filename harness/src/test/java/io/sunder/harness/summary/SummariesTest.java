@@ -45,6 +45,7 @@ class SummariesTest {
                 RESULTS,
                 Map.of(new TrialKey("quickstart", 2), List.of("runs/quickstart/x/verdict.json")),
                 List.of("not shown: 1 failed case"),
+                List.of(),
                 comparison);
     }
 
@@ -92,6 +93,7 @@ class SummariesTest {
                 new CampaignPlan(cases, "", Map.of(), List.of()),
                 results,
                 base.files(),
+                List.of(),
                 List.of(),
                 Optional.empty());
     }
