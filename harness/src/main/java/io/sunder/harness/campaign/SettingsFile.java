@@ -7,6 +7,7 @@ import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.target.StateFile;
+import io.sunder.harness.target.Target;
 import io.sunder.harness.trial.TestedBuild;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.yaml.DurationText;
@@ -50,19 +51,20 @@ final class SettingsFile {
         Scenario.ClusterSettings cluster = scenario.cluster();
         RuntimeKind runtime = containers.runtime();
 
-        StringJoiner parts = new StringJoiner(", ").add(scenario.target());
+        StringJoiner parts = new StringJoiner(", ").add(Target.parse(scenario.target()).toString());
         parts.add("build " + TestedBuild.of(scenario).checksum());
         parts.add("runtime " + runtime.name().toLowerCase(Locale.ROOT)
                         + (runtime == RuntimeKind.PROCESS ? "" : " with " + containers.images()))
-                .add(cluster.brokers() + " brokers")
-                .add(cluster.controllers() + " controllers")
-                .add(new TreeMap<>(SecretSettings.masked(cluster.properties())).toString())
-                .add(DurationText.format(scenario.limits().time()))
-                .add(scenario.workload().get(Workload.PRODUCERS) + " producers")
+                .add("brokers " + cluster.brokers())
+                .add("controllers " + cluster.controllers());
+        new TreeMap<>(SecretSettings.masked(cluster.properties()))
+                .forEach((name, value) -> parts.add((name + "=" + value).replaceAll("\\s+", " ")));
+        parts.add("time limit " + DurationText.format(scenario.limits().time()))
+                .add("producers " + scenario.workload().get(Workload.PRODUCERS))
                 .add("rate " + scenario.workload().get(Workload.RATE))
                 .add("client " + SecretSettings.maskedText(scenario.workload().get(Workload.CLIENT)).replaceAll("\\s+", " "));
         scenario.nemesis().ifPresent(nemesis -> parts.add(nemesis.toString()));
-        return parts.add("file " + Long.toHexString(checksum.getValue())).toString();
+        return parts.add("scenario checksum " + Long.toHexString(checksum.getValue())).toString();
     }
 
     boolean exists() {

@@ -111,6 +111,7 @@ final class CampaignOutput implements TrialListener {
             console.print(notRun + " of " + report.plan().cases().size() + " cases not run"
                     + (Merge.isMerged(directory) ? "" : "; run the command again to resume"));
         }
+        report.tested().forEach(line -> console.print("tested     " + line));
         report.notes().forEach(console::print);
         report.comparison().ifPresent(comparison -> console.print(comparison.text()));
         console.print("see        " + directory.resolve(CampaignHtml.FILE));

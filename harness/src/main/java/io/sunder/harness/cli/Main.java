@@ -1,6 +1,7 @@
 package io.sunder.harness.cli;
 
 import io.sunder.harness.run.RunException;
+import io.sunder.harness.run.RunProvenance;
 import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -118,8 +118,7 @@ public final class Main implements Runnable {
     static final class JarVersion implements CommandLine.IVersionProvider {
         @Override
         public String[] getVersion() {
-            String version = Main.class.getPackage().getImplementationVersion();
-            return new String[] {"sunder " + Objects.requireNonNullElse(version, "(not packaged)")};
+            return new String[] {"sunder " + RunProvenance.sunderVersion()};
         }
     }
 

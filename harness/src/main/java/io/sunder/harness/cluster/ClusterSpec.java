@@ -89,7 +89,7 @@ public record ClusterSpec(
         }
         for (String key : properties.keySet()) {
             requireNode(key, brokers, controllers);
-            if (RESERVED.contains(name(key))) {
+            if (isReserved(key)) {
                 throw new IllegalArgumentException("the property " + key
                         + " cannot be set: the harness uses it to route every connection through the link mesh");
             }
@@ -154,7 +154,13 @@ public record ClusterSpec(
         return overrides;
     }
 
-    private static String name(String key) {
+    /** Returns whether a property defines addresses or layout, and is therefore set by the harness. */
+    public static boolean isReserved(String key) {
+        return RESERVED.contains(name(key));
+    }
+
+    /** Returns the name of a property without the id of the node that it applies to. */
+    public static String name(String key) {
         int at = key.indexOf(NODE_SEPARATOR);
         return at < 0 ? key : key.substring(0, at);
     }

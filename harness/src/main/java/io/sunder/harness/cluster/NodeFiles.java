@@ -19,6 +19,7 @@ import java.util.Optional;
 public record NodeFiles(Path directory) {
     private static final int TAIL_LINES = 15;
     private static final int MAX_TAIL_BYTES = 32 * 1024;
+    private static final int MAX_HEAD_BYTES = 256 * 1024;
     private static final int MAX_LINE_LENGTH = 300;
 
     /** Returns the files of a node in a run directory. */
@@ -114,6 +115,15 @@ public record NodeFiles(Path directory) {
                     .filter(line -> !isStackFrame(line))
                     .map(SecretSettings::maskedText)
                     .toList();
+        }
+    }
+
+    /** Returns the beginning of the log, which covers the node's first start. */
+    public String logHead() {
+        try (InputStream in = Files.newInputStream(log())) {
+            return new String(in.readNBytes(MAX_HEAD_BYTES), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            return ""; // a container's log is created with its first line
         }
     }
 

@@ -132,6 +132,8 @@ public final class RunReport {
         model.put("verdict", verdict);
         model.put("headline", headline());
         model.put("about", name + target);
+        model.put("tested", verdict.provenance().stream().toList());
+        model.put("changedSettings", verdict.provenance().map(tested -> tested.settings().size()).orElse(0));
         model.put("contract", ContractOverrides.all(checked).describe());
         model.put("topicContracts", topicContracts.toList());
         model.put("lead", firstViolation.toList());

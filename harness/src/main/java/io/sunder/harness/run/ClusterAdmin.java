@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
@@ -89,24 +90,35 @@ final class ClusterAdmin implements AutoCloseable {
         }
     }
 
-    /**
-     * Returns a warning for each node property that Kafka does not recognize. Kafka ignores such properties silently,
-     * so the run would not test what the scenario says. They are not errors, because a plug-in may read them.
-     *
-     * @param configured the property names in the scenario; {@code name@3} applies to node 3 only
-     * @param broker the broker whose configuration is described; if it does not respond promptly, the result is empty
-     */
-    List<String> unknownPropertyWarnings(Collection<String> configured, int broker) {
-        ConfigResource resource =
-                new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(brokers.nodeId(broker)));
+    /** Returns the first broker's configuration with synonyms, or nothing if it does not respond promptly. */
+    Collection<ConfigEntry> brokerConfiguration() {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(brokers.nodeId(1)));
+        DescribeConfigsOptions options = new DescribeConfigsOptions().includeSynonyms(true);
         return KafkaAdministrator.tryGet(
-                        admin.describeConfigs(List.of(resource)).all())
-                .map(all ->
-                        unknownPropertyWarnings(configured, all.get(resource).entries()))
+                        admin.describeConfigs(List.of(resource), options).all())
+                .map(all -> all.get(resource).entries())
                 .orElse(List.of());
     }
 
-    /** Unrecognized properties have the type UNKNOWN. If all entries do, the broker does not report types at all. */
+    /** Returns the defaults that a broker reports, by name. They are those of its own version. */
+    static Map<String, Optional<String>> defaults(Collection<ConfigEntry> entries) {
+        Map<String, Optional<String>> defaults = new HashMap<>();
+        for (ConfigEntry entry : entries) {
+            entry.synonyms().stream()
+                    .filter(synonym -> synonym.source() == ConfigEntry.ConfigSource.DEFAULT_CONFIG)
+                    .forEach(synonym -> defaults.put(synonym.name(), Optional.ofNullable(synonym.value())));
+        }
+        return defaults;
+    }
+
+    /**
+     * Returns a warning for each node property that Kafka does not recognize. Kafka ignores such properties silently, so
+     * the run would not test what the scenario says. They are not errors, because a plug-in may read them.
+     *
+     * @param configured the property names in the scenario; {@code name@3} applies to node 3 only
+     * @param entries a broker's configuration. Unrecognized properties have the type UNKNOWN. If all entries do, the
+     *     broker does not report types at all.
+     */
     static List<String> unknownPropertyWarnings(Collection<String> configured, Collection<ConfigEntry> entries) {
         List<String> known = entries.stream()
                 .filter(entry -> entry.type() != ConfigEntry.ConfigType.UNKNOWN)

@@ -8,8 +8,10 @@ import io.sunder.harness.report.Console;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.Provenance;
 import io.sunder.workloads.client.Clock;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Thrown when a cluster does not become ready. No client has run, but the run directory still gets a history that
@@ -31,7 +33,8 @@ public final class FailedStartException extends ClusterException {
     void record(RunSettings settings, RunDirectory directory, Console console, Clock clock) {
         Scenario scenario = settings.scenario();
         ClusterSpec cluster = settings.cluster();
-        HistoryHeader header = RunHeader.of(scenario, directory, RunHeader.EffectiveSettings.UNKNOWN);
+        Provenance provenance = RunProvenance.of(settings, RunProvenance.RunningNodes.UNKNOWN, Optional.empty());
+        HistoryHeader header = RunHeader.of(scenario, directory, RunHeader.EffectiveSettings.UNKNOWN, provenance);
         try (RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
             faults.writeTo(journal::fault);
             console.note(getMessage());

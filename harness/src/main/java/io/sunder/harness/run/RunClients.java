@@ -8,6 +8,7 @@ import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.history.EventType;
+import io.sunder.workloads.client.AdapterHello;
 import io.sunder.workloads.client.JavaAdapter;
 import io.sunder.workloads.client.ProgramClients;
 import io.sunder.workloads.client.ProgramException;
@@ -44,6 +45,7 @@ public final class RunClients implements AutoCloseable {
     private static final int MAX_REPORTED_PROBLEMS = 5;
 
     private final Optional<ProgramClients> programs;
+    private final Optional<AdapterHello> hello;
 
     private volatile Optional<RunJournal> journal = Optional.empty();
 
@@ -77,7 +79,7 @@ public final class RunClients implements AutoCloseable {
             }
         };
         this.programs = program(scenario).map(client -> programs(run, client, scenario.partitions(), notes));
-        prepare(scenario.workload());
+        this.hello = prepare(scenario.workload());
     }
 
     private static ProgramClients programs(
@@ -87,14 +89,14 @@ public final class RunClients implements AutoCloseable {
                 command, run.directory().clients(), partitions, ProgramClients.GRACE_PERIOD, notes, run.clock());
     }
 
-    private void prepare(WorkloadSettings workload) {
+    private Optional<AdapterHello> prepare(WorkloadSettings workload) {
         int count = Stream.of(
                         Workload.PRODUCERS, Workload.CONSUMERS, Workload.END_OFFSET_READERS, TxnWorkload.TRANSACTORS)
                 .filter(workload::has)
                 .mapToInt(workload::get)
                 .sum();
         try {
-            programs.ifPresent(all -> all.prepare(count));
+            return programs.map(all -> all.prepare(count));
         } catch (KafkaException e) {
             close();
             throw new RunException(count + " client programs cannot be started concurrently: " + e.getMessage(), e);
@@ -193,6 +195,16 @@ public final class RunClients implements AutoCloseable {
 
     private static ScenarioException invalidClient(String client, String problem) {
         return new ScenarioException("client '" + SecretSettings.maskedText(client) + "'", SecretSettings.maskedText(problem));
+    }
+
+    /** Returns what the client program has declared, or empty for the built-in client. */
+    Optional<AdapterHello> hello() {
+        return hello;
+    }
+
+    /** Returns the version in {@code java:VERSION}, or empty for any other client. */
+    static Optional<String> release(String client) {
+        return client.startsWith(RELEASE) ? Optional.of(client.substring(RELEASE.length())) : Optional.empty();
     }
 
     KafkaClients kafka() {

@@ -14,6 +14,7 @@ import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.ProgressLimits;
+import io.sunder.histories.history.Provenance;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import io.sunder.workloads.client.WorkloadRecords;
 import io.sunder.workloads.workload.Workload;
@@ -54,7 +55,7 @@ final class RunHeader {
      *
      * @throws RunException if the clients reject the scenario's properties, or the claim is invalid
      */
-    static HistoryHeader of(Scenario scenario, RunDirectory directory, EffectiveSettings settings) {
+    static HistoryHeader of(Scenario scenario, RunDirectory directory, EffectiveSettings settings, Provenance provenance) {
         Contract common = contract(scenario.topics().get(0), scenario, settings);
         return new HistoryHeader(
                 scenario.name() + "/" + directory.path().getFileName(),
@@ -73,7 +74,8 @@ final class RunHeader {
                                 scenario.limits().minAcknowledged(),
                                 OptionalLong.of(scenario.limits().unavailable().toMillis()))
                         .with(progressLimits(scenario)),
-                Optional.empty());
+                Optional.empty(),
+                Optional.of(provenance));
     }
 
     private static ProgressLimits progressLimits(Scenario scenario) {

@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.evidence.NodeData;
 import io.sunder.harness.evidence.ServerLogs;
 import io.sunder.harness.fault.CommandFault;
@@ -7,9 +8,12 @@ import io.sunder.harness.report.Console;
 import io.sunder.harness.report.RunReport;
 import io.sunder.harness.run.Interruption.StoppedException;
 import io.sunder.harness.run.RunDirectory.RunLog;
+import io.sunder.harness.run.RunProvenance.RunningNodes;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.AtomicFile;
+import io.sunder.harness.target.KafkaDefinitions;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.check.HistoryCheck;
@@ -19,6 +23,7 @@ import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.workloads.client.AdapterHello;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.workload.Workload;
@@ -26,11 +31,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IORunnable;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -133,13 +140,13 @@ public final class ScenarioRun {
         Target target = bed.cluster().target();
         stop.setCleanupRequired(target.existingCluster().isPresent()
                 || scenario.faults().stream().anyMatch(spec -> spec.fault() instanceof CommandFault));
-        try (ClusterAdmin admin = new ClusterAdmin(bed.brokers());
+        try (RunClients clients = new RunClients(context(directory));
+                ClusterAdmin admin = new ClusterAdmin(bed.brokers());
                 ControllerObserver controller = new ControllerObserver(bed.cluster());
                 Observer observer = new Observer(bed.brokers(), target.recoveryCriterion(), watched, clock::nanoTime)) {
-            HistoryHeader header = prepare(bed, admin, topics, observer, directory, listener);
+            HistoryHeader header = prepare(bed, admin, topics, observer, directory, listener, clients.hello());
             controller.skipToEnd();
-            try (RunClients clients = new RunClients(context(directory));
-                    RunJournal journal = new RunJournal(directory.history(), header, console, clock);
+            try (RunJournal journal = new RunJournal(directory.history(), header, console, clock);
                     NodeJournal nodes = new NodeJournal(
                             bed.cluster(),
                             new ClusterTimeouts(settings.cluster())::registration,
@@ -167,7 +174,8 @@ public final class ScenarioRun {
             RunTopics topics,
             Observer observer,
             RunDirectory directory,
-            RunListener listener)
+            RunListener listener,
+            Optional<AdapterHello> hello)
             throws InterruptedException {
         Target target = bed.cluster().target();
 
@@ -179,10 +187,7 @@ public final class ScenarioRun {
                 ClientDefaults.group(scenario.workload().get(Workload.CONSUMER)),
                 scenario.workload().kind().groupSettings());
         ClusterView view = awaitTopics(observer, directory);
-        if (target.jvm().isPresent()) {
-            admin.unknownPropertyWarnings(scenario.cluster().properties().keySet(), 1)
-                    .forEach(console::note);
-        } else {
+        if (target.jvm().isEmpty()) {
             // Some brokers connect to each other only once they have a topic to replicate.
             bed.cluster().checkMesh();
         }
@@ -196,7 +201,26 @@ public final class ScenarioRun {
                 actual,
                 directory,
                 new RunHeader.EffectiveSettings(
-                        configurations, internal, eligibleLeaders, listener.hasExternalClients()));
+                        configurations, internal, eligibleLeaders, listener.hasExternalClients()),
+                RunProvenance.of(settings, describeNodes(bed, admin, topics), hello));
+    }
+
+    /** Reads a broker's configuration, and warns of the scenario's properties that the broker ignores. */
+    private RunningNodes describeNodes(TestBed bed, ClusterAdmin admin, RunTopics topics) {
+        Target target = bed.cluster().target();
+        Optional<NodeFiles> files = target.existingCluster().isPresent()
+                ? Optional.empty()
+                : Optional.of(bed.cluster().node(1).files());
+        if (target.jvm().isEmpty()) {
+            return new RunningNodes(files, bed.image(), KafkaDefinitions.BROKER, topics.brokerConfiguration());
+        }
+        Collection<ConfigEntry> entries = admin.brokerConfiguration();
+        ClusterAdmin.unknownPropertyWarnings(scenario.cluster().properties().keySet(), entries)
+                .forEach(console::note);
+        KafkaDefinitions defaults = target instanceof ApacheKafka
+                ? KafkaDefinitions.BROKER.with(ClusterAdmin.defaults(entries))
+                : KafkaDefinitions.BROKER;
+        return new RunningNodes(files, bed.image(), defaults, Map.of());
     }
 
     /** Starts recording leaders, ISRs, replica offsets and server logs in the background. */

@@ -37,16 +37,16 @@ final class TestBed implements AutoCloseable {
     private final LinkMesh mesh;
     private final BrokerCluster cluster;
     private final LogPositions logs;
-    /** Engines in containers stop with the cluster, so the mesh must be closed first. */
-    private final boolean meshFirst;
+    /** The image of the brokers; empty if they do not run in containers. */
+    private final Optional<String> image;
 
     private StartFaults startFaults = new StartFaults(List.of(), fault -> Optional.empty());
 
-    private TestBed(RunContext run, LinkMesh mesh, BrokerCluster cluster, boolean meshFirst) {
+    private TestBed(RunContext run, LinkMesh mesh, BrokerCluster cluster, Optional<String> image) {
         this.run = run;
         this.mesh = mesh;
         this.cluster = cluster;
-        this.meshFirst = meshFirst;
+        this.image = image;
         this.logs = new LogPositions(run.directory().path().normalize(), cluster.nodes());
     }
 
@@ -113,7 +113,8 @@ final class TestBed implements AutoCloseable {
         cluster.disableShutdownHook();
         run.stop().onForce(cluster::close);
         try {
-            return new TestBed(run, LinkMesh.connect(cluster.engines(), cluster.engineSockets()), cluster, true);
+            LinkMesh mesh = LinkMesh.connect(cluster.engines(), cluster.engineSockets());
+            return new TestBed(run, mesh, cluster, Optional.of(plan.images().nodes()));
         } catch (RuntimeException e) {
             cluster.close();
             throw e;
@@ -130,7 +131,7 @@ final class TestBed implements AutoCloseable {
                     .orElseGet(() -> ProcessCluster.create(spec, run.directory().path(), run.console()::progress));
             cluster.disableShutdownHook();
             run.stop().onForce(cluster::close);
-            return new TestBed(run, mesh, cluster, false);
+            return new TestBed(run, mesh, cluster, Optional.empty());
         } catch (RuntimeException e) {
             mesh.close();
             throw e;
@@ -226,6 +227,10 @@ final class TestBed implements AutoCloseable {
         }
     }
 
+    Optional<String> image() {
+        return image;
+    }
+
     LogPositions logs() {
         return logs;
     }
@@ -244,6 +249,8 @@ final class TestBed implements AutoCloseable {
 
     @Override
     public void close() {
+        // Engines in containers stop with the cluster, so the mesh must be closed first.
+        boolean meshFirst = image.isPresent();
         try {
             (meshFirst ? (Runnable) mesh::close : (Runnable) cluster::close).run();
         } finally {

@@ -47,6 +47,7 @@ public final class CampaignHtml {
         plan.settings()
                 .forEach((name, line) -> settings.add(Map.of("scenario", name, "parts", List.of(line.split(", ", 2)))));
         model.put("settings", settings);
+        model.put("tested", TestedSummary.of(report.results()));
         return HtmlTemplates.render("campaign", "Sunder campaign", model);
     }
 

@@ -120,6 +120,11 @@ public record CampaignReport(
         return Printable.lines(String.join("\n  ", lines), false);
     }
 
+    /** Returns one line for each combination of broker, client, planted defects and claims that was tested. */
+    public List<String> tested() {
+        return TestedSummary.of(results).programs();
+    }
+
     /** Returns a table for the terminal, with a heading and one row per scenario. */
     public String table() {
         List<ScenarioResults> rows = ScenarioResults.of(results);

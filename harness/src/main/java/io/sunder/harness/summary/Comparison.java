@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param with the name of the earlier campaign
  * @param rows the scenarios that failed in either campaign, sorted by name
- * @param otherSettings one line for each difference between the settings of the campaigns
+ * @param otherSettings one line for each difference between the programs or the settings of the campaigns
  */
 public record Comparison(String with, List<ComparisonRow> rows, List<String> otherSettings) {
     private static final double SIGNIFICANCE_LEVEL = 0.05;
@@ -102,7 +102,9 @@ public record Comparison(String with, List<ComparisonRow> rows, List<String> oth
                 .sorted()
                 .map(scenario -> row(ScenarioResults.of(scenario, earlier), ScenarioResults.of(scenario, now)))
                 .toList();
-        return new Comparison(with, rows, otherSettings);
+        List<String> differences = new ArrayList<>(TestedSummary.differences(earlier, now));
+        differences.addAll(otherSettings);
+        return new Comparison(with, rows, differences);
     }
 
     private static ComparisonRow row(ScenarioResults earlier, ScenarioResults now) {

@@ -58,7 +58,7 @@ public final class GitHubNotes {
         }
         report.notes().forEach(line -> text.append(line).append("\n\n"));
         report.comparison().ifPresent(comparison -> text.append(comparison.markdown() + "\n"));
-        return text.toString();
+        return text.append(TestedSummary.of(report.results()).markdown()).toString();
     }
 
     private static String escapeData(String text) {

@@ -108,6 +108,21 @@ public final class JUnitXml {
             xml.writeEmptyElement(test.element());
             xml.writeAttribute("message", test.notRun + " of " + (test.notRun + run) + " seeds not run");
         }
+        writeTested(xml, TestedSummary.of(test.all.results()));
+        xml.writeEndElement();
+    }
+
+    /** Writes what was tested as the test case's output, which CI servers show for passed cases too. */
+    private static void writeTested(XMLStreamWriter xml, TestedSummary tested) throws XMLStreamException {
+        if (tested.programs().isEmpty()) {
+            return;
+        }
+        xml.writeStartElement("system-out");
+        for (String line : tested.programs()) {
+            xml.writeCharacters(sanitize("tested: " + line + "\n"));
+        }
+        xml.writeCharacters("settings that differ from Kafka's defaults:\n");
+        xml.writeCharacters(sanitize(String.join("\n", tested.settings()).indent(2)));
         xml.writeEndElement();
     }
 

@@ -5,8 +5,10 @@ import io.sunder.harness.metadata.MetadataDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -14,6 +16,9 @@ import java.util.stream.Stream;
 public record BuiltInBroker() implements JvmTarget {
     /** The name of this target in scenarios, on the command line and in image settings. */
     public static final String NAME = "target-broker";
+
+    /** The node property from which the built-in broker reads comma-separated defect ids. */
+    public static final String DEFECT_PROPERTY = "sunder.defect";
 
     /** The directory of the broker's jar and its dependencies in a source checkout. */
     private static final String LIBRARY = "target-broker/target/broker/lib";
@@ -23,6 +28,18 @@ public record BuiltInBroker() implements JvmTarget {
 
     static Optional<Target> parse(String text) {
         return text.equals(NAME) ? Optional.of(new BuiltInBroker()) : Optional.empty();
+    }
+
+    /** Returns the ids of the defects that node properties plant, on all nodes or on single ones. */
+    public static List<String> defectsIn(Map<String, String> properties) {
+        return new TreeMap<>(properties)
+                .entrySet().stream()
+                        .filter(entry -> entry.getKey().split("@", 2)[0].equals(DEFECT_PROPERTY))
+                        .flatMap(entry -> Stream.of(entry.getValue().split(",", -1)))
+                        .map(String::strip)
+                        .filter(id -> !id.isEmpty())
+                        .distinct()
+                        .toList();
     }
 
     @Override

@@ -66,8 +66,14 @@ public final class KafkaConfiguration {
         if (node.isBroker()) {
             properties.put("inter.broker.listener.name", "INTERNAL");
         }
-        properties.putAll(fastFailover());
-        properties.putAll(smallMachine(layout.brokers()));
+        properties.putAll(tuning(layout.brokers()));
+        return properties;
+    }
+
+    /** Returns the settings in which Sunder's nodes deviate from Kafka's defaults, apart from their addresses. */
+    public static Map<String, String> tuning(int brokers) {
+        Map<String, String> properties = new TreeMap<>(fastFailover());
+        properties.putAll(smallMachine(brokers));
         return properties;
     }
 

@@ -27,8 +27,7 @@ import java.util.zip.ZipFile;
  */
 public record DefectCatalogue(List<PlantedDefect> defects) {
     private static final String ENTRY = "io/sunder/broker/defect/defects.tsv";
-    /** The node property from which the built-in broker reads comma-separated defect ids. */
-    private static final String PROPERTY = "sunder.defect";
+    private static final String PROPERTY = BuiltInBroker.DEFECT_PROPERTY;
 
     private static final int COLUMNS = 5;
 

@@ -42,7 +42,7 @@ public record Proportion(int hits, int trials) {
     @Override
     public String toString() {
         if (trials == 0) {
-            return "none";
+            return "no conclusive run";
         }
         Interval interval = interval();
         return String.format(

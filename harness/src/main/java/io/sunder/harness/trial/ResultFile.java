@@ -6,6 +6,7 @@ import io.sunder.harness.target.StateFile;
 import io.sunder.harness.trial.TrialResult.Liveness;
 import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.histories.history.LegacyNames;
+import io.sunder.histories.history.ProvenanceJson;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -119,7 +120,8 @@ public final class ResultFile {
                     node.path("message").asString(""),
                     node.path("seconds").asDouble(0),
                     node.path("folder").asString(""),
-                    node.path("details").valueStream().map(JsonNode::asString).toList());
+                    node.path("details").valueStream().map(JsonNode::asString).toList(),
+                    ProvenanceJson.read(node));
         } catch (StreamReadException e) {
             // Jackson's message may refer to a position in an unnamed source.
             throw corrupt(number, "not JSON", e);
@@ -150,9 +152,10 @@ public final class ResultFile {
                     .put("tested", result.liveness().tested());
         }
         result.details().forEach(detail -> node.withArrayProperty("details").add(detail));
-        return node.put("message", result.message())
-                        .put("seconds", Math.round(result.seconds() * 10) / 10.0)
-                        .put("folder", result.runPath())
-                + "\n";
+        node.put("message", result.message())
+                .put("seconds", Math.round(result.seconds() * 10) / 10.0)
+                .put("folder", result.runPath());
+        result.provenance().ifPresent(tested -> ProvenanceJson.put(node, tested));
+        return node + "\n";
     }
 }

@@ -2,6 +2,7 @@ package io.sunder.harness.trial;
 
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.yaml.YamlValue;
+import io.sunder.histories.history.Provenance;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
  * @param seconds the duration of the trial
  * @param runPath the path of the run directory; empty if it was deleted or never created
  * @param details sentences about the first violation: its truncations and elections, then the faults around it
+ * @param provenance what was tested; empty if the trial has no verdict
  */
 public record TrialResult(
         TrialKey key,
@@ -37,7 +39,8 @@ public record TrialResult(
         String message,
         double seconds,
         String runPath,
-        List<String> details) {
+        List<String> details,
+        Optional<Provenance> provenance) {
 
     public TrialResult {
         violations = Collections.unmodifiableMap(new LinkedHashMap<>(violations));
@@ -116,7 +119,7 @@ public record TrialResult(
     /** Returns a result without duration, run directory and details. */
     public static TrialResult of(
             TrialKey key, Status status, Status expected, Map<String, Long> violations, String message) {
-        return new TrialResult(key, status, expected, violations, Liveness.OK, message, 0, "", List.of());
+        return new TrialResult(key, status, expected, violations, Liveness.OK, message, 0, "", List.of(), Optional.empty());
     }
 
     /** Returns the result of a checked run, without a duration. */
@@ -135,7 +138,8 @@ public record TrialResult(
                         .orElseGet(() -> String.join("; ", verdict.unknownMessages())),
                 0,
                 directory.path().toString(),
-                worst.map(TrialResult::detailsOf).orElse(List.of()));
+                worst.map(TrialResult::detailsOf).orElse(List.of()),
+                verdict.provenance());
     }
 
     private static List<String> detailsOf(Findings found) {
@@ -190,28 +194,28 @@ public record TrialResult(
     }
 
     public TrialResult withKey(TrialKey key) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details);
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance);
     }
 
     public TrialResult withStatus(Status status) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details);
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance);
     }
 
     /** Returns a copy that counts as a run without any symptom. */
     public TrialResult asMiss() {
         return new TrialResult(
-                key, Status.UNKNOWN, expected, violations, Liveness.OK, message, seconds, runPath, details);
+                key, Status.UNKNOWN, expected, violations, Liveness.OK, message, seconds, runPath, details, provenance);
     }
 
     public TrialResult withSeconds(double seconds) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details);
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance);
     }
 
     public TrialResult withRunPath(String runPath) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details);
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance);
     }
 
     public TrialResult withDetails(List<String> details) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details);
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance);
     }
 }

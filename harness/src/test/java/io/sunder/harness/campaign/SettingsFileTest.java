@@ -80,14 +80,14 @@ class SettingsFileTest {
                 description,
                 SettingsFile.describe(
                         scenario.withWorkload(scenario.workload().with(Workload.RATE, 1)), PROCESSES, TEXT));
-        assertTrue(description.contains("{a=1, b=2}"), description);
+        assertTrue(description.startsWith("kafka:4.4.0, ") && description.contains(", a=1, b=2, "), description);
     }
 
     @Test
     void theDescriptionRevealsNoSecrets() {
         String text = "name: calm\nproperties: {ssl.key.password: hunter2}\n";
         String description = SettingsFile.describe(ScenarioFile.parse("calm.yaml", text), PROCESSES, text);
-        assertTrue(description.contains("{ssl.key.password=[hidden]}"), description);
+        assertTrue(description.contains("ssl.key.password=[hidden]"), description);
 
         String other = text.replace("hunter2", "hunter3");
         assertEquals(description, SettingsFile.describe(ScenarioFile.parse("calm.yaml", other), PROCESSES, other));

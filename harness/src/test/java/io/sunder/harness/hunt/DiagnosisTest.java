@@ -81,7 +81,8 @@ class DiagnosisTest {
                 verdict.faults(),
                 verdict.availability(),
                 verdict.unavailableLimitMs(),
-                verdict.warnings());
+                verdict.warnings(),
+                Optional.empty());
     }
 
     private Status status(Diagnosis diagnosis) {

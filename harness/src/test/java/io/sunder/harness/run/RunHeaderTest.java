@@ -41,7 +41,8 @@ class RunHeaderTest {
                 scenario,
                 directory,
                 new RunHeader.EffectiveSettings(
-                        topicConfigurations, internalTopics, keepsEligibleLeaders, externalClients));
+                        topicConfigurations, internalTopics, keepsEligibleLeaders, externalClients),
+                RunProvenanceTest.provenance(""));
     }
 
     @Test

@@ -18,7 +18,7 @@ class ProportionTest {
     @Test
     void withoutTrialsTheIntervalIsUnbounded() {
         assertEquals(new Proportion.Interval(0, 1), new Proportion(0, 0).interval());
-        assertEquals("none", new Proportion(0, 0).toString());
+        assertEquals("no conclusive run", new Proportion(0, 0).toString());
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,7 +71,8 @@ class ReproductionTest {
                 "",
                 0,
                 "",
-                List.of());
+                List.of(),
+                Optional.empty());
         Reproduction reproduction =
                 replay(new Reproduction(Outcome.INVALID, List.of(AnomalyKind.LOST_WRITE), false), LOST, vacuous);
         assertTrue(reproduction.summary().startsWith("reproduced lost-write: 1 of 1"), reproduction.summary());

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +54,8 @@ class ResultFileTest {
                 "",
                 1,
                 "",
-                List.of());
+                List.of(),
+                Optional.empty());
         file.add(stalled);
         assertEquals(List.of(stalled), file.read());
     }

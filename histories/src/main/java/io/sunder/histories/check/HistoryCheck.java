@@ -155,7 +155,8 @@ public final class HistoryCheck {
                 history.faults().all().stream().map(RecordedFault::summary).toList(),
                 availability,
                 history.unavailableLimitMs(),
-                warnings(history));
+                warnings(history),
+                history.header().flatMap(HistoryHeader::provenance));
         return ClusterHealth.check(history).addTo(verdict);
     }
 

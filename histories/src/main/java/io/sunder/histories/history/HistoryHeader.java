@@ -29,6 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param topics the run's topics
  * @param expectations the requirements for a valid verdict
  * @param started the wall-clock time that corresponds to time 0, if known
+ * @param provenance what the run tested; empty if Sunder did not record the history
  */
 public record HistoryHeader(
         String run,
@@ -38,7 +39,8 @@ public record HistoryHeader(
         Optional<ContractOverrides> claimed,
         List<HeaderTopic> topics,
         Expectations expectations,
-        Optional<Instant> started) {
+        Optional<Instant> started,
+        Optional<Provenance> provenance) {
 
     /** The value of the header's {@code format} field. */
     public static final String FORMAT = "sunder-history/1";
@@ -56,12 +58,22 @@ public record HistoryHeader(
             Optional<Contract> claim,
             List<HeaderTopic> topics,
             Expectations expectations) {
-        this(run, seed, target, contract, claim.map(ContractOverrides::all), topics, expectations, Optional.empty());
+        this(
+                run,
+                seed,
+                target,
+                contract,
+                claim.map(ContractOverrides::all),
+                topics,
+                expectations,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Returns a copy with the given wall-clock time as time 0. */
     public HistoryHeader startedAt(Instant start) {
-        return new HistoryHeader(run, seed, target, contract, claimed, topics, expectations, Optional.of(start));
+        return new HistoryHeader(
+                run, seed, target, contract, claimed, topics, expectations, Optional.of(start), provenance);
     }
 
     /** Returns the run's contract with the claimed fields replaced, or empty if nothing is claimed. */
@@ -127,6 +139,7 @@ public record HistoryHeader(
         if (!expectations.sends()) {
             expect.put("sends", false);
         }
+        provenance.ifPresent(tested -> ProvenanceJson.put(node, tested));
         return node;
     }
 
@@ -151,7 +164,8 @@ public record HistoryHeader(
                 claim,
                 topics(node),
                 expectations(node),
-                started(node));
+                started(node),
+                ProvenanceJson.read(node));
     }
 
     private static Optional<ContractOverrides> overrides(JsonNode node, String name) {

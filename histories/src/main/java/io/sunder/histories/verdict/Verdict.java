@@ -2,6 +2,7 @@ package io.sunder.histories.verdict;
 
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
+import io.sunder.histories.history.Provenance;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -31,6 +32,7 @@ import java.util.Set;
  * @param availability the unavailability of each partition with attempted sends, by partition name
  * @param unavailableLimitMs the length in milliseconds above which a partition's unavailability window is listed
  * @param warnings caveats about the history, for example an incomplete last line
+ * @param provenance what was tested; empty if the history does not say
  */
 public record Verdict(
         Outcome outcome,
@@ -45,7 +47,8 @@ public record Verdict(
         List<FaultSummary> faults,
         Map<String, Availability> availability,
         long unavailableLimitMs,
-        List<String> warnings) {
+        List<String> warnings,
+        Optional<Provenance> provenance) {
     /** The overall result. {@code INVALID} takes precedence over {@code UNKNOWN}, and that over {@code VALID}. */
     public enum Outcome {
         /** The history has enough evidence, and no guarantee was violated. */
@@ -225,7 +228,8 @@ public record Verdict(
                 faults,
                 availability,
                 unavailableLimitMs,
-                warnings);
+                warnings,
+                provenance);
     }
 
     /** Returns the verdict as one line of JSON, in the format {@code sunder-verdict/1}. */

@@ -2,6 +2,7 @@ package io.sunder.histories.verdict;
 
 import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.ContractOverrides;
+import io.sunder.histories.history.ProvenanceJson;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.RecordValue;
 import io.sunder.histories.verdict.Verdict.Availability;
@@ -57,6 +58,7 @@ public final class VerdictJson {
         if (!verdict.warnings().isEmpty()) {
             strings(node.putArray("warnings"), verdict.warnings());
         }
+        verdict.provenance().ifPresent(tested -> ProvenanceJson.put(node, tested));
         return node;
     }
 

@@ -4,6 +4,8 @@ import static io.sunder.histories.verdict.Extent.seconds;
 
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.ContractOverrides;
+import io.sunder.histories.history.Provenance;
+import io.sunder.histories.history.Provenance.ChangedSetting;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Verdict.Availability;
@@ -25,6 +27,7 @@ public final class VerdictText {
     private static final int MAX_WINDOWS = 5;
     private static final int MAX_REASONS = 3;
     private static final int MAX_GROUPS = 6;
+    private static final int MAX_SETTINGS = 3;
     private static final int KIND_WIDTH = 24;
 
     // ANSI codes
@@ -67,6 +70,7 @@ public final class VerdictText {
         rendering.unknown(verdict.unknownMessages());
         rendering.faults(verdict.faults());
         rendering.availability(verdict);
+        verdict.provenance().ifPresent(rendering::tested);
         return rendering.text.toString();
     }
 
@@ -245,6 +249,21 @@ public final class VerdictText {
             line("  " + pad(entry.getKey(), 22) + "longest " + right(grouped(value.longestMs())) + " ms"
                     + (windows.isEmpty() ? "" : "  " + windows + more));
         }
+    }
+
+    /** Prints what was tested. Of the settings, those of the scenario come first, and then the timeouts. */
+    private void tested(Provenance tested) {
+        line("Tested");
+        line("  " + tested.describe());
+        if (tested.settings().isEmpty()) {
+            return;
+        }
+        line("  " + tested.settings().size() + " settings differ from Kafka's defaults; the HTML report lists all");
+        tested.settings().stream()
+                .sorted(Comparator.comparing((ChangedSetting setting) -> !setting.inScenario())
+                        .thenComparing(setting -> !setting.name().endsWith("timeout.ms")))
+                .limit(MAX_SETTINGS)
+                .forEach(setting -> appendEscaped(paint(FAINT, "    " + setting.describe())));
     }
 
     private void line(String line) {

@@ -25,7 +25,8 @@ class TopicContractsTest {
             List.of(),
             Map.of(),
             1000,
-            List.of());
+            List.of(),
+                Optional.empty());
 
     @Test
     void aPartitionHasTheContractOfItsTopic() {

@@ -76,10 +76,10 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
     }
 
     /** Verifies, without a cluster, that the program starts and responds. Throws {@link ProgramException} if not. */
-    public void handshake() {
+    public AdapterHello handshake() {
         ClientProgram program = start("first-start");
         try {
-            program.call("hello", Map.of(), Duration.ZERO);
+            return hello(program, Duration.ZERO);
         } finally {
             program.kill();
         }
@@ -89,11 +89,19 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
      * Starts programs for the next clients, and waits until they respond. A JVM takes seconds to start, during which
      * the first faults would otherwise affect no client.
      *
+     * @param count the number of programs; at least one is started
+     * @return the response of the first program
      * @throws ProgramException if a program does not respond
      */
-    public void prepare(int count) {
-        IntStream.rangeClosed(1, count).forEach(n -> prepared.add(start("prepared-" + n)));
-        prepared.forEach(program -> program.call("hello", Map.of(), OPEN_TIMEOUT));
+    public AdapterHello prepare(int count) {
+        IntStream.rangeClosed(1, Math.max(1, count)).forEach(n -> prepared.add(start("prepared-" + n)));
+        List<AdapterHello> responses =
+                prepared.stream().map(program -> hello(program, OPEN_TIMEOUT)).toList();
+        return responses.get(0);
+    }
+
+    private static AdapterHello hello(ClientProgram program, Duration timeout) {
+        return ClientProgram.await(program.send("hello", Map.of(), timeout, AdapterHello::parse));
     }
 
     @Override

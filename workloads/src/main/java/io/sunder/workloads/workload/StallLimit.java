@@ -4,7 +4,6 @@ import io.sunder.workloads.client.ClientDefaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -32,12 +31,11 @@ public final class StallLimit {
 
     /** Returns the limit for a workload on brokers with the given properties. */
     public static Duration of(WorkloadSettings settings, Map<String, String> brokerProperties) {
-        Map<String, Object> producer =
-                ClientDefaults.producer("", "", settings.get(Workload.PRODUCER), Optional.empty());
+        Map<String, Object> producer = settings.producerProperties();
         Map<String, Object> consumer = ClientDefaults.member("", "", settings.get(Workload.CONSUMER));
         long timeoutMs = millis(producer, ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 0);
         if (settings.has(TxnWorkload.TRANSACTORS)) {
-            Map<String, Object> transactor = ClientDefaults.transactional("", "", "", settings.get(Workload.PRODUCER));
+            Map<String, Object> transactor = settings.transactorProperties();
             timeoutMs = Math.max(
                     timeoutMs,
                     millis(transactor, ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 0)

@@ -92,4 +92,25 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
                 kind.assignment(),
                 topic);
     }
+
+    /** Returns the properties of the plain producers, without their addresses, ids and individual acks. */
+    public Map<String, Object> producerProperties() {
+        return ClientDefaults.producer("", "", get(Workload.PRODUCER), Optional.empty());
+    }
+
+    /** Returns the properties of the transactional producers, without addresses and ids; empty if there are none. */
+    public Map<String, Object> transactorProperties() {
+        return has(TxnWorkload.TRANSACTORS)
+                ? ClientDefaults.transactional("", "", "", get(Workload.PRODUCER))
+                : Map.of();
+    }
+
+    /** Returns the properties of the consumers, without their addresses, ids and racks. */
+    public Map<String, Object> consumerProperties() {
+        return switch (kind.assignment()) {
+            case ASSIGN -> ClientDefaults.consumer("", "", get(Workload.CONSUMER), Optional.empty());
+            case SUBSCRIBE -> ClientDefaults.member("", "", get(Workload.CONSUMER));
+            case SHARE -> ClientDefaults.shareConsumer("", "", get(Workload.CONSUMER));
+        };
+    }
 }

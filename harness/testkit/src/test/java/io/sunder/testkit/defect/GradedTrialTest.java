@@ -16,6 +16,7 @@ import io.sunder.testkit.defect.GradedTrial.Grade;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class GradedTrialTest {
@@ -44,7 +45,8 @@ class GradedTrialTest {
                 base.faults(),
                 Map.of("orders-0", availability),
                 base.unavailableLimitMs(),
-                base.warnings());
+                base.warnings(),
+                Optional.empty());
     }
 
     private static GradedTrial graded(String anomaly, boolean affected, Verdict verdict) {

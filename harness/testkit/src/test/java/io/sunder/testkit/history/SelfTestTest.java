@@ -12,6 +12,7 @@ import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.testkit.history.ConfusionMatrix.KindRow;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,7 +50,8 @@ class SelfTestTest {
                 verdict.faults(),
                 verdict.availability(),
                 verdict.unavailableLimitMs(),
-                verdict.warnings());
+                verdict.warnings(),
+                Optional.empty());
     }
 
     private static Verdict blind(Verdict verdict) {

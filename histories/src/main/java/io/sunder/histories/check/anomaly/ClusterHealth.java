@@ -70,7 +70,8 @@ public final class ClusterHealth {
                 verdict.faults(),
                 verdict.availability(),
                 verdict.unavailableLimitMs(),
-                verdict.warnings());
+                verdict.warnings(),
+                verdict.provenance());
     }
 
     private Findings summary(Finding finding) {
