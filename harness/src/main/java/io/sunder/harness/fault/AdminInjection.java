@@ -9,6 +9,7 @@ import java.util.Set;
 /** Base class of injections that use the Admin API. By default, the heal restores settings and releases all locks. */
 abstract class AdminInjection implements Injection {
     final Administrator administrator;
+    final HealCheck healCheck;
 
     /** The changes that the heal undoes. */
     final List<SettingsChange> changes = new ArrayList<>();
@@ -23,6 +24,7 @@ abstract class AdminInjection implements Injection {
 
     AdminInjection(FaultContext context, List<String> targets, FaultEffects effects) {
         this.administrator = context.administrator();
+        this.healCheck = context.healCheck();
         this.lockedByAnyFault = context.lockedResources();
         this.targets = targets;
         this.effects = effects;
@@ -45,7 +47,7 @@ abstract class AdminInjection implements Injection {
 
     @Override
     public void heal() {
-        Injection.healEach(changes, SettingsChange::undo);
+        Injection.healEach(changes, change -> change.undo(healCheck));
         // Unlock only after everything is restored, or the next fault would save this fault's values as the originals.
         unlockAll();
     }

@@ -1,5 +1,6 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.YamlMapping;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -69,8 +71,11 @@ public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
          */
         private static final Duration TOLERANCE = Duration.ofSeconds(1);
 
+        private final Set<String> skewedClocks;
+
         ClockSkewInjection(FaultContext context) {
             super(context, nodes, List.of(Effect.CLOCK_SKEW));
+            this.skewedClocks = context.lockedResources();
         }
 
         @Override
@@ -78,6 +83,7 @@ public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
             for (int id : ids) {
                 requireRunning(id, "skew the clock of");
                 injected.add(id);
+                skewedClocks.add(clock(id));
                 cluster.node(id).skewClock(by);
             }
         }
@@ -104,8 +110,27 @@ public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
 
         @Override
         public void heal() {
-            Injection.healEach(injected, id -> cluster.node(id).skewClock(Duration.ZERO));
+            Injection.healEach(injected, id -> {
+                cluster.node(id).skewClock(Duration.ZERO);
+                skewedClocks.remove(clock(id));
+            });
+            if (!healCheck.awaitEnd(() -> !stillSkewed().isEmpty())) {
+                throw new FaultException(String.join(", ", stillSkewed()) + " still reports the skewed time");
+            }
             injected.clear();
+        }
+
+        /** Only a running node reports its time. Another fault may have skewed the clock again since the heal. */
+        private List<String> stillSkewed() {
+            return injected.stream()
+                    .filter(id -> cluster.state(id) == NodeState.RUNNING && !skewedClocks.contains(clock(id)))
+                    .filter(id ->  isNear(cluster.node(id).clockSkew()))
+                    .map(NodeInjection::name)
+                    .toList();
+        }
+
+        private static String clock(int id) {
+            return "the clock of " + name(id);
         }
     }
 }

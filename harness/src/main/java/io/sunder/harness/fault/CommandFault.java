@@ -7,10 +7,11 @@ import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.history.LegacyNames;
+import java.io.File;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +22,11 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 
 /**
  * Runs the user's shell commands, for faults that Sunder cannot inject itself. The witness is a command that fails
- * before the injection and succeeds after it.
+ * before the injection, succeeds after it, and fails again after the heal.
  *
  * @param node the brokers that are passed to the commands; if empty, any broker may be affected
  * @param effects the effects that the checkers take into account
@@ -122,6 +124,7 @@ public record CommandFault(String command, String heal, String witness, Optional
 
         private final CommandFault fault;
         private boolean active;
+        private boolean healRan;
         private Optional<String> proof = Optional.empty();
 
         CommandInjection(FaultContext context, CommandFault fault) {
@@ -164,10 +167,20 @@ public record CommandFault(String command, String heal, String witness, Optional
 
         @Override
         public void heal() {
-            if (active) {
+            // A heal that was only slow to take effect is not repeated, since it need not be idempotent.
+            if (active && (!healRan || isWitnessed())) {
                 require(fault.heal);
-                active = false;
+                healRan = true;
+                if (!healCheck.awaitEnd(this::isWitnessed)) {
+                    throw new FaultException("it is still active: the witness '" + fault.witness
+                            + "' succeeds after the heal '" + fault.heal + "'; undo '" + fault.command + "' manually");
+                }
             }
+            active = false;
+        }
+
+        private boolean isWitnessed() {
+            return run(fault.witness, WITNESS_TIMEOUT).status == 0;
         }
 
         private void require(String command) {
@@ -179,28 +192,40 @@ public record CommandFault(String command, String heal, String witness, Optional
 
         /** Uses a file for the output: a broker that the heal starts would inherit a pipe, and fail when it closes. */
         private CommandResult run(String command, Duration timeout) {
+            Optional<File> output = outputFile();
             try {
-                Path output = Files.createTempFile("sunder-command", ".log");
-                try {
-                    // Ctrl-C must not interrupt a heal.
-                    ProcessBuilder shell = new ProcessBuilder("/bin/sh", "-c", "trap '' INT; " + command)
-                            .redirectErrorStream(true)
-                            .redirectOutput(output.toFile());
-                    fault.node.ifPresent(selector -> exportBrokers(selector.ids(), shell.environment()));
-                    int status = await(shell.start(), command, timeout);
-                    return new CommandResult(
-                            status,
-                            new String(Files.readAllBytes(output), StandardCharsets.UTF_8)
-                                    .strip()
-                                    .lines()
-                                    .reduce((before, last) -> last)
-                                    .map(line -> ": " + line.substring(0, Math.min(200, line.length())))
-                                    .orElse(""));
-                } finally {
-                    Files.delete(output);
-                }
+                // Ctrl-C must not interrupt a heal.
+                ProcessBuilder shell = new ProcessBuilder("/bin/sh", "-c", "trap '' INT; " + command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.map(Redirect::to).orElse(Redirect.DISCARD));
+                fault.node.ifPresent(selector -> exportBrokers(selector.ids(), shell.environment()));
+                int status = await(shell.start(), command, timeout);
+                return new CommandResult(status, output.flatMap(CommandInjection::lastLine).orElse(""));
             } catch (IOException e) {
                 throw new FaultException("'" + command + "' cannot be run: " + IoReason.of(e));
+            } finally {
+                output.ifPresent(FileUtils::deleteQuietly);
+            }
+        }
+
+        /** Returns empty if the temporary directory is full or gone. A heal must run even then. */
+        private static Optional<File> outputFile() {
+            try {
+                return Optional.of(Files.createTempFile("sunder-command", ".log").toFile());
+            } catch (IOException e) {
+                return Optional.empty();
+            }
+        }
+
+        private static Optional<String> lastLine(File output) {
+            try {
+                return new String(Files.readAllBytes(output.toPath()), StandardCharsets.UTF_8)
+                        .strip()
+                        .lines()
+                        .reduce((before, last) -> last)
+                        .map(line -> ": " + line.substring(0, Math.min(200, line.length())));
+            } catch (IOException e) {
+                return Optional.empty();
             }
         }
 

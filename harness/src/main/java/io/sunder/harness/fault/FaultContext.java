@@ -19,9 +19,15 @@ public final class FaultContext {
     private final LinkMesh mesh;
     private final Roles roles;
     private final Administrator administrator;
+    private final HealCheck healCheck;
     private final Set<String> lockedResources = ConcurrentHashMap.newKeySet();
 
     public FaultContext(BrokerCluster cluster, LinkMesh mesh, Roles roles, Administrator administrator) {
+        this(cluster, mesh, roles, administrator, HealCheck.DEFAULT);
+    }
+
+    FaultContext(BrokerCluster cluster, LinkMesh mesh, Roles roles, Administrator administrator, HealCheck healCheck) {
+        this.healCheck = healCheck;
         this.cluster = cluster;
         this.mesh = mesh;
         this.roles = roles;
@@ -63,6 +69,10 @@ public final class FaultContext {
 
     BrokerCluster cluster() {
         return cluster;
+    }
+
+    HealCheck healCheck() {
+        return healCheck;
     }
 
     LinkMesh mesh() {

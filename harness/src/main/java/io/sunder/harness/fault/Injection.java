@@ -38,7 +38,11 @@ public interface Injection {
         return Optional.empty();
     }
 
-    /** Undoes the fault. Idempotent. */
+    /**
+     * Undoes the fault, and verifies that it has ended. Idempotent.
+     *
+     * @throws RuntimeException if the fault may still be active; the message says what is left
+     */
     void heal();
 
     /**

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 /** Base class of injections that act on nodes. By default, the heal restarts the nodes that have exited. */
 abstract class NodeInjection implements Injection {
     final BrokerCluster cluster;
+    final HealCheck healCheck;
 
     /** One node id for each targeted process. */
     final List<Integer> ids;
@@ -30,6 +31,7 @@ abstract class NodeInjection implements Injection {
 
     NodeInjection(FaultContext context, Selector nodes, List<Effect> effects) {
         this.cluster = context.cluster();
+        this.healCheck = context.healCheck();
         this.effects = effects;
         this.ids = nodes.ids().stream()
                 .map(id -> cluster.nodesInSameProcess(id).get(0))

@@ -163,9 +163,19 @@ public record ReassignFault(String partition, Goal goal) implements Fault {
         public void heal() {
             if (!before.isEmpty() && !healed) {
                 administrator.reassign(partition, before);
+                if (!healCheck.awaitEnd(this::isStillMoved)) {
+                    throw new AdminException(partition + " is still assigned to " + administrator.replicas(partition)
+                            + " instead of " + before);
+                }
             }
             healed = true;
             unlockAll();
+        }
+
+        /** The move back need not be complete: the run waits for that when it waits for the recovery. */
+        private boolean isStillMoved() {
+            List<Integer> now = administrator.replicas(partition);
+            return now.equals(target) || !Set.copyOf(now).equals(Set.copyOf(before));
         }
     }
 }

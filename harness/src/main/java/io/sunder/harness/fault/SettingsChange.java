@@ -2,6 +2,7 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.fault.Administrator.SettingsOwner;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -33,10 +34,23 @@ final class SettingsChange {
     }
 
     /** Restores the values that {@link #apply()} saved, unless there are none or they were already restored. */
-    void undo() {
+    void undo(HealCheck check) {
         if (!before.isEmpty()) {
             administrator.change(owner, before);
+            if (!check.awaitEnd(() -> !stillChanged().isEmpty())) {
+                throw new AdminException(owner + " still reports the fault's value of " + stillChanged());
+            }
             before.clear();
         }
+    }
+
+    private List<String> stillChanged() {
+        Map<String, String> now = administrator.settings(owner);
+        return values.entrySet().stream()
+                .filter(setting -> setting.getValue().equals(now.get(setting.getKey())))
+                .filter(setting -> !Optional.of(setting.getValue()).equals(before.get(setting.getKey())))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 }

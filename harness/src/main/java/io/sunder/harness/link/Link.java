@@ -69,6 +69,9 @@ final class Link {
     void enable() throws IOException {
         if (cuts == 1) {
             proxy.enable();
+            if (!engine.client().getProxy(name()).isEnabled()) {
+                throw new IOException("the engine still reports the proxy " + name() + " as disabled");
+            }
         }
         cuts--;
     }
@@ -86,6 +89,9 @@ final class Link {
     void remove(Set<String> toxics) throws IOException {
         for (String toxic : toxics) {
             engine.removeToxic(name(), toxic);
+            if (engine.hasToxic(name(), toxic)) {
+                throw new IOException("the engine still reports the toxic " + toxic + " of " + name());
+            }
         }
     }
 }

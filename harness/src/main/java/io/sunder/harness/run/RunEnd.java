@@ -2,6 +2,7 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
+import io.sunder.harness.link.LinkException;
 import io.sunder.harness.nemesis.FaultScheduler;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.target.ClusterException;
@@ -99,7 +100,7 @@ final class RunEnd {
         List<String> problems = new ArrayList<>();
         nemesis.healAll();
         // A heal that failed may be waiting for the links to be reset or the nodes to be restarted.
-        bed.mesh().resetAll();
+        resetLinks();
         BrokerCluster cluster = bed.cluster();
         for (Node node : cluster.nodes()) {
             restore(node, cluster.state(node.id())).ifPresent(problems::add);
@@ -118,6 +119,15 @@ final class RunEnd {
             awaitProgress();
         }
         recovering.deletedPartitions().forEach(journal::gone);
+    }
+
+    /** Continues after a failure: the fault that owns the effect retries, and reports what is still active. */
+    private void resetLinks() {
+        try {
+            bed.mesh().resetAll();
+        } catch (LinkException e) {
+            console.note(e.getMessage());
+        }
     }
 
     /** Records the recovery, from which the checker measures stalls, and which clients then fail to advance. */

@@ -16,6 +16,9 @@ public class FakeAdministrator implements Administrator {
     final Map<SettingsOwner, Map<String, String>> settings = new HashMap<>();
     List<Integer> replicas = List.of(1, 2, 3);
     boolean reassigning;
+    /** Whether changes are acknowledged without being applied. */
+    boolean ignoresChanges;
+
     Optional<RuntimeException> trouble = Optional.empty();
     ReplicaSizes sizes = new ReplicaSizes(0, Map.of());
 
@@ -32,7 +35,7 @@ public class FakeAdministrator implements Administrator {
 
     @Override
     public void reassign(String key, List<Integer> to) {
-        replicas = List.copyOf(to);
+        replicas = ignoresChanges ? replicas : List.copyOf(to);
         fail();
     }
 
@@ -66,6 +69,9 @@ public class FakeAdministrator implements Administrator {
 
     @Override
     public void change(SettingsOwner owner, Map<String, Optional<String>> changes) {
+        if (ignoresChanges) {
+            return;
+        }
         Map<String, String> own = settings.computeIfAbsent(owner, one -> new HashMap<>());
         changes.forEach((name, value) -> value.ifPresentOrElse(v -> own.put(name, v), () -> own.remove(name)));
         fail();

@@ -214,7 +214,7 @@ public final class FakeCluster extends BrokerCluster {
 
         @Override
         protected void setClock(Duration by) {
-            skew = clocksStick ? Duration.ZERO : by;
+            skew = clocksStick ? skew : by;
         }
 
         @Override

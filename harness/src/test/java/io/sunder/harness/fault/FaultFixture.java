@@ -2,6 +2,7 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.yaml.YamlValue;
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -23,7 +24,7 @@ public final class FaultFixture {
     }
 
     FaultContext on(LinkMesh mesh) {
-        return new FaultContext(cluster, mesh, roles, administrator);
+        return new FaultContext(cluster, mesh, roles, administrator, new HealCheck(Duration.ofMillis(50)));
     }
 
     /** Prepares the fault for injection. */
