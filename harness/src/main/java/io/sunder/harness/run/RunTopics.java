@@ -7,15 +7,16 @@ import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.PartitionNames;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.RetriableException;
@@ -25,6 +26,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaA
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
@@ -49,9 +51,14 @@ final class RunTopics {
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(6);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
     private static final int REQUEST_TIMEOUT_MS = 5_000;
+    private static final int DELETE_BY_ID_VERSION = 6;
+    private static final Set<Errors> ALREADY_DELETED =
+            Set.of(Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.UNKNOWN_TOPIC_ID);
 
     private final Brokers brokers;
-    private final List<String> created = new ArrayList<>();
+    
+    /** The id of each topic that the run created; zero if the cluster has no topic ids. */
+    private final Map<String, Uuid> created = new LinkedHashMap<>();
 
     RunTopics(Brokers brokers) {
         this.brokers = brokers;
@@ -114,7 +121,7 @@ final class RunTopics {
             String name = "the topic " + topic.name();
             boolean exists =
                     !isUnknown(retry(name + " cannot be described", broker -> describe(broker, topic.name(), false)));
-            boolean alreadyCreated = created.contains(topic.name());
+            boolean alreadyCreated = created.containsKey(topic.name());
             if (!alreadyCreated && exists && !topic.existing()) {
                 throw new RunException("the cluster has " + name + " already, or hides it from this user; rename the"
                         + " scenario's topic, or set 'existing: true' if the run may write to it");
@@ -133,6 +140,7 @@ final class RunTopics {
                             name + " has " + metadata.partitions().size() + " partitions, but the scenario specifies "
                                     + topic.partitions());
                 }
+                created.replace(topic.name(), Uuid.ZERO_UUID, metadata.topicId());
                 return metadata.topicId().toString();
             }));
         }
@@ -145,12 +153,12 @@ final class RunTopics {
      */
     private void create(TopicSpec topic, boolean shared) throws InterruptedException {
         AtomicBoolean mayHaveSucceeded = new AtomicBoolean();
-        created.add(retry("the topic " + topic.name() + " cannot be created", broker -> {
+        created.put(topic.name(), retry("the topic " + topic.name() + " cannot be created", broker -> {
             if (!broker.apis().contains(ApiKeys.CREATE_TOPICS)) {
                 require(
                         describe(broker, topic.name(), true).errorCode(),
                         "the cluster supports neither CreateTopics nor automatic topic creation");
-                return topic.name();
+                return Uuid.ZERO_UUID;
             }
             boolean mayBeOurs = mayHaveSucceeded.getAndSet(true) || !shared;
             var response = broker.send(creation(topic), CreateTopicsResponse.class);
@@ -165,7 +173,10 @@ final class RunTopics {
                     require(result.errorCode(), result.errorMessage());
                 }
             }
-            return topic.name();
+            return response.data().topics().stream()
+                    .map(result -> result.topicId())
+                    .findFirst()
+                    .orElse(Uuid.ZERO_UUID);
         }));
     }
 
@@ -192,18 +203,33 @@ final class RunTopics {
 
     /** Returns the topics that {@link #ensureCreated} created. */
     List<String> created() {
-        return List.copyOf(created);
+        return List.copyOf(created.keySet());
     }
 
-    void delete(String topic) throws InterruptedException {
-        retry("the topic " + topic + " cannot be deleted", broker -> {
-            var request =
-                    new DeleteTopicsRequestData().setTopicNames(List.of(topic)).setTimeoutMs(REQUEST_TIMEOUT_MS);
+    /**
+     * Deletes a topic that the run created, by its id if the cluster supports that.
+     *
+     * @return false if the name now belongs to another topic, which is left alone
+     */
+    boolean delete(String topic) throws InterruptedException {
+        Uuid id = created.getOrDefault(topic, Uuid.ZERO_UUID);
+        return retry("the topic " + topic + " cannot be deleted", broker -> {
+            var request = new DeleteTopicsRequestData().setTimeoutMs(REQUEST_TIMEOUT_MS);
+            Uuid current = describe(broker, topic, false).topicId();
+            boolean hasId = !id.equals(Uuid.ZERO_UUID);
+            if (hasId && !current.equals(Uuid.ZERO_UUID) && !current.equals(id)) {
+                return false;
+            }
+            if (hasId && broker.latestVersion(ApiKeys.DELETE_TOPICS) >= DELETE_BY_ID_VERSION) {
+                request.setTopics(List.of(new DeleteTopicState().setTopicId(id)));
+            } else {
+                request.setTopicNames(List.of(topic));
+            }
             var response = broker.send(new DeleteTopicsRequest.Builder(request), DeleteTopicsResponse.class);
             response.data().responses().stream()
-                    .filter(result -> result.errorCode() != Errors.UNKNOWN_TOPIC_OR_PARTITION.code())
+                    .filter(result -> !ALREADY_DELETED.contains(Errors.forCode(result.errorCode())))
                     .forEach(result -> require(result.errorCode(), result.errorMessage()));
-            return topic;
+            return true;
         });
     }
 

@@ -244,7 +244,9 @@ public final class ScenarioRun {
     private void deleteCreatedTopics(RunTopics topics) throws InterruptedException {
         for (String topic : topics.created()) {
             try {
-                topics.delete(topic);
+                if (!topics.delete(topic)) {
+                    console.note("the topic " + topic + " was not deleted: it has been recreated, and is not the run's");
+                }
             } catch (RunException e) {
                 console.note(e.getMessage() + "; the run created it, so delete it manually");
             }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -21,6 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -30,7 +32,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +75,7 @@ public final class AdapterCheck implements AutoCloseable {
     private final WorkloadRecords records;
 
     private Optional<Admin> admin = Optional.empty();
+    private Optional<CreateTopicsResult> creation = Optional.empty();
 
     /** Tracks the partitions that a group member reports as assigned. */
     private static final class AssignmentTracker implements ConsumerRebalanceListener {
@@ -146,13 +152,13 @@ public final class AdapterCheck implements AutoCloseable {
         try {
             admin = Optional.of(Admin.create(
                     Map.of("bootstrap.servers", bootstrap, "default.api.timeout.ms", (int) TIMEOUT.toMillis())));
-            admin.get()
+            CreateTopicsResult result = admin.get()
                     .createTopics(records.topics().stream()
                             .map(name -> new NewTopic(name, Optional.of(2), Optional.empty())
                                     .configs(Map.of("max.message.bytes", String.valueOf(MAX_MESSAGE_BYTES))))
-                            .toList())
-                    .all()
-                    .get();
+                            .toList());
+            creation = Optional.of(result);
+            result.all().get();
             stored(input); // waits for the leader
         } catch (ExecutionException | KafkaException e) {
             throw new IllegalArgumentException(
@@ -346,8 +352,20 @@ public final class AdapterCheck implements AutoCloseable {
     public void close() {
         programs.close();
         admin.ifPresent(open -> {
-            open.deleteTopics(records.topics());
+            creation.ifPresent(result -> records.topics().forEach(name -> delete(open, name, result.topicId(name))));
             open.close(Duration.ofSeconds(3));
         });
+    }
+
+    /** Deletes a topic only if this check created it, and by its id unless the cluster has no topic ids. */
+    private static void delete(Admin admin, String name, KafkaFuture<Uuid> createdId) {
+        CompletableFuture<Uuid> created = createdId.toCompletionStage().toCompletableFuture();
+        if (created.isDone() && !created.isCompletedExceptionally()) {
+            Uuid id = created.join();
+            admin.deleteTopics(
+                    id.equals(Uuid.ZERO_UUID)
+                            ? TopicCollection.ofTopicNames(List.of(name))
+                            : TopicCollection.ofTopicIds(List.of(id)));
+        }
     }
 }

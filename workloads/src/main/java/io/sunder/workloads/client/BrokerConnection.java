@@ -103,6 +103,11 @@ public final class BrokerConnection implements Closeable {
                         request.apiKey(), request.oldestAllowedVersion(), request.latestAllowedVersion())))));
     }
 
+    /** Returns the version in which {@link #send} sends the requests of an API. */
+    public short latestVersion(ApiKeys api) throws IOException {
+        return connected(open -> versions.latestUsableVersion(api));
+    }
+
     /** Returns whether the broker accepts an old ApiVersions request but disconnects on the current version. */
     public boolean disconnectsOnLatestApiVersions() {
         // Set the fields that a client sends on reconnecting, when it knows which broker to expect.
