@@ -1,10 +1,14 @@
 package io.sunder.harness.cluster;
 
+import io.sunder.harness.target.ClusterException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Kills every process that a user's program has started, however this JVM exits. Orphans and daemons cannot be found by
@@ -40,6 +44,22 @@ public final class OrphanGuard implements AutoCloseable {
         // If this JVM is itself guarded, the outer guard must not kill this shell before it has finished.
         builder.environment().remove(MARK);
         this.shell = builder.start();
+    }
+
+    /**
+     * Starts a guard with a new mark.
+     *
+     * @throws ClusterException if the shell cannot be started
+     */
+    public static OrphanGuard start() {
+        return ClusterException.wrapIo(
+                "cannot run /bin/sh", () -> new OrphanGuard(UUID.randomUUID().toString()));
+    }
+
+    /** Returns a command that runs the given one under this guard. */
+    public List<String> guarded(List<String> command) {
+        return Stream.concat(Stream.of("/bin/sh", "-c", "export \"$0\"; exec \"$@\"", MARK + "=" + mark), command.stream())
+                .toList();
     }
 
     /** Returns the variables to add to the program's environment. */

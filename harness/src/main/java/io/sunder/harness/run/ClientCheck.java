@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.cluster.OrphanGuard;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -41,8 +42,8 @@ public final class ClientCheck {
     public Outcome run(String client, Optional<String> bootstrap) throws InterruptedException {
         List<String> program = RunClients.command(client, console);
         String name = "sunder-check-" + Long.toHexString(Instant.now().toEpochMilli());
-        try (AdapterCheck check =
-                new AdapterCheck(program, logs, () -> bootstrap.orElseGet(this::broker), name, Clock.system())) {
+        try (OrphanGuard guard = OrphanGuard.start();
+                AdapterCheck check = new AdapterCheck(guard.guarded(program), logs, () -> bootstrap.orElseGet(this::broker), name, Clock.system())) {
             return runSteps(check);
         } catch (IllegalArgumentException e) {
             throw new RunException(String.valueOf(e.getMessage()), e);

@@ -1,6 +1,7 @@
 package io.sunder.harness.run;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.sunder.harness.cluster.OrphanGuard;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.target.ApacheKafka;
@@ -45,6 +46,7 @@ public final class RunClients implements AutoCloseable {
     private static final int MAX_REPORTED_PROBLEMS = 5;
 
     private final Optional<ProgramClients> programs;
+    private final Optional<OrphanGuard> guard;
     private final Optional<AdapterHello> hello;
 
     private volatile Optional<RunJournal> journal = Optional.empty();
@@ -78,13 +80,14 @@ public final class RunClients implements AutoCloseable {
                 }
             }
         };
-        this.programs = program(scenario).map(client -> programs(run, client, scenario.partitions(), notes));
+        Optional<List<String>> command = program(scenario).map(client -> command(client, console));
+        this.guard = command.map(unused -> OrphanGuard.start());
+        this.programs = command.map(words -> programs(run, guard.orElseThrow().guarded(words), scenario.partitions(), notes));
         this.hello = prepare(scenario.workload());
     }
 
     private static ProgramClients programs(
-            RunContext run, String client, List<String> partitions, ProgramClients.Notes notes) {
-        List<String> command = command(client, run.console());
+            RunContext run, List<String> command, List<String> partitions, ProgramClients.Notes notes) {
         return new ProgramClients(
                 command, run.directory().clients(), partitions, ProgramClients.GRACE_PERIOD, notes, run.clock());
     }
@@ -136,7 +139,9 @@ public final class RunClients implements AutoCloseable {
     static void checkHandshake(RunContext run) {
         program(run.scenario()).ifPresent(client -> {
             run.console().print("client    " + SecretSettings.maskedText(client));
-            try (ProgramClients probe = programs(run, client, List.of(), alsoThrown -> {})) {
+            try (OrphanGuard guard = OrphanGuard.start();
+                    ProgramClients probe =
+                            programs(run, guard.guarded(command(client, run.console())), List.of(), alsoThrown -> {})) {
                 probe.handshake();
             } catch (ProgramException e) {
                 throw invalidClient(client, e.getMessage() + "; 'sunder check client' tests it step by step");
@@ -213,6 +218,10 @@ public final class RunClients implements AutoCloseable {
 
     @Override
     public void close() {
-        programs.ifPresent(ProgramClients::close);
+        try {
+            programs.ifPresent(ProgramClients::close);
+        } finally {
+            guard.ifPresent(OrphanGuard::close);
+        }
     }
 }

@@ -1,9 +1,11 @@
 package io.sunder.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sunder.harness.trial.ResultFile;
 import io.sunder.harness.trial.Results;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +13,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -147,5 +151,22 @@ class FalseGreensTest {
         assertThat(sunder("merge ~h --folder ~m").output().lines())
                 .anyMatch(line -> line.contains("stop-commands"))
                 .noneMatch(line -> line.strip().startsWith("::") || line.contains("##["));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aDaemonThatAClientProgramStartsEndsWithTheRun() throws IOException {
+        write("daemon.sh", """
+                (setsid sh -c 'echo $$ >"$0.pid"; exec sleep 200' "$0" </dev/null >/dev/null 2>&1 &)
+                for i in $(seq 100); do test -s "$0.pid" || sleep 0.1; done
+                exit 3
+                """);
+        assertThat(directory.resolve("daemon.sh").toFile().setExecutable(true)).isTrue();
+
+        sunder("run --target target-broker --store ~store --client ~daemon.sh").expect(ExitCode.USAGE, "code 3");
+
+        String pid = Files.readString(directory.resolve("daemon.sh.pid")).strip();
+        // A process that has exited has no executable, even while it is a zombie.
+        await().until(() -> !new File("/proc/" + pid + "/exe").exists());
     }
 }
