@@ -44,6 +44,8 @@ for line in sys.stdin:
         match r["do"]:
             case "hello": pass
             case "producer":
+                if "transactional.id" in config:  # librdkafka rejects a longer delivery timeout
+                    config["delivery.timeout.ms"] = min(int(config["delivery.timeout.ms"]), int(config["transaction.timeout.ms"]))
                 producer = Producer(config)
                 threading.Thread(target=deliver, daemon=True).start()
             case "consumer":

@@ -113,7 +113,8 @@ final class ScenarioOverrides {
                         atLeast(1, "--controllers", controllers).orElse(settings.controllers()),
                         merged,
                         settings.images(),
-                        settings.features()),
+                        settings.features(),
+                        settings.defaults()),
                 knownDefects());
     }
 

@@ -1,12 +1,21 @@
 package io.sunder.harness.fault;
 
 import io.sunder.harness.fault.Selector.CoordinatorRole;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** The current roles of the cluster's nodes. */
 public interface Roles {
+    /** The default of {@link #changeTimeout}, for a cluster with short timeouts. */
+    Duration DEFAULT_CHANGE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Returns how long it may take until some node has a role that none has now. */
+    default Duration changeTimeout() {
+        return DEFAULT_CHANGE_TIMEOUT;
+    }
+
     /** Returns the ids of all brokers. */
     List<Integer> brokers();
 

@@ -3,6 +3,7 @@ package io.sunder.harness.nemesis;
 import io.sunder.harness.fault.AdminException;
 import io.sunder.harness.fault.FaultContext.Prepared;
 import io.sunder.harness.fault.Injection;
+import io.sunder.harness.fault.Roles;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.harness.yaml.YamlMapping;
@@ -32,9 +33,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ScheduledFault {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledFault.class);
-
-    /** Maximum time to wait until nodes have the roles that the fault targets. */
-    private static final Duration ROLE_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration TRIGGER_POLL_INTERVAL = Duration.ofMillis(50);
@@ -150,12 +148,13 @@ final class ScheduledFault {
     }
 
     private Optional<Prepared> awaitTargets() {
-        Duration deadline = clock.now().plus(ROLE_TIMEOUT);
+        Duration timeout = run.map(state -> state.roles().changeTimeout()).orElse(Roles.DEFAULT_CHANGE_TIMEOUT);
+        Duration deadline = clock.now().plus(timeout);
         try {
             Optional<Prepared> ready = preparation.get();
             while (ready.isEmpty() && sleepUnlessStopped(POLL_INTERVAL)) {
                 if (clock.now().compareTo(deadline) > 0) {
-                    skip("found no node with the targeted role within " + DurationText.format(ROLE_TIMEOUT));
+                    skip("found no node with the targeted role within " + DurationText.format(timeout));
                     break;
                 }
                 ready = preparation.get();

@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.fault.Roles;
 import io.sunder.harness.fault.Selector.CoordinatorRole;
 import io.sunder.harness.run.ClusterView.PartitionView;
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.target.Node;
 import java.time.Duration;
 import java.util.List;
@@ -20,17 +21,24 @@ final class ObservedRoles implements Roles {
     private static final Duration TIMEOUT = Duration.ofMillis(500);
 
     private final Brokers brokers;
+    private final Duration changeTimeout;
     private final Observer observer;
     private final ClusterAdmin admin;
     private final List<String> partitions;
     private final List<Node> nodes;
 
-    ObservedRoles(BrokerCluster cluster, List<String> partitions, Observer observer, ClusterAdmin admin) {
+    ObservedRoles(BrokerCluster cluster, Scenario scenario, Observer observer, ClusterAdmin admin) {
         this.brokers = Brokers.of(cluster);
-        this.partitions = List.copyOf(partitions);
+        this.partitions = scenario.partitions();
+        this.changeTimeout = scenario.cluster().defaults().roleTimeout();
         this.observer = observer;
         this.admin = admin;
         this.nodes = cluster.nodes();
+    }
+
+    @Override
+    public Duration changeTimeout() {
+        return changeTimeout;
     }
 
     @Override

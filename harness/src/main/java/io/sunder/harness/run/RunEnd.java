@@ -31,8 +31,6 @@ final class RunEnd {
     /** The timeout of each step after a stop request. After Ctrl-C, the run must finish within 15 seconds. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
 
-    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(25);
-
     private final TestBed bed;
     private final FaultScheduler nemesis;
     private final RunningWorkload workload;
@@ -46,6 +44,7 @@ final class RunEnd {
     /** The maximum time for the final read. */
     private final Duration timeout;
 
+    private final Duration drainTimeout;
     private final ProgressWait progress;
     private boolean stoppedDuringWorkload;
 
@@ -71,6 +70,7 @@ final class RunEnd {
                 stop::isRequested,
                 STOP_TIMEOUT);
         this.timeout = run.scenario().limits().recovery();
+        this.drainTimeout = RunWorkload.drainTimeout(run.scenario());
         this.progress = new ProgressWait(RunWorkload.stallLimit(run.scenario()), timeout, clock, stop::isRequested);
     }
 
@@ -159,7 +159,7 @@ final class RunEnd {
         Set<String> deleted = recovering.deletedPartitions();
         console.progress("healed; draining in-flight requests");
         // A send to a deleted partition stays in flight until the producer times out.
-        workload.stopProducing(stop.isRequested() || !deleted.isEmpty() ? STOP_TIMEOUT : DRAIN_TIMEOUT);
+        workload.stopProducing(stop.isRequested() || !deleted.isEmpty() ? STOP_TIMEOUT : drainTimeout);
         console.progress("final read");
         FinalReader.Extent read = read(deleted);
         String progress = read.partitions().entrySet().stream()

@@ -4,9 +4,11 @@ import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.harness.scenario.Defaults;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.target.KafkaConfiguration;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.ScenarioException;
@@ -15,7 +17,9 @@ import io.sunder.harness.yaml.YamlValue;
 import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -112,10 +116,17 @@ public record RunSettings(
      * @throws IllegalArgumentException with a user-facing message if the specification is invalid
      */
     public ClusterSpec cluster() {
-        return ClusterSpec.of(Target.parse(scenario.target()))
+        Target target = Target.parse(scenario.target());
+        Map<String, String> properties = new HashMap<>();
+        if (scenario.cluster().defaults() == Defaults.KAFKA) {
+            properties.putAll(KafkaConfiguration.kafkaTimeouts());
+            properties.keySet().removeIf(name -> !target.supportsProperty(name));
+        }
+        properties.putAll(scenario.cluster().properties());
+        return ClusterSpec.of(target)
                 .withBrokers(scenario.cluster().brokers())
                 .withControllers(scenario.cluster().controllers())
-                .withProperties(scenario.cluster().properties())
+                .withProperties(properties)
                 .withReadyTimeout(readyTimeout)
                 .withJvmOptions(jvmOptions)
                 .withFaultSupport(faultSupport(scenario));

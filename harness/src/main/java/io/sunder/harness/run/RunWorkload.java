@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.scenario.Defaults;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
@@ -26,6 +27,9 @@ import org.apache.kafka.common.TopicPartition;
 final class RunWorkload {
     private static final String CLEANUP_POLICY = "cleanup.policy";
 
+    /** Exceeds Sunder's default delivery timeout, and the time that a client program has beyond a timeout. */
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(25);
+
     private RunWorkload() {}
 
     /** Throws {@link ScenarioException} if the target does not support the workload. Starts nothing. */
@@ -50,12 +54,20 @@ final class RunWorkload {
 
     /** Returns the longest stall after the last heal that the scenario's timeouts and backoffs explain. */
     static Duration stallLimit(Scenario scenario) {
-        return StallLimit.of(scenario.workload(), scenario.cluster().properties());
+        return StallLimit.of(settings(scenario, Map.of()), scenario.cluster().properties());
     }
 
-    /** Returns the settings with security properties added. The workload's own client properties take precedence. */
+    /** Returns how long the run waits for the sends in flight before the final read. */
+    static Duration drainTimeout(Scenario scenario) {
+        Duration delivery = StallLimit.deliveryTimeout(settings(scenario, Map.of()));
+        return scenario.cluster().defaults() == Defaults.KAFKA ? delivery.plus(DRAIN_TIMEOUT) : DRAIN_TIMEOUT;
+    }
+
+    /** Returns the settings with the scenario's defaults and with security properties. Its own take precedence. */
     static WorkloadSettings settings(Scenario scenario, Map<String, String> security) {
-        WorkloadSettings settings = scenario.workload();
+        WorkloadSettings settings = scenario.cluster().defaults() == Defaults.KAFKA
+                ? scenario.workload().withKafkaTimeouts()
+                : scenario.workload();
         for (var clients : List.of(Workload.PRODUCER, Workload.CONSUMER)) {
             Map<String, String> properties = new HashMap<>(security);
             properties.putAll(settings.get(clients));

@@ -181,7 +181,8 @@ public final class TargetFit {
             notes.accept("brokers: " + brokers + ", not " + cluster.brokers());
         }
         Map<String, Integer> features = acceptsFeatures() ? cluster.features() : Map.of();
-        var adapted = new ClusterSettings(brokers, cluster.controllers(), properties, cluster.images(), features);
+        var adapted = new ClusterSettings(
+                brokers, cluster.controllers(), properties, cluster.images(), features, cluster.defaults());
         List<TopicSpec> topics = new ArrayList<>(scenario.topics());
         if (brokers < cluster.brokers()) {
             topics.replaceAll(topic -> topic.withReplicationFactor(Math.min(brokers, topic.replicationFactor())));

@@ -50,7 +50,7 @@ final class WorkloadPhase {
         this.observer = observer;
         this.journal = journal;
         this.listener = listener;
-        this.roles = new ObservedRoles(bed.cluster(), scenario.partitions(), observer, admin);
+        this.roles = new ObservedRoles(bed.cluster(), scenario, observer, admin);
         this.schedule = new ScheduleFile(run.settings(), roles::replicas);
         this.time = new ScheduleClock(journal::elapsed, run.clock());
         this.faults = new FaultContext(bed.cluster(), bed.mesh(), roles, admin.administrator(run.clock()::nanoTime));

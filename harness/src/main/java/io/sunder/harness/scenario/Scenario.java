@@ -54,17 +54,19 @@ public record Scenario(
      * @param properties Kafka node properties, which override the harness's defaults
      * @param images overrides of the container images {@code kafka}, {@code target-broker} and {@code toxiproxy}
      * @param features levels of features such as {@code transaction.version}; others keep the release's default
+     * @param defaults the timeouts of the nodes, and also of the clients, where the scenario sets none
      */
     public record ClusterSettings(
             int brokers,
             int controllers,
             Map<String, String> properties,
             Map<String, String> images,
-            Map<String, Integer> features) {
-        /** Creates settings with the release's default feature levels. */
+            Map<String, Integer> features,
+            Defaults defaults) {
+        /** Creates settings with the release's default feature levels, and with Sunder's timeouts. */
         public ClusterSettings(
                 int brokers, int controllers, Map<String, String> properties, Map<String, String> images) {
-            this(brokers, controllers, properties, images, Map.of());
+            this(brokers, controllers, properties, images, Map.of(), Defaults.SUNDER);
         }
 
         public ClusterSettings {
@@ -75,7 +77,7 @@ public record Scenario(
 
         /** Returns a copy with other node properties. */
         public ClusterSettings withProperties(Map<String, String> newProperties) {
-            return new ClusterSettings(brokers, controllers, newProperties, images, features);
+            return new ClusterSettings(brokers, controllers, newProperties, images, features, defaults);
         }
     }
 

@@ -34,6 +34,7 @@ public final class ScenarioFile {
             "brokers",
             "controllers",
             "racks",
+            "defaults",
             "properties",
             "images",
             "features",
@@ -111,7 +112,7 @@ public final class ScenarioFile {
                 errors.read(() -> file.find("target").map(ScenarioFile::target).orElse("kafka"));
         var cluster = errors.read(() -> overrides.apply(cluster(file)));
         var topics = cluster.flatMap(nodes -> errors.read(() -> TopicSpec.parse(root, file.find("topics"), nodes)));
-        var limits = errors.read(() -> limits(file));
+        var limits = errors.read(() -> limits(file, cluster.map(ClusterSettings::defaults).orElse(Defaults.SUNDER)));
         var expect =
                 errors.read(() -> file.find("expect").map(ScenarioFile::expect).orElse("valid"));
         var workload = errors.read(() -> workload(file, expect.orElse("invalid")));
@@ -198,7 +199,8 @@ public final class ScenarioFile {
                 file.integer("controllers", 1, 9, 1),
                 Racks.addTo(properties, file.find("racks"), brokers),
                 file.find("images").map(ScenarioFile::images).orElse(Map.of()),
-                file.find("features").map(ScenarioFile::features).orElse(Map.of()));
+                file.find("features").map(ScenarioFile::features).orElse(Map.of()),
+                file.constant("defaults", Defaults.SUNDER, "is not a set of defaults"));
     }
 
     private static Map<String, Integer> features(YamlValue features) {
@@ -216,11 +218,11 @@ public final class ScenarioFile {
         return images.strings();
     }
 
-    private static Limits limits(Entries file) {
+    private static Limits limits(Entries file, Defaults defaults) {
         return new Limits(
                 file.duration("time-limit", Duration.ofSeconds(45)),
                 file.find("after-last-heal").map(YamlValue::duration),
-                file.duration("recovery-limit", Duration.ofSeconds(60)),
+                file.duration("recovery-limit", defaults.recoveryLimit()),
                 file.integer("min-acknowledged", 1, Integer.MAX_VALUE, 100),
                 file.duration("unavailable-limit", Duration.ofSeconds(1)),
                 file.find("max-unavailable").map(YamlValue::duration));

@@ -58,6 +58,7 @@ public final class ScenarioWriter {
                 "target", scenario.target(),
                 "brokers", cluster.brokers(),
                 "controllers", cluster.controllers(),
+                "defaults", YamlMapping.unless(Defaults.SUNDER, cluster.defaults()),
                 "properties", sorted(cluster.properties()),
                 "images", sorted(cluster.images()),
                 "features", sorted(cluster.features()),

@@ -77,6 +77,14 @@ public final class KafkaConfiguration {
         return properties;
     }
 
+    /** Returns the timeouts that Sunder shortens, with Kafka's default values. */
+    public static Map<String, String> kafkaTimeouts() {
+        Map<String, String> timeouts = new TreeMap<>(fastFailover());
+        timeouts.replaceAll(
+                (name, shortened) -> KafkaDefinitions.BROKER.defaultOf(name).orElseThrow());
+        return timeouts;
+    }
+
     private static <T> String join(List<T> parts, Function<T, String> text) {
         return parts.stream().map(text).collect(Collectors.joining(","));
     }

@@ -3,12 +3,14 @@ package io.sunder.workloads.client;
 import io.sunder.histories.history.Contract.Acks;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.config.ConfigDef;
 
 /**
  * Default client properties for runs with faults. They are Kafka's defaults, except where those would hide a fault for
@@ -131,8 +133,7 @@ public final class ClientDefaults {
     /** Returns the properties of a group member, by default in the group {@code sunder}. Overrides take precedence. */
     public static Map<String, Object> member(String bootstrapServers, String clientId, Map<String, String> overrides) {
         Map<String, String> properties = new HashMap<>(MEMBER);
-        String protocol = overrides.getOrDefault(ConsumerConfig.GROUP_PROTOCOL_CONFIG, "classic");
-        if (protocol.trim().equalsIgnoreCase("classic")) {
+        if (isClassic(overrides)) {
             properties.putAll(CLASSIC_MEMBER);
         }
         properties.putAll(overrides);
@@ -168,6 +169,36 @@ public final class ClientDefaults {
         rack.ifPresent(value -> merged.put(ConsumerConfig.CLIENT_RACK_CONFIG, value));
         merged.putAll(overrides);
         return Collections.unmodifiableMap(merged);
+    }
+
+    private static boolean isClassic(Map<String, String> overrides) {
+        String protocol = overrides.getOrDefault(ConsumerConfig.GROUP_PROTOCOL_CONFIG, "classic");
+        return protocol.trim().equalsIgnoreCase("classic");
+    }
+
+    /** Returns a producer's overrides, extended so that every time that this class sets has Kafka's default again. */
+    public static Map<String, String> withKafkaProducerTimeouts(Map<String, String> overrides, boolean transactional) {
+        return withKafkaTimeouts(
+                overrides, ProducerConfig.configDef(), List.of(COMMON, PRODUCER, transactional ? TRANSACTIONAL : Map.of()));
+    }
+
+    /** Returns a consumer's overrides, extended so that every time that this class sets has Kafka's default again. */
+    public static Map<String, String> withKafkaConsumerTimeouts(Map<String, String> overrides) {
+        return withKafkaTimeouts(
+                overrides,
+                ConsumerConfig.configDef(),
+                List.of(COMMON, CONSUMER, isClassic(overrides) ? CLASSIC_MEMBER : Map.of()));
+    }
+
+    private static Map<String, String> withKafkaTimeouts(
+            Map<String, String> overrides, ConfigDef definition, List<Map<String, ?>> shortened) {
+        Map<String, Object> defaults = definition.defaultValues();
+        Map<String, String> properties = new HashMap<>(overrides);
+        shortened.stream()
+                .flatMap(group -> group.keySet().stream())
+                .filter(name -> name.endsWith(".ms"))
+                .forEach(name -> properties.putIfAbsent(name, String.valueOf(defaults.get(name))));
+        return properties;
     }
 
     private static Map<String, Object> merged(String bootstrapServers, String clientId, Map<String, Object> defaults) {

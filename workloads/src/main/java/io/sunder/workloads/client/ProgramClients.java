@@ -111,8 +111,14 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
 
     private ProducerClient producer(ClientProgram program, Map<String, Object> properties) {
         open(program, "producer", EffectiveContract.withExplicitGuarantees(properties));
-        String deliveryMs = String.valueOf(properties.get(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG));
-        return new ProgramProducer(program, Duration.ofMillis(Long.parseLong(deliveryMs.trim())));
+        return new ProgramProducer(
+                program,
+                duration(properties, ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG),
+                duration(properties, ProducerConfig.MAX_BLOCK_MS_CONFIG));
+    }
+
+    private static Duration duration(Map<String, Object> properties, String name) {
+        return Duration.ofMillis(Long.parseLong(properties.getOrDefault(name, 0).toString().trim()));
     }
 
     @Override

@@ -14,16 +14,18 @@ import tools.jackson.databind.JsonNode;
 
 /** The producer of a client program. */
 final class ProgramProducer implements ProducerClient {
-    /** The timeout of a transactional request, including the library's own retries. A commit is not requested twice. */
-    private static final Duration TRANSACTION_REQUEST_TIMEOUT = Duration.ofSeconds(15);
+    /** The minimum timeout of a transactional request, including the library's retries. A commit is not repeated. */
+    private static final Duration MIN_TRANSACTION_TIMEOUT = Duration.ofSeconds(15);
 
     private final ClientProgram program;
     private final Duration delivery;
+    private final Duration transactionTimeout;
 
-    /** {@code delivery} is the timeout of a send. */
-    ProgramProducer(ClientProgram program, Duration delivery) {
+    /** {@code delivery} is the timeout of a send, and {@code maxBlock} the producer's {@code max.block.ms}. */
+    ProgramProducer(ClientProgram program, Duration delivery, Duration maxBlock) {
         this.program = program;
         this.delivery = delivery;
+        this.transactionTimeout = maxBlock.compareTo(MIN_TRANSACTION_TIMEOUT) > 0 ? maxBlock : MIN_TRANSACTION_TIMEOUT;
     }
 
     @Override
@@ -50,27 +52,27 @@ final class ProgramProducer implements ProducerClient {
 
     @Override
     public void initTransactions() {
-        program.call("init-transactions", Map.of(), TRANSACTION_REQUEST_TIMEOUT);
+        program.call("init-transactions", Map.of(), transactionTimeout);
     }
 
     @Override
     public void beginTransaction() {
-        program.call("begin", Map.of(), TRANSACTION_REQUEST_TIMEOUT);
+        program.call("begin", Map.of(), transactionTimeout);
     }
 
     @Override
     public void sendOffsetsToTransaction(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerClient member) {
-        program.call("send-offsets", ProgramConsumer.offsets(offsets), TRANSACTION_REQUEST_TIMEOUT);
+        program.call("send-offsets", ProgramConsumer.offsets(offsets), transactionTimeout);
     }
 
     @Override
     public void commitTransaction() {
-        program.call("commit-transaction", Map.of(), TRANSACTION_REQUEST_TIMEOUT);
+        program.call("commit-transaction", Map.of(), transactionTimeout);
     }
 
     @Override
     public void abortTransaction() {
-        program.call("abort-transaction", Map.of(), TRANSACTION_REQUEST_TIMEOUT);
+        program.call("abort-transaction", Map.of(), transactionTimeout);
     }
 
     @Override

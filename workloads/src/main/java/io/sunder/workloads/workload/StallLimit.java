@@ -55,6 +55,11 @@ public final class StallLimit {
                 .multipliedBy(2);
     }
 
+    /** Returns the time within which a producer completes a send that it has accepted. */
+    public static Duration deliveryTimeout(WorkloadSettings settings) {
+        return Duration.ofMillis(millis(settings.producerProperties(), ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 0));
+    }
+
     private static long retryMs(Map<String, Object> client) {
         // If the initial backoff exceeds the maximum, some releases use it anyway.
         return RETRY_DELAYS.stream().mapToLong(name -> millis(client, name, 0)).sum()

@@ -113,4 +113,12 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
             case SHARE -> ClientDefaults.shareConsumer("", "", get(Workload.CONSUMER));
         };
     }
+
+    /** Returns a copy whose clients have Kafka's default timeouts and backoffs, except for those that are set here. */
+    public WorkloadSettings withKafkaTimeouts() {
+        return with(
+                        Workload.PRODUCER,
+                        ClientDefaults.withKafkaProducerTimeouts(get(Workload.PRODUCER), has(TxnWorkload.TRANSACTORS)))
+                .with(Workload.CONSUMER, ClientDefaults.withKafkaConsumerTimeouts(get(Workload.CONSUMER)));
+    }
 }

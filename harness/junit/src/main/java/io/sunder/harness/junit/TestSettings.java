@@ -110,7 +110,12 @@ final class TestSettings {
         return brokers == 0
                 ? cluster
                 : new ClusterSettings(
-                        brokers, cluster.controllers(), cluster.properties(), cluster.images(), cluster.features());
+                        brokers,
+                        cluster.controllers(),
+                        cluster.properties(),
+                        cluster.images(),
+                        cluster.features(),
+                        cluster.defaults());
     }
 
     /** Returns a method's name with its enclosing classes, such as {@code OrdersTest.WithAcksOne.losesNothing}. */
