@@ -119,6 +119,7 @@ final class CampaignSources {
 
     private void put(String location, String text) {
         RunSettings settings = configurer.settings(location, text, store);
+        settings.requireKnownProperties();
         String name = settings.scenario().name();
         if (byName.putIfAbsent(name, new Source(location, text, settings)) != null) {
             throw new ScenarioException(location, "a second scenario with the name '" + name + "'");

@@ -4,6 +4,7 @@ import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.target.BuiltInBroker;
+import io.sunder.harness.target.PropertyNames;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.TestedBuild;
@@ -74,6 +75,10 @@ public record HuntSettings(
             if (parsed.existingCluster().isPresent()) {
                 throw new UsageException(
                         "a hunt must be able to start its own clusters; describe yours in a target file");
+            }
+            List<String> misspelt = PropertyNames.misspelt(List.of(parsed), properties.keySet());
+            if (!misspelt.isEmpty()) {
+                throw new UsageException(String.join("\n", misspelt));
             }
             target = parsed.toString();
             defects = defects.stream()

@@ -9,6 +9,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.target.KafkaConfiguration;
+import io.sunder.harness.target.PropertyNames;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.ScenarioException;
@@ -17,6 +18,7 @@ import io.sunder.harness.yaml.YamlValue;
 import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -139,6 +141,7 @@ public record RunSettings(
      *     timeout
      */
     public void requireRunnable() {
+        requireKnownProperties();
         RunWorkload.requireWorkloadSupported(scenario);
         new TargetFit(scenario).require();
         RunClients.requireWorkloadSupported(scenario);
@@ -149,6 +152,17 @@ public record RunSettings(
                         "the fault '" + fault.id() + "' lasts for all of the " + DurationText.format(readyTimeout)
                                 + " in which the cluster must become ready; shorten it, or raise --ready-timeout");
             }
+        }
+    }
+
+    /** Throws a {@link ScenarioException} that suggests a correction for each misspelt node property. */
+    public void requireKnownProperties() {
+        List<Target> targets = new ArrayList<>(List.of(Target.parse(scenario.target())));
+        targets.addAll(faultSupport(scenario).additionalTargets());
+        List<String> problems =
+                PropertyNames.misspelt(targets, scenario.cluster().properties().keySet());
+        if (!problems.isEmpty()) {
+            throw new ScenarioException(scenario.name(), String.join("\n        ", problems));
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -51,6 +52,19 @@ public sealed interface ApacheKafka extends JvmTarget {
     @Override
     default String family() {
         return "kafka";
+    }
+
+    /** Returns no names if the jars are unavailable, as they may be for a run in containers. */
+    @Override
+    default Set<String> settingNames() {
+        if (equals(new Release(DEFAULT_VERSION))) {
+            return KafkaDefinitions.BROKER.names();
+        }
+        try {
+            return DefinedSettings.in(jars(CacheDirectory.find(), ClusterProgress.silent()));
+        } catch (ClusterException e) {
+            return Set.of();
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.sunder.harness.metadata.BuiltInMetadataDecoder;
 import io.sunder.harness.metadata.MetadataDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,15 @@ public record BuiltInBroker() implements JvmTarget {
 
     /** The node property from which the built-in broker reads comma-separated defect ids. */
     public static final String DEFECT_PROPERTY = "sunder.defect";
+
+    /** The settings that the built-in broker has in addition to Kafka's. */
+    private static final Set<String> OWN_SETTINGS = Set.of(
+            DEFECT_PROPERTY,
+            "sunder.cluster.id",
+            "sunder.metrics.address",
+            "sunder.metrics.port",
+            "sunder.protocol.era",
+            "sunder.shutdown.timeout.ms");
 
     /** The directory of the broker's jar and its dependencies in a source checkout. */
     private static final String LIBRARY = "target-broker/target/broker/lib";
@@ -82,6 +92,13 @@ public record BuiltInBroker() implements JvmTarget {
     @Override
     public boolean isIdentified() {
         return true;
+    }
+
+    @Override
+    public Set<String> settingNames() {
+        Set<String> names = new HashSet<>(KafkaDefinitions.BROKER.names());
+        names.addAll(OWN_SETTINGS);
+        return names;
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -65,6 +66,9 @@ public interface JvmTarget extends Target {
      * @throws ClusterException if the jars are unavailable
      */
     List<Path> jars(Path cacheDirectory, ClusterProgress progress);
+
+    /** Returns the names of the settings that the server and its plug-ins define. Executes none of their code. */
+    Set<String> settingNames();
 
     Server server();
 
