@@ -5,6 +5,7 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.JvmTarget.Server;
+import io.sunder.harness.target.KafkaConfiguration;
 import io.sunder.harness.target.NodeLayout;
 import java.io.File;
 import java.nio.file.Files;
@@ -92,9 +93,7 @@ record NodeCommand(
         List<String> command = new ArrayList<>();
         command.add(currentJava().toString());
         command.add("-Djdk.net.hosts.file=" + files.hosts());
-        command.add("-Dlog4j2.configurationFile="
-                + files.directory().resolve("log4j2.properties").toUri());
-        command.add("-Dlog4j2.disable.jmx=true");
+        command.addAll(KafkaConfiguration.loggingOptions(files.directory()));
         command.add("-XX:ErrorFile=" + files.directory().resolve("hs_err_%p.log"));
         command.addAll(options);
         command.add("-cp");

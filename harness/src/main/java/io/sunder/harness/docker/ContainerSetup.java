@@ -10,6 +10,7 @@ import io.sunder.harness.cluster.NodeJar;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.JvmTarget.Server;
+import io.sunder.harness.target.KafkaConfiguration;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeLayout;
 import io.sunder.harness.target.NodeRecipe;
@@ -115,8 +116,7 @@ final class ContainerSetup {
             JvmTarget target, NodeLayout layout, String cluster, List<String> userOptions, boolean adjustableClock) {
         Server server = target.server();
         List<String> options = new ArrayList<>(server.jvmOptions(server.heapMb(layout.node())));
-        options.add("-Dlog4j2.configurationFile=" + HOME + "/log4j2.properties");
-        options.add("-Dlog4j2.disable.jmx=true");
+        options.addAll(KafkaConfiguration.loggingOptions(Path.of(HOME)));
         options.add("-Dsunder.node.container=true");
         if (adjustableClock) {
             options.add(CLOCK.option());

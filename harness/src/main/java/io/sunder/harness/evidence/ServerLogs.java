@@ -129,6 +129,22 @@ public final class ServerLogs {
         }
     }
 
+    /** Returns a warning if the logs of some nodes have no line in the expected format, and so yield no evidence. */
+    public Optional<String> unusableLogs() {
+        List<String> names = logs.nodes.stream()
+                .filter(node -> NodeFiles.of(logs.directory, node)
+                        .logHead()
+                        .lines()
+                        .noneMatch(patterns.timestamp().asPredicate()))
+                .map(Node::name)
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the server.log of " + String.join(", ", names) + " has no line in Sunder's format, so"
+                        + " the elections and truncations that nodes log are missing; the target's jars must include"
+                        + " Log4j 2 or reload4j, and one SLF4J binding for it");
+    }
+
     /** Returns the new complete lines. An incomplete last line is read by a later call. */
     private List<String> newLines(Node node) throws IOException {
         File file = NodeFiles.of(logs.directory, node).log().toFile();

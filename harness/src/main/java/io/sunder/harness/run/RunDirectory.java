@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.FileAppender;
 import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.target.AtomicFile;
@@ -303,6 +304,7 @@ public final class RunDirectory {
     static final class RunLog implements AutoCloseable {
         private final Logger root;
         private final FileAppender<ILoggingEvent> appender = new FileAppender<>();
+        private final ClientLogLimit limit = new ClientLogLimit();
 
         RunLog(Path file) {
             LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
@@ -318,6 +320,7 @@ public final class RunDirectory {
             appender.setContext(context);
             appender.setFile(file.toString());
             appender.setEncoder(encoder);
+            appender.addFilter(limit);
             appender.start();
             root = context.getLogger(Logger.ROOT_LOGGER_NAME);
             // Keep the level if the application, such as a test suite, has configured logging itself.
@@ -330,6 +333,10 @@ public final class RunDirectory {
         @Override
         public void close() {
             root.detachAppender(appender);
+            if (limit.omitted() > 0) {
+                String message = limit.omitted() + " repeated messages of Kafka's clients were omitted";
+                appender.doAppend(new LoggingEvent(Logger.FQCN, root, Level.WARN, message, null, null));
+            }
             appender.stop();
         }
     }

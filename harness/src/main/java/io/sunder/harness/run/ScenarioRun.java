@@ -158,6 +158,9 @@ public final class ScenarioRun {
                 new WorkloadPhase(context(directory), bed, admin, observer, journal, listener).execute(clients, nodes);
                 controller.poll(journal, observer::watches);
                 saveEvidence("the nodes' last log lines", () -> logs.poll(journal.elapsed()));
+                if (target.jvm().isPresent()) {
+                    logs.unusableLogs().ifPresent(warning -> journal.note("warning", List.of(warning)));
+                }
             }
         } finally {
             if (target.existingCluster().isPresent() && !keepData) {

@@ -1,6 +1,7 @@
 package io.sunder.harness.target;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.Uuid;
 public final class KafkaConfiguration {
     private static final String PROPERTIES = "server.properties";
     private static final String LOGGING = "log4j2.properties";
+    private static final String RELOAD4J_LOGGING = "log4j.properties";
 
     /**
      * Logs to standard output, which is appended to one file together with the JVM's own output. The configuration dump
@@ -38,13 +40,31 @@ public final class KafkaConfiguration {
             logger.server.level = warn
             """;
 
+    /** The same configuration for reload4j, with which Apache distributes Kafka 3.9. */
+    private static final String RELOAD4J_CONFIGURATION = """
+            log4j.rootLogger = INFO, out
+            log4j.appender.out = org.apache.log4j.ConsoleAppender
+            log4j.appender.out.layout = org.apache.log4j.EnhancedPatternLayout
+            log4j.appender.out.layout.ConversionPattern = [%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z'}{UTC}] %p %m (%c{1})%n
+            log4j.logger.org.apache.kafka.common.config.AbstractConfig = WARN
+            log4j.logger.kafka.server.KafkaConfig = WARN
+            """;
+
     private KafkaConfiguration() {}
+
+    /** Returns the JVM options that make either logging library read its file from a node's directory. */
+    public static List<String> loggingOptions(Path directory) {
+        return List.of(
+                "-Dlog4j2.configurationFile=" + directory.resolve(LOGGING).toUri(),
+                "-Dlog4j2.disable.jmx=true",
+                "-Dlog4j.configuration=" + directory.resolve(RELOAD4J_LOGGING).toUri());
+    }
 
     /** Returns a node's configuration files by name. */
     static Map<String, String> files(NodeLayout layout, Map<String, String> overrides) {
         Map<String, String> properties = properties(layout);
         properties.putAll(overrides);
-        return Map.of(PROPERTIES, text(properties), LOGGING, LOG4J_CONFIGURATION);
+        return Map.of(PROPERTIES, text(properties), LOGGING, LOG4J_CONFIGURATION, RELOAD4J_LOGGING, RELOAD4J_CONFIGURATION);
     }
 
     static Map<String, String> properties(NodeLayout layout) {

@@ -17,7 +17,7 @@ public final class PrivateLog extends ContextAwareBase implements Configurator {
         loggers.getStatusManager().add(new NopStatusListener());
         loggers.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.OFF);
         loggers.getLogger(RelocatingClassLoader.RELOCATION_PREFIX + "org.apache.kafka")
-                .setLevel(Level.ERROR);
+                .setLevel(Level.WARN);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 }

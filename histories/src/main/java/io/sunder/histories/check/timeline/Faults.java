@@ -326,7 +326,7 @@ public final class Faults {
         return List.copyOf(alarms);
     }
 
-    /** Returns the ways in which the input of an import limits the check. */
+    /** Returns the ways in which missing evidence limits the check, in a run or in the input of an import. */
     public List<String> warnings() {
         return List.copyOf(warnings);
     }
