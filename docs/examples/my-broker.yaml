@@ -38,3 +38,4 @@ controller:
     role: |
       process.roles=controller
       listeners=CONTROLLER://${address}:${raft}
+      advertised.listeners=CONTROLLER://${host}:${raft}

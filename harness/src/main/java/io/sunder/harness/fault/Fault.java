@@ -61,6 +61,11 @@ public interface Fault {
         return Optional.empty();
     }
 
+    /** Returns the equivalent for a target whose leaders push. Scenarios are written for followers that pull. */
+    default Fault forPushingLeaders() {
+        return this;
+    }
+
     /** Returns the APIs that the cluster must support. */
     default Set<ApiKeys> apis() {
         return Set.of();

@@ -3,6 +3,7 @@ package io.sunder.harness.fault;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.target.Node.Role;
+import io.sunder.harness.target.Target.Replication;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -55,7 +56,8 @@ public final class FaultContext {
         }
         RandomGenerator ofRoles = random.get();
         AtomicBoolean unresolved = new AtomicBoolean();
-        Fault resolved = fault.mapSelectors(selector -> {
+        Fault directed = cluster.target().replication() == Replication.PUSH ? fault.forPushingLeaders() : fault;
+        Fault resolved = directed.mapSelectors(selector -> {
             List<Integer> ids = selector.resolve(roles, ofRoles);
             unresolved.compareAndSet(false, ids.isEmpty());
             return Selector.of(ids);

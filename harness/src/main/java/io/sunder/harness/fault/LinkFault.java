@@ -6,6 +6,7 @@ import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.target.Target.Replication;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import java.util.HashMap;
@@ -150,6 +151,22 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
                 : Optional.of(new LinkFault(effect, direction, ofClients));
     }
 
+    /**
+     * Moves a fault on the links from followers to brokers onto the links in the other direction. Records then travel
+     * in requests instead of responses. A frame effect is kept, because it selects Kafka's own requests.
+     */
+    @Override
+    public Fault forPushingLeaders() {
+        if (effect instanceof FrameEffect || !(links instanceof Between between)) {
+            return this;
+        }
+        boolean toBrokers = !between.to().isController() && !between.to().isService();
+        return between.from()
+                .filter(from -> toBrokers && from.isFollower())
+                .<Fault>map(from -> between(effect, direction.reversed(), between.to(), from))
+                .orElse(this);
+    }
+
     @Override
     public Optional<LinkEffect> linkEffect() {
         return Optional.of(effect);
@@ -162,8 +179,16 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
 
     /** Prepares the injection, even before the cluster has started. Returns empty if no link matches. */
     public Optional<Injection> inject(BrokerCluster cluster, LinkMesh mesh) {
+        if (links instanceof Between between) {
+            return LinkInjection.ofLinkFault(cluster, mesh, on(between), this);
+        }
+        // A group is recorded as it was written, so it is reversed only here, and the same way in a replay.
+        OfGroup group = (OfGroup) links;
+        boolean pushed = group.group() == LinkGroup.FETCH
+                && cluster.target().replication() == Replication.PUSH
+                && !(effect instanceof FrameEffect);
         return LinkInjection.ofLinkFault(
-                cluster, mesh, links instanceof Between between ? on(between) : on((OfGroup) links), this);
+                cluster, mesh, on(group), pushed ? new LinkFault(effect, direction.reversed(), links) : this);
     }
 
     /** Returns whether the fault refers to no role and no partition, which exist only in a running cluster. */

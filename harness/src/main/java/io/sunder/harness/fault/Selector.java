@@ -42,6 +42,11 @@ public sealed interface Selector {
         return false;
     }
 
+    /** Returns whether the selector selects followers by their role. */
+    default boolean isFollower() {
+        return false;
+    }
+
     default boolean isService() {
         return false;
     }
@@ -118,6 +123,11 @@ public sealed interface Selector {
         }
 
         @Override
+        public boolean isFollower() {
+            return parts.stream().allMatch(Selector::isFollower);
+        }
+
+        @Override
         public Object yaml() {
             return parts.stream().map(Selector::yaml).toList();
         }
@@ -160,6 +170,11 @@ public sealed interface Selector {
                 case FOLLOWER -> draw(without(roles.replicas(partition), leader.getAsInt()), 1, random);
                 case ISR_FOLLOWER -> draw(without(roles.isr(partition), leader.getAsInt()), 1, random);
             };
+        }
+
+        @Override
+        public boolean isFollower() {
+            return role != PartitionRole.LEADER && role != PartitionRole.LAST_IN_ISR;
         }
 
         private static List<Integer> without(List<Integer> ids, int one) {

@@ -11,6 +11,15 @@ public enum Direction {
     /** Both directions. */
     BOTH;
 
+    /** Returns the direction of the same traffic on a connection that the other side has opened. */
+    public Direction reversed() {
+        return switch (this) {
+            case REQUEST -> RESPONSE;
+            case RESPONSE -> REQUEST;
+            case BOTH -> BOTH;
+        };
+    }
+
     /** Returns the names of the corresponding streams in the engine's API and counters. */
     List<String> streams() {
         return switch (this) {

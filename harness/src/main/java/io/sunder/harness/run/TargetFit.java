@@ -117,7 +117,7 @@ public final class TargetFit {
                 rejectIfAny(scenario.faults().stream()
                         .filter(spec -> actual == 1
                                 && !spec.optional()
-                                && spec.fault().selectors().stream().anyMatch(TargetFit::isFollower))
+                                && spec.fault().selectors().stream().anyMatch(Selector::isFollower))
                         .map(spec -> describe(spec) + " needs replication")
                         .toList());
             }
@@ -266,13 +266,7 @@ public final class TargetFit {
         if (selector instanceof Selector.ById byId) {
             return topology.nodes().stream().anyMatch(node -> node.id() == byId.id());
         }
-        return !isFollower(selector) || scenario.cluster().brokers() > 1;
-    }
-
-    private static boolean isFollower(Selector selector) {
-        return selector instanceof Selector.ByPartitionRole byRole
-                && byRole.role() != Selector.PartitionRole.LEADER
-                && byRole.role() != Selector.PartitionRole.LAST_IN_ISR;
+        return !selector.isFollower() || scenario.cluster().brokers() > 1;
     }
 
     static String describe(FaultSpec spec) {

@@ -26,6 +26,14 @@ public interface Target {
         SERVES
     }
 
+    /** Which side opens the connections on which records are replicated. */
+    enum Replication {
+        /** Followers connect to the leader and fetch, as in Kafka. */
+        PULL,
+        /** The leader connects to its followers and sends, as in most implementations of Raft. */
+        PUSH
+    }
+
     /** An unmet readiness condition, and the node responsible for it. */
     record NotReady(Node node, String reason) {}
 
@@ -75,6 +83,10 @@ public interface Target {
 
     /** Returns the topology for the node counts. Targets without controller nodes ignore {@code controllers}. */
     Topology topology(int brokers, int controllers);
+
+    default Replication replication() {
+        return Replication.PULL;
+    }
 
     default RecoveryCriterion recoveryCriterion() {
         return RecoveryCriterion.ISR;

@@ -70,6 +70,7 @@ public final class TargetFile implements Target {
     private final String name;
     private final OptionalInt firstId;
     private final RecoveryCriterion recoveryCriterion;
+    private final Replication replication;
     private final int maxBrokers;
     private final boolean diskless;
     private final List<String> faults;
@@ -83,6 +84,7 @@ public final class TargetFile implements Target {
                 "name",
                 "ids",
                 "recovered-when",
+                "replication",
                 "faults",
                 "services",
                 "controller",
@@ -98,6 +100,7 @@ public final class TargetFile implements Target {
                 .mapToInt(ids -> ids.entries("from").required("from").integer(0, 1_000_000))
                 .findFirst();
         recoveryCriterion = file.constant("recovered-when", RecoveryCriterion.SERVES, "is not a recovery criterion");
+        replication = file.constant("replication", Replication.PULL, "is not a kind of replication");
         diskless = file.flag("diskless");
         maxBrokers = file.integer("max-brokers", 1, 99, 99);
         faults = file.find("faults")
@@ -366,6 +369,11 @@ public final class TargetFile implements Target {
                 .flatMap(words -> ProgramFiles.namedIn(List.copyOf(words)).stream())
                 .toList();
         return Optional.of(Integer.toHexString(text.hashCode()) + "-" + ProgramFiles.checksum(programs));
+    }
+
+    @Override
+    public Replication replication() {
+        return replication;
     }
 
     @Override

@@ -8,7 +8,8 @@ env: &env
   KAFKA_S3_ACCESS_KEY: sunder
   KAFKA_S3_SECRET_KEY: sunder-test
   KAFKA_HEAP_OPTS: -Xmx1g -XX:MaxDirectMemorySize=1g
-  LOG_DIR: ${dir}
+  # AutoMQ writes a server.log of its own there, which must not be Sunder's.
+  LOG_DIR: ${dir}/logs
 command: &command
   - /bin/sh
   - -c
@@ -43,11 +44,12 @@ controller:
     role: |
       process.roles=controller
       listeners=CONTROLLER://${address}:${raft}
+      advertised.listeners=CONTROLLER://${host}:${raft}
 faults: [links, kill, stop, pause, wipe, rolling-restart, config]
 services:
   s3:
     ports: {port: peer, grpc: own, master: own, master_grpc: own, volume: own, volume_grpc: own, filer: own, filer_grpc: own}
-    image: chrislusf/seaweedfs
+    image: ${env.SEAWEEDFS_IMAGE:-chrislusf/seaweedfs:4.48}
     env: {AWS_ACCESS_KEY_ID: sunder, AWS_SECRET_ACCESS_KEY: sunder-test}
     command: [/bin/sh, start.sh]
     files:

@@ -22,7 +22,7 @@ faults: [links, kill, stop, pause, rolling-restart]
 services:
   s3:
     ports: {port: peer, grpc: own, master: own, master_grpc: own, volume: own, volume_grpc: own, filer: own, filer_grpc: own}
-    image: chrislusf/seaweedfs
+    image: ${env.SEAWEEDFS_IMAGE:-chrislusf/seaweedfs:4.48}
     env: {AWS_ACCESS_KEY_ID: sunder, AWS_SECRET_ACCESS_KEY: sunder-test}
     command: [/bin/sh, start.sh]
     files:

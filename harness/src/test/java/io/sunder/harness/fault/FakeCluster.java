@@ -39,6 +39,8 @@ public final class FakeCluster extends BrokerCluster {
 
     private final Map<Integer, FakeNode> fakeNodes = new ConcurrentHashMap<>();
 
+    Target target = SPEC.target();
+
     /** The exit status after SIGTERM. */
     int stopStatus = 143;
 
@@ -71,6 +73,11 @@ public final class FakeCluster extends BrokerCluster {
     public void exit(int id, int status) {
         ((FakeNode) node(id)).status = status;
         states.put(id, NodeState.STOPPED);
+    }
+
+    @Override
+    public Target target() {
+        return target;
     }
 
     @Override
