@@ -2,6 +2,7 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.workloads.client.BrokerConnection;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.PartitionNames;
@@ -136,9 +137,7 @@ final class RunTopics {
                 MetadataResponseTopic metadata = describe(broker, topic.name(), false);
                 require(metadata.errorCode(), null);
                 if (metadata.partitions().size() != topic.partitions()) {
-                    throw new RunException(
-                            name + " has " + metadata.partitions().size() + " partitions, but the scenario specifies "
-                                    + topic.partitions());
+                    throw wrongPartitionCount(topic, metadata.partitions().size());
                 }
                 created.replace(topic.name(), Uuid.ZERO_UUID, metadata.topicId());
                 return metadata.topicId().toString();
@@ -303,5 +302,17 @@ final class RunTopics {
         return topic.errorCode() == 0
                 ? topic.partitions().stream().anyMatch(found -> partition.endsWith("-" + found.partitionIndex()))
                 : !isUnknown(topic);
+    }
+
+    private static ScenarioException wrongPartitionCount(TopicSpec topic, int actual) {
+        String cause = topic.existing()
+                ? ""
+                : "; the cluster ignored the requested number, or creates topics only automatically";
+        return new ScenarioException(
+                "topic " + topic.name(),
+                "it has " + actual + " partitions, but the scenario specifies " + topic.partitions() + cause
+                        + "\n        write 'topics: [{name: " + topic.name() + ", partitions: " + actual
+                        + "}]' in the scenario ('sunder run NAME --print' prints one from the library)"
+                        + (topic.existing() ? "" : ",\n        or set the broker's default, in Kafka num.partitions"));
     }
 }
