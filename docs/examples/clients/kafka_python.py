@@ -1,7 +1,7 @@
 """Sunder client adapter for kafka-python: requests on stdin, responses on stdout, one JSON object per line."""
 import json, logging, sys, threading
 from base64 import b64decode, b64encode
-from kafka import ConsumerRebalanceListener, KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition, errors
+from kafka import ConsumerRebalanceListener, KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition, __version__, errors
 
 logging.basicConfig(level=logging.WARNING, format="%(asctime)s %(name)s %(message)s")
 lock, producer, consumer = threading.Lock(), None, None
@@ -34,7 +34,7 @@ for line in sys.stdin:
     offsets = {partition(key): OffsetAndMetadata(offset) for key, offset in r.get("offsets", {}).items()}
     try:
         match r["do"]:
-            case "hello": pass
+            case "hello": response = {"library": "kafka-python", "version": __version__}
             case "producer": producer, response = make(KafkaProducer, r["config"])
             case "consumer": consumer, response = make(KafkaConsumer, r["config"])
             case "send":

@@ -1,7 +1,7 @@
 """Sunder client adapter for confluent-kafka (librdkafka): requests on stdin, responses on stdout, one JSON object per line."""
 import json, sys, threading
 from base64 import b64decode, b64encode
-from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaException, Producer, TopicPartition
+from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaException, Producer, TopicPartition, libversion
 
 RENAMED = {"fetch.max.wait.ms": "fetch.wait.max.ms", "metadata.max.age.ms": "topic.metadata.refresh.interval.ms",
            "request.timeout.ms": "socket.timeout.ms", "send.buffer.bytes": "socket.send.buffer.bytes"}
@@ -42,7 +42,7 @@ for line in sys.stdin:
     offsets = [partition(key, offset) for key, offset in r.get("offsets", {}).items()]
     try:
         match r["do"]:
-            case "hello": pass
+            case "hello": response = {"library": "librdkafka", "version": libversion()[0]}
             case "producer":
                 if "transactional.id" in config:  # librdkafka rejects a longer delivery timeout
                     config["delivery.timeout.ms"] = min(int(config["delivery.timeout.ms"]), int(config["transaction.timeout.ms"]))

@@ -17,6 +17,7 @@ func serve(ctx context.Context, r request) {
 	response := line{}
 	switch r.Do {
 	case "hello":
+		response["library"], response["version"] = "franz-go", moduleVersion("github.com/twmb/franz-go")
 	case "producer", "consumer":
 		response["ignored"] = configure(r.Config)
 		if r.Config["group.id"] == "" && r.Config["transactional.id"] == "" { // otherwise created by "subscribe"

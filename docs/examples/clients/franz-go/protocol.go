@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"os"
+	"runtime/debug"
 	"strconv"
 	"strings"
 	"sync"
@@ -56,4 +57,16 @@ func main() {
 		serve(ctx, r)
 		cancel()
 	}
+}
+
+// moduleVersion returns the version of a module that this program was built with.
+func moduleVersion(path string) any {
+	if info, ok := debug.ReadBuildInfo(); ok {
+		for _, module := range info.Deps {
+			if module.Path == path {
+				return module.Version
+			}
+		}
+	}
+	return nil
 }

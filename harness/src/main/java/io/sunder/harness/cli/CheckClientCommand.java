@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
             "  sunder check client \"python3 adapter.py\"",
             "  sunder check client java:3.9.1",
             "",
-            "Exit codes: 0 all steps passed, 1 a step failed."
+            "Exit codes: 0 no step failed (groups and transactions are optional), 1 a step failed."
         })
 final class CheckClientCommand implements Callable<Integer> {
     @Parameters(

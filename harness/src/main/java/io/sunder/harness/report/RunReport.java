@@ -15,6 +15,7 @@ import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.Findings;
@@ -132,6 +133,7 @@ public final class RunReport {
         model.put("verdict", verdict);
         model.put("headline", headline());
         model.put("about", name + target);
+        model.put("suspicion", ClientSuspicion.of(verdict).map(ClientSuspicion::describe).stream().toList());
         model.put("tested", verdict.provenance().stream().toList());
         model.put("changedSettings", verdict.provenance().map(tested -> tested.settings().size()).orElse(0));
         model.put("contract", ContractOverrides.all(checked).describe());

@@ -5,6 +5,7 @@ import io.sunder.harness.report.Console;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.client.AdapterCheck;
+import io.sunder.workloads.client.AdapterCheck.StepResult;
 import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -36,7 +37,7 @@ public final class ClientCheck {
      *
      * @param client the command that starts the adapter, or {@code java:VERSION}
      * @param bootstrap the address of an existing cluster, or empty to start one Kafka broker
-     * @return valid if all steps passed, invalid if one failed, or unknown if the check was stopped
+     * @return valid if all implemented steps passed, invalid if one failed, or unknown if the check was stopped
      * @throws RunException if the adapter cannot be started
      */
     public Outcome run(String client, Optional<String> bootstrap) throws InterruptedException {
@@ -57,13 +58,17 @@ public final class ClientCheck {
         Outcome outcome = Outcome.VALID;
         for (AdapterCheck.CheckStep step : check.steps()) {
             console.screen(List.of(Console.Colour.PLAIN.of("running " + step.claim())));
-            Optional<String> failure = check.attempt(step);
+            StepResult result = check.attempt(step);
             if (runs.isStopped()) {
                 return Outcome.UNKNOWN;
             }
-            if (failure.isPresent()) {
+            if (result.status() == StepResult.Status.NOT_IMPLEMENTED) {
+                console.print("skipped " + step.claim() + ": not implemented (" + result.detail() + ")");
+                continue;
+            }
+            if (result.status() == StepResult.Status.FAILED) {
                 console.print(Console.Colour.RED.of("FAILED  " + step.claim()));
-                console.print("        " + failure.get());
+                console.print("        " + result.detail());
                 console.print("        see its logs in " + logs + ", and docs/reference/client-protocol.md");
                 ready.remove(step.workload());
                 outcome = Outcome.INVALID;

@@ -142,7 +142,10 @@ public final class RunClients implements AutoCloseable {
             try (OrphanGuard guard = OrphanGuard.start();
                     ProgramClients probe =
                             programs(run, guard.guarded(command(client, run.console())), List.of(), alsoThrown -> {})) {
-                probe.handshake();
+                String workload = run.scenario().workload().kind().name();
+                if (probe.handshake().lacks(workload)) {
+                    throw invalidClient(client, "it does not list " + workload + " among its workloads");
+                }
             } catch (ProgramException e) {
                 throw invalidClient(client, e.getMessage() + "; 'sunder check client' tests it step by step");
             }

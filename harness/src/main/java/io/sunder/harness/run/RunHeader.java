@@ -40,14 +40,16 @@ final class RunHeader {
      * @param internalTopics the coordinators' topics whose settings are known
      * @param eligibleLeaderReplicas whether the cluster has eligible leader replicas (KIP-966)
      * @param externalClients whether clients other than the workload's may write to the topics
+     * @param orderedSends whether the client keeps the order of sends that overlap
      */
     record EffectiveSettings(
             Map<String, Map<String, String>> topicConfigurations,
             List<TopicSpec> internalTopics,
             boolean eligibleLeaderReplicas,
-            boolean externalClients) {
+            boolean externalClients,
+            boolean orderedSends) {
         /** The settings of a cluster that has not been queried. */
-        static final EffectiveSettings UNKNOWN = new EffectiveSettings(Map.of(), List.of(), false, false);
+        static final EffectiveSettings UNKNOWN = new EffectiveSettings(Map.of(), List.of(), false, false, true);
     }
 
     /**
@@ -115,7 +117,8 @@ final class RunHeader {
                     .map(guarantees -> scenario.workload().contract(Racks.of(scenario), guarantees))
                     .reduce(Contract::orWeaker)
                     .orElseThrow()
-                    .withEligibleLeaderReplicas(settings.eligibleLeaderReplicas());
+                    .withEligibleLeaderReplicas(settings.eligibleLeaderReplicas())
+                    .withOrderedSends(settings.orderedSends());
         } catch (ConfigException e) {
             throw new RunException("the scenario's client properties: " + e.getMessage(), e);
         }

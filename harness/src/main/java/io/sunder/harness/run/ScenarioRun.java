@@ -204,7 +204,11 @@ public final class ScenarioRun {
                 actual,
                 directory,
                 new RunHeader.EffectiveSettings(
-                        configurations, internal, eligibleLeaders, listener.hasExternalClients()),
+                        configurations,
+                        internal,
+                        eligibleLeaders,
+                        listener.hasExternalClients(),
+                        hello.map(AdapterHello::orderedSends).orElse(true)),
                 RunProvenance.of(settings, describeNodes(bed, admin, topics), hello));
     }
 

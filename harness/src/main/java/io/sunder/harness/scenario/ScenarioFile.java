@@ -64,7 +64,8 @@ public final class ScenarioFile {
             "cleanup-policy",
             "retention",
             "assignment",
-            "follower-reads");
+            "follower-reads",
+            "ordered-sends");
 
     private ScenarioFile() {}
 

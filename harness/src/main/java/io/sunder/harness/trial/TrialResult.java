@@ -3,6 +3,7 @@ package io.sunder.harness.trial;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.history.Provenance;
+import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
@@ -138,15 +139,16 @@ public record TrialResult(
                         .orElseGet(() -> String.join("; ", verdict.unknownMessages())),
                 0,
                 directory.path().toString(),
-                worst.map(TrialResult::detailsOf).orElse(List.of()),
+                worst.map(found -> detailsOf(found, verdict)).orElse(List.of()),
                 verdict.provenance());
     }
 
-    private static List<String> detailsOf(Findings found) {
+    private static List<String> detailsOf(Findings found, Verdict verdict) {
         List<String> lines = new ArrayList<>();
         found.extents().get(0).causes().forEach(cause -> lines.add(cause.text()));
         lines.add("for example, " + found.examples().get(0).explanation());
         found.examples().get(0).context().forEach(event -> lines.add("context: " + event));
+        ClientSuspicion.of(verdict).ifPresent(suspicion -> lines.add(suspicion.describe()));
         return lines;
     }
 

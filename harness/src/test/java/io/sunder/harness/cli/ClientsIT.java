@@ -18,6 +18,7 @@ import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.client.AdapterCheck;
+import io.sunder.workloads.client.AdapterCheck.StepResult;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
@@ -96,7 +97,7 @@ class ClientsIT {
                 client.replaceAll("[^a-z]", ""),
                 Clock.system())) {
             for (AdapterCheck.CheckStep step : check.steps()) {
-                assertEquals(Optional.empty(), check.attempt(step), step.claim());
+                assertEquals(new StepResult(StepResult.Status.PASSED, ""), check.attempt(step), step.claim());
             }
         }
         if (client.startsWith("java:")) {

@@ -41,7 +41,7 @@ class RunHeaderTest {
                 scenario,
                 directory,
                 new RunHeader.EffectiveSettings(
-                        topicConfigurations, internalTopics, keepsEligibleLeaders, externalClients),
+                        topicConfigurations, internalTopics, keepsEligibleLeaders, externalClients, true),
                 RunProvenanceTest.provenance(""));
     }
 

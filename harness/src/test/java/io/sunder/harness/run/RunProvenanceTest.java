@@ -105,7 +105,7 @@ class RunProvenanceTest {
                 properties: {ssl.key.password@2: hunter2}
                 workload: {client: "env ssl.key.password=hunter2 node a.js", consumer: {sasl.jaas.config: hunter2}}
                 """);
-        AdapterHello hello = new AdapterHello(Optional.of("kafkajs"), Optional.of("2.2.4"));
+        AdapterHello hello = new AdapterHello(Optional.of("kafkajs"), Optional.of("2.2.4"), true, Optional.empty());
         Provenance provenance = RunProvenance.of(settings, RunningNodes.UNKNOWN, Optional.of(hello));
         ObjectNode json = JsonNodeFactory.instance.objectNode();
 

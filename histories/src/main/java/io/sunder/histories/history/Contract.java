@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
  *     (KIP-966); otherwise only the last ISR member preserves acknowledged records
  * @param retentionLimits the settings against which {@link RecordRetention#LIMITED} retention is measured; if they are
  *     unknown, any prefix of the log may be deleted
+ * @param orderedSends whether a producer writes overlapping sends in the order of their invocation, as Kafka's does
  */
 public record Contract(
         Acks acks,
@@ -43,7 +44,8 @@ public record Contract(
         boolean followerReads,
         boolean retries,
         boolean eligibleLeaderReplicas,
-        Optional<RetentionLimits> retentionLimits) {
+        Optional<RetentionLimits> retentionLimits,
+        boolean orderedSends) {
 
     public Contract {
         if (minInsyncReplicas < 1 || replicationFactor < 1) {
@@ -55,7 +57,7 @@ public record Contract(
         }
     }
 
-    /** Creates a contract whose retention settings are unknown. */
+    /** Creates a contract whose retention settings are unknown, and whose producers order their sends. */
     public Contract(
             Acks acks,
             boolean idempotence,
@@ -82,7 +84,8 @@ public record Contract(
                 followerReads,
                 retries,
                 eligibleLeaderReplicas,
-                Optional.empty());
+                Optional.empty(),
+                true);
     }
 
     /**
@@ -113,6 +116,10 @@ public record Contract(
         return ContractJson.read(ContractJson.write(this).put("retries", false), this);
     }
 
+    public Contract withOrderedSends(boolean value) {
+        return ContractJson.read(ContractJson.write(this).put(ContractJson.ORDERED_SENDS, value), this);
+    }
+
     public Contract withEligibleLeaderReplicas(boolean value) {
         return ContractJson.read(ContractJson.write(this).put("eligible-leader-replicas", value), this);
     }
@@ -132,7 +139,8 @@ public record Contract(
                 followerReads,
                 retries,
                 eligibleLeaderReplicas,
-                weakerLimits(other));
+                weakerLimits(other),
+                orderedSends);
     }
 
     private Optional<RetentionLimits> weakerLimits(Contract other) {

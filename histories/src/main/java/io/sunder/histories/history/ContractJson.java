@@ -20,6 +20,8 @@ public final class ContractJson {
     /** The field under which {@link #parseFields} returns the fields of single topics. */
     public static final String TOPICS = "topics";
 
+    static final String ORDERED_SENDS = "ordered-sends";
+
     private static final String RETENTION_MS = "retention-ms";
     private static final String RETENTION_BYTES = "retention-bytes";
     private static final String MAX_RECORD_BYTES = "max-record-bytes";
@@ -33,7 +35,7 @@ public final class ContractJson {
      * "unclean-leader-election":false,"min-insync-replicas":2,"replication-factor":3,"cleanup-policy":"delete",
      * "retention":"unlimited","assignment":"assign","follower-reads":false,"retries":true,
      * "eligible-leader-replicas":true}}. Known retention settings add {@code retention-ms}, {@code retention-bytes} and
-     * {@code max-record-bytes}.
+     * {@code max-record-bytes}. {@code ordered-sends} is present only if it is false.
      */
     public static ObjectNode write(Contract contract) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
@@ -50,6 +52,9 @@ public final class ContractJson {
         node.put("retries", contract.retries());
         node.put("eligible-leader-replicas", contract.eligibleLeaderReplicas());
         contract.retentionLimits().ifPresent(limits -> write(limits, node));
+        if (!contract.orderedSends()) {
+            node.put(ORDERED_SENDS, false);
+        }
         return node;
     }
 
@@ -84,7 +89,8 @@ public final class ContractJson {
                 flag(node, "follower-reads", defaults.followerReads()),
                 flag(node, "retries", defaults.retries()),
                 flag(node, "eligible-leader-replicas", defaults.eligibleLeaderReplicas()),
-                retentionLimits(node, defaults.retentionLimits()));
+                retentionLimits(node, defaults.retentionLimits()),
+                flag(node, ORDERED_SENDS, defaults.orderedSends()));
     }
 
     private static boolean hasRetentionSetting(JsonNode node) {
@@ -163,7 +169,7 @@ public final class ContractJson {
     }
 
     private static void parseField(String field, String value, ObjectNode node) {
-        ObjectNode known = write(Contract.strictest());
+        ObjectNode known = write(Contract.strictest()).put(ORDERED_SENDS, true);
         write(NO_LIMITS, known);
         if (!known.has(field)) {
             throw new IllegalArgumentException(

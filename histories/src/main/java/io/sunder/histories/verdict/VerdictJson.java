@@ -46,6 +46,10 @@ public final class VerdictJson {
                                 ContractOverrides.between(verdict.contract(), contract)
                                         .toJson()));
         anomalies(node.putObject("anomalies"), verdict.findings());
+        ClientSuspicion.of(verdict)
+                .ifPresent(suspicion -> strings(
+                        node.putArray("client-may-be-at-fault"),
+                        suspicion.kinds().stream().map(AnomalyKind::json).toList()));
         strings(node.putArray("unknown"), verdict.unknownMessages());
         if (!verdict.unknown().isEmpty()) {
             ArrayNode kinds = node.putArray("unknown-kinds");

@@ -67,6 +67,7 @@ public final class VerdictText {
                         + "; the configuration gives " + guarantees(verdict.contract())));
         rendering.topicContracts(verdict);
         rendering.findings(verdict.findings());
+        ClientSuspicion.of(verdict).ifPresent(suspicion -> rendering.line(suspicion.describe()));
         rendering.unknown(verdict.unknownMessages());
         rendering.faults(verdict.faults());
         rendering.availability(verdict);

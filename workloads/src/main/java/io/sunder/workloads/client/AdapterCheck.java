@@ -59,11 +59,26 @@ public final class AdapterCheck implements AutoCloseable {
     }
 
     /**
-     * One requirement on an adapter. Each step depends on the previous ones.
+     * One requirement on an adapter. Each step depends on the previous steps of the workload {@code log}.
      *
      * @param workload the first workload that needs this step
+     * @param optionalRequests the requests of this step that an adapter for other workloads need not implement
      */
-    public record CheckStep(String workload, String claim, Action action) {}
+    public record CheckStep(String workload, String claim, List<String> optionalRequests, Action action) {
+        CheckStep(String workload, String claim, Action action) {
+            this(workload, claim, List.of(), action);
+        }
+    }
+
+    /** The result of a step. {@code detail} is empty if the step passed. */
+    public record StepResult(Status status, String detail) {
+        /** Whether the adapter met the requirement. */
+        public enum Status {
+            PASSED,
+            FAILED,
+            NOT_IMPLEMENTED
+        }
+    }
 
     private final List<String> problems = new CopyOnWriteArrayList<>();
     private final ProgramClients programs;
@@ -74,8 +89,10 @@ public final class AdapterCheck implements AutoCloseable {
     private final TopicPartition output;
     private final WorkloadRecords records;
 
+    private final UnknownRequests unknownRequests;
     private Optional<Admin> admin = Optional.empty();
     private Optional<CreateTopicsResult> creation = Optional.empty();
+    private Optional<AdapterHello> hello = Optional.empty();
 
     /** Tracks the partitions that a group member reports as assigned. */
     private static final class AssignmentTracker implements ConsumerRebalanceListener {
@@ -107,28 +124,55 @@ public final class AdapterCheck implements AutoCloseable {
         this.records = new WorkloadRecords(List.of(new TopicPartition(name, 0), input, output), RECORDS, Long.BYTES);
         this.programs =
                 new ProgramClients(command, logs, records.names(), ProgramClients.GRACE_PERIOD, problems::add, clock);
+        this.unknownRequests = new UnknownRequests(command, logs, clock);
     }
 
     /** Returns the steps in the order in which they must run. */
     public List<CheckStep> steps() {
         return List.of(
-                new CheckStep("log", "starts, and responds to 'hello'", programs::handshake),
+                new CheckStep("log", "starts, and responds to 'hello'", () -> hello = Optional.of(programs.handshake())),
                 new CheckStep(
                         "log",
                         "rejects an unknown request, and exits at the end of its input",
                         this::checkUnknownRequestAndExit),
                 new CheckStep("log", "sends records, and reports their offsets and errors", this::sends),
                 new CheckStep("log", "reads from the beginning, and reports end offsets", this::reads),
-                new CheckStep("group", "joins a group, commits, and reports rebalances", this::joins),
-                new CheckStep("txn", "aborts and commits transactions with their offsets", this::transacts));
+                new CheckStep(
+                        "group",
+                        "joins a group, commits, and reports rebalances",
+                        List.of("subscribe", "commit"),
+                        this::joins),
+                new CheckStep(
+                        "txn",
+                        "aborts and commits transactions with their offsets",
+                        List.of("init-transactions", "subscribe"),
+                        this::transacts));
     }
 
     /**
-     * Runs a step, and returns the program's error, if any.
+     * Runs a step. It is not implemented if the program's list of workloads says so. Without such a list, it is not
+     * implemented if it fails, and the program treats one of its optional requests as unknown.
      *
      * @throws IllegalArgumentException if the cluster is unavailable
      */
-    public Optional<String> attempt(CheckStep step) throws InterruptedException {
+    public StepResult attempt(CheckStep step) throws InterruptedException {
+        if (hello.filter(declared -> declared.lacks(step.workload())).isPresent()) {
+            return new StepResult(StepResult.Status.NOT_IMPLEMENTED, "'hello' does not list " + step.workload());
+        }
+        Optional<String> failure = failureOf(step);
+        if (failure.isEmpty()) {
+            return new StepResult(StepResult.Status.PASSED, "");
+        }
+        boolean declared = hello.flatMap(AdapterHello::workloads).isPresent();
+        Optional<String> unknown = step.optionalRequests().stream()
+                .filter(request -> !declared && unknownRequests.includes(request, cluster.get(), topic))
+                .findFirst();
+        problems.clear();
+        return unknown.map(request -> new StepResult(StepResult.Status.NOT_IMPLEMENTED, "'" + request + "' is unknown"))
+                .orElseGet(() -> new StepResult(StepResult.Status.FAILED, failure.get()));
+    }
+
+    private Optional<String> failureOf(CheckStep step) throws InterruptedException {
         try {
             step.action().run();
             return problems.stream().findFirst();
@@ -142,7 +186,7 @@ public final class AdapterCheck implements AutoCloseable {
     private void checkUnknownRequestAndExit() throws IOException {
         ClientProgram program = programs.start("unknown-request");
         expect(
-                fails(program.send("dance", Map.of(), Duration.ZERO, response -> response)),
+                fails(program.send(UnknownRequests.EXAMPLE, Map.of(), Duration.ZERO, response -> response)),
                 "'dance' succeeded; respond to unknown requests with an error");
         expect(program.exitsAtEndOfInput(), "the program is still running after its standard input was closed");
     }

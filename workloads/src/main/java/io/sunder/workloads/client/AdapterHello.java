@@ -1,5 +1,6 @@
 package io.sunder.workloads.client;
 
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
@@ -8,11 +9,36 @@ import tools.jackson.databind.JsonNode;
  *
  * @param library the name of the client library
  * @param version the version of the client library
+ * @param orderedSends whether the library writes overlapping sends in the order in which it received them
+ * @param workloads those of {@code log}, {@code group} and {@code txn} that the program implements, if it says so
  */
-public record AdapterHello(Optional<String> library, Optional<String> version) {
+public record AdapterHello(
+        Optional<String> library, Optional<String> version, boolean orderedSends, Optional<List<String>> workloads) {
+    private static final List<String> WORKLOADS = List.of("log", "group", "txn");
+
+    /** Returns whether the program says that it lacks the requests of a workload. */
+    public boolean lacks(String workload) {
+        return WORKLOADS.contains(workload)
+                && workloads.filter(names -> !names.contains(workload)).isPresent();
+    }
+
     /** Parses a response, or throws {@link IllegalArgumentException} if a field is malformed. */
     static AdapterHello parse(JsonNode response) {
-        return new AdapterHello(text(response, "library"), text(response, "version"));
+        JsonNode ordered = response.path("ordered-sends");
+        ClientProgram.require(ordered.isMissingNode() || ordered.isBoolean(), "true or false as ordered-sends");
+        return new AdapterHello(
+                text(response, "library"),
+                text(response, "version"),
+                ordered.booleanValue(true),
+                Optional.ofNullable(response.get("workloads")).map(AdapterHello::workloads));
+    }
+
+    private static List<String> workloads(JsonNode list) {
+        List<String> names = list.valueStream().map(name -> name.asString("")).toList();
+        ClientProgram.require(
+                list.isArray() && names.contains("log") && WORKLOADS.containsAll(names),
+                "a list with log, and optionally group and txn, as workloads");
+        return names;
     }
 
     private static Optional<String> text(JsonNode response, String field) {

@@ -133,7 +133,8 @@ public final class EffectiveContract {
                 !consumerConfig.getString(ConsumerConfig.CLIENT_RACK_CONFIG).isBlank(),
                 producerConfig.getInt(ProducerConfig.RETRIES_CONFIG) > 0,
                 true,
-                topic.retention());
+                topic.retention(),
+                true);
     }
 
     /** Returns whether a producer with these properties is effectively idempotent. */

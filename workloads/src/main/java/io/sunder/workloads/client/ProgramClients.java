@@ -109,7 +109,7 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
         return producer(programFor(properties), properties);
     }
 
-    private ProducerClient producer(ClientProgram program, Map<String, Object> properties) {
+    ProducerClient producer(ClientProgram program, Map<String, Object> properties) {
         open(program, "producer", EffectiveContract.withExplicitGuarantees(properties));
         return new ProgramProducer(
                 program,
@@ -126,7 +126,7 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
         return consumer(programFor(properties), properties);
     }
 
-    private ConsumerClient consumer(ClientProgram program, Map<String, Object> properties) {
+    ConsumerClient consumer(ClientProgram program, Map<String, Object> properties) {
         open(program, "consumer", properties);
         return new ProgramConsumer(
                 program,

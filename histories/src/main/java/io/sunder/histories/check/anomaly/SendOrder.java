@@ -23,8 +23,10 @@ import java.util.function.Supplier;
  *     {@code int-send-skip}: another operation's record lies between two records of one transaction. This is one note
  *     per transaction, because Kafka allows transactions to write concurrently.
  * <li>{@code nonmonotonic-send} for a producer with several sends in flight, possibly from several processes: its
- *     records must reach the log in invocation order.
+ *       records must reach the log in invocation order.
  * </ul>
+ *
+ * <p>If the contract has no ordered sends, the last two rules allow a decrease between sends that overlap.
  */
 public final class SendOrder {
     private final PartitionCheck partition;
@@ -138,6 +140,14 @@ public final class SendOrder {
                 .or(() -> partition.losses().ofRecord(row, detectedEvent));
     }
 
+    /** A send overlaps a later one unless it was acknowledged first; one with an unknown outcome may be in flight. */
+    private Ruling unordered(int before, int row) {
+        boolean overlap = !records.acked(before) || records.completed(before) > records.invoked(row);
+        return Ruling.permittedIf(
+                overlap && !partition.evidence().contract().orderedSends(),
+                "ordered-sends=false: the client does not order sends that overlap");
+    }
+
     private void withinOperations() {
         int before = Records.NONE;
         long skipped = Records.NONE;
@@ -178,7 +188,7 @@ public final class SendOrder {
         misplaced(
                 row,
                 AnomalyKind.INT_NONMONOTONIC_SEND,
-                offsetReuse(before, row),
+                unordered(before, row).or(() -> offsetReuse(before, row)),
                 () -> found.evidence(
                         records.offset(row),
                         row,
@@ -232,7 +242,9 @@ public final class SendOrder {
     }
 
     private void reportProducerReorder(long producer, int before, int row) {
-        Ruling ruling = partition.rules().retries().overtaken(before).or(() -> offsetReuse(before, row));
+        Ruling ruling = unordered(before, row)
+                .or(() -> partition.rules().retries().overtaken(before))
+                .or(() -> offsetReuse(before, row));
         misplaced(
                 row,
                 AnomalyKind.NONMONOTONIC_SEND,
