@@ -15,6 +15,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.client.AdapterCheck;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +49,13 @@ class ClientsIT {
     private static final String LOST_ANSWER = """
             faults:
               - {id: answer-lost, when: {acked: 20}, drop: {from: client, to: leader(orders-0), api: Produce, message: response, count: 3}, for: 6s}
+            """;
+
+    /** Passes each send to the library after a random delay, as a library does that retries each send on its own. */
+    private static final String DELAYED_SEND = """
+            import random
+            def later(send, *fields, **named): threading.Timer(random.random() / 5, send, fields, named).start()
+
             """;
 
     @TempDir
@@ -107,19 +116,61 @@ class ClientsIT {
 
     @Test
     void theCheckNamesAnAdaptersMistake() throws IOException, InterruptedException {
-        Path wrong = Files.writeString(
-                folder.resolve("wrong.py"),
-                Files.readString(EXAMPLES.resolve("clients/librdkafka.py"))
-                        .replace("{\"offset\": m.offset()}", "{\"offset\": m.offset() + 1}"));
-        Ended check = SunderProcess.run(
-                folder,
-                Duration.ofMinutes(3),
-                "client",
-                "check",
-                command(wrong.toString()),
-                "--bootstrap-server=" + cluster().bootstrapServers());
+        Ended check = check(variant(
+                "wrong.py", source -> source.replace("{\"offset\": m.offset()}", "{\"offset\": m.offset() + 1}")));
         assertThat(check.output()).contains("FAILED  sends records", "expected 0, got 1", "ready for no workload");
         assertEquals(1, check.exitCode());
+    }
+
+    /** Writes a variant of the librdkafka adapter, and returns its command. */
+    private static String variant(String name, UnaryOperator<String> change) throws IOException {
+        String source = Files.readString(EXAMPLES.resolve("clients/librdkafka.py"));
+        return command(
+                Files.writeString(folder.resolve(name), change.apply(source)).toString());
+    }
+
+    private Ended check(String command) throws IOException, InterruptedException {
+        return SunderProcess.run(
+                folder,
+                Duration.ofMinutes(3),
+                "check",
+                "client",
+                command,
+                "--bootstrap-server=" + cluster().bootstrapServers());
+    }
+
+    @Test
+    void anAdapterNeedNotImplementGroupsButMustNotBreakThem() throws IOException, InterruptedException {
+        Ended logOnly = check(variant(
+                "log-only.py", source -> source.replaceAll("case \"(subscribe|init-transactions)\"", "case \"none\"")));
+        assertThat(logOnly.output())
+                .contains("not implemented ('subscribe'", "not implemented ('init-transactions'")
+                .endsWith("ready for the workloads: log\n");
+        assertEquals(0, logOnly.exitCode());
+
+        Ended broken = check(variant("broken.py", source -> source.replace("r[\"topics\"]", "r[\"topic\"]")));
+        assertThat(broken.output()).contains("FAILED  joins a group");
+        assertEquals(1, broken.exitCode());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLibraryThatReordersOverlappingSendsIsSuspectedUnlessItSaysSo(boolean ordered)
+            throws IOException, InterruptedException {
+        String name = "ordered-" + ordered;
+        String adapter = variant(
+                name + ".py",
+                source -> source.replace("{\"library\"", "{\"ordered-sends\": " + (ordered ? "True" : "False") + ", \"library\"")
+                        .replace("producer.produce(", "later(producer.produce, ")
+                        .replace("def deliver", DELAYED_SEND + "def deliver"));
+
+        Verdict verdict = play(
+                "{name: %s, topics: [{name: %<s}], time-limit: 8s, min-acknowledged: 20}".formatted(name), adapter, true);
+
+        assertEquals(ordered ? Outcome.INVALID : Outcome.VALID, verdict.outcome(), verdict.toPrettyJson());
+        assertThat(verdict.count(AnomalyKind.NONMONOTONIC_SEND)).isPositive();
+        assertEquals(ordered, ClientSuspicion.of(verdict).isPresent());
+        assertThat(verdict.provenance().orElseThrow().client().describe()).startsWith("librdkafka 2.");
     }
 
     @ParameterizedTest

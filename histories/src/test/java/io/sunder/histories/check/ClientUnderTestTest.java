@@ -114,8 +114,8 @@ class ClientUnderTestTest {
     void aClientIsNotSuspectedOfWhatTheBrokersReport() throws IOException {
         for (int leader = 1; leader <= 2; leader++) {
             events.add("""
-                    {"index":%d,"process":"observer","type":"info","f":"replicas",\
-                    "value":{"t-0":{"replica":%d,"role":"leader","epoch":3,"leo":0,"hw":0}}}"""
+                    {"index":%d,"process":"observer","type":"info","f":"controller",\
+                    "value":{"t-0":{"leader":%d,"epoch":3,"isr":[1,2]}}}"""
                     .formatted(events.size(), leader));
         }
 
