@@ -5,6 +5,7 @@ import io.sunder.broker.group.GroupCoordinator.ConsumerCall;
 import io.sunder.broker.group.GroupCoordinator.JoinCall;
 import io.sunder.broker.network.Call;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -91,7 +92,7 @@ record GroupRequests(LocalGroups groups) {
     ConsumerGroupDescribeResponse describeConsumers(Call call, ConsumerGroupDescribeRequest request) {
         GroupCoordinator coordinator = groups.current();
         ConsumerGroupDescribeResponseData data = new ConsumerGroupDescribeResponseData();
-        for (String id : request.data().groupIds()) {
+        for (String id : new LinkedHashSet<>(request.data().groupIds())) {
             Errors error = coordinator.availability(id);
             var none = new ConsumerGroupDescribeResponseData.DescribedGroup().setGroupId(id);
             if (error != Errors.NONE) {
@@ -125,6 +126,7 @@ record GroupRequests(LocalGroups groups) {
     DescribeGroupsResponse describe(Call call, DescribeGroupsRequest request) {
         return new DescribeGroupsResponse(new DescribeGroupsResponseData()
                 .setGroups(request.data().groups().stream()
+                        .distinct()
                         .map(id -> described(id, request.version()))
                         .toList()));
     }

@@ -26,6 +26,7 @@ record OffsetFetches(LocalGroups groups) {
 
     OffsetFetchResponse fetch(Call call, OffsetFetchRequest request) {
         List<OffsetFetchResponseGroup> responses = request.groups().stream()
+                .distinct()
                 .map(requested -> fetchGroup(requested, request.version(), request.requireStable()))
                 .toList();
         return new OffsetFetchResponse.Builder(responses).build(request.version());

@@ -8,6 +8,7 @@ import io.sunder.broker.transaction.TransactionCoordinator;
 import io.sunder.broker.transaction.TransactionCoordinator.TransactionMarker;
 import io.sunder.broker.transaction.TransactionMetadata;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -186,7 +187,7 @@ record TransactionRequests(BrokerCore core, LocalTransactions transactions, Cons
 
     DescribeTransactionsResponse describe(Call call, DescribeTransactionsRequest request) {
         DescribeTransactionsResponseData data = new DescribeTransactionsResponseData();
-        for (String id : request.data().transactionalIds()) {
+        for (String id : new LinkedHashSet<>(request.data().transactionalIds())) {
             var response = new DescribeTransactionsResponseData.TransactionState().setTransactionalId(id);
             data.transactionStates().add(response);
             LocalTransactions.outcome(transactions

@@ -2,8 +2,11 @@ package io.sunder.broker.network;
 
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
@@ -27,8 +30,24 @@ public record Call(RequestHeader header, AbstractRequest request, InetAddress ad
      * @throws org.apache.kafka.common.errors.UnsupportedVersionException if the API has no such version
      */
     public static Call parse(ByteBuffer frame, InetAddress from, String listener) {
+        // The header may have any number of tagged fields, so it is read with the same limit first.
+        ByteBuffer start = frame.slice();
+        if (start.remaining() >= 2 * Short.BYTES && ApiKeys.hasId(start.getShort(0))) {
+            short headerVersion = ApiKeys.forId(start.getShort(0)).requestHeaderVersion(start.getShort(Short.BYTES));
+            new RequestHeaderData().read(new RequestReader(start), headerVersion);
+        }
         RequestHeader header = RequestHeader.parse(frame);
-        return new Call(header, context(header, from, listener).parseRequest(frame).request, from, listener);
+        if (!header.isApiVersionSupported()) {
+            // An ApiVersions request of any version must get a response.
+            return new Call(header, context(header, from, listener).parseRequest(frame).request, from, listener);
+        }
+        try {
+            RequestReader body = new RequestReader(frame);
+            AbstractRequest request = AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), body).request;
+            return new Call(header, request, from, listener);
+        } catch (RuntimeException e) {
+            throw new InvalidRequestException("malformed " + header.apiKey() + " request: " + e.getMessage(), e);
+        }
     }
 
     /** Serializes a response to this request, with its header but without the size prefix. */

@@ -62,7 +62,7 @@ public final class NetworkServer implements AutoCloseable {
                         connections.add(channel);
                         channel.pipeline()
                                 .addLast(new IdleStateHandler(0, 0, maxIdleMs, TimeUnit.MILLISECONDS))
-                                .addLast(new FrameDecoder(maxRequestBytes))
+                                .addLast(new FrameDecoder(maxRequestBytes, FrameMemory.REQUESTS))
                                 .addLast(new ServerConnection(table, listener.listener()));
                     }
                 });

@@ -14,6 +14,7 @@ import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -41,6 +42,9 @@ import org.apache.kafka.common.requests.DeleteTopicsResponse;
  * @param defaultReplicas {@code default.replication.factor}
  */
 record TopicChanges(int defaultPartitions, short defaultReplicas) {
+    /** The partitions of a cluster. Each costs memory and open files, which a single request must not exhaust. */
+    static final int MAX_PARTITIONS = 4_000;
+
     AbstractResponse create(EventContext context, CreateTopicsRequest request) {
         CreateTopicsResponseData response = new CreateTopicsResponseData();
         for (CreatableTopic topic : request.data().topics()) {
@@ -71,6 +75,7 @@ record TopicChanges(int defaultPartitions, short defaultReplicas) {
             }
         });
         ConfigChanges.requireTopicSettings(configs);
+        requireRoom(context.image(), Math.max(topic.numPartitions(), topic.assignments().size()));
         List<List<Integer>> replicas = topic.assignments().isEmpty()
                 ? placed(context.image(), topic)
                 : assigned(topic.assignments().stream().toList());
@@ -148,7 +153,7 @@ record TopicChanges(int defaultPartitions, short defaultReplicas) {
         if (existing.isEmpty()) {
             throw new UnknownTopicOrPartitionException("unknown topic " + topic.name());
         }
-        int additional = topic.count() - existing.size();
+        int additional = Math.max(0, topic.count()) - existing.size();
         if (additional <= 0) {
             throw new InvalidPartitionsException("Topic currently has " + existing.size()
                     + " partitions, which is not fewer" + " than the requested " + topic.count() + ".");
@@ -157,6 +162,7 @@ record TopicChanges(int defaultPartitions, short defaultReplicas) {
             throw new InvalidRequestException(additional + " partitions are being added, but "
                     + topic.assignments().size() + " assignments were given");
         }
+        requireRoom(context.image(), additional);
         int replicas = existing.iterator().next().replicas().size();
         List<List<Integer>> placed = topic.assignments() == null
                 ? roundRobin(context.image(), additional, replicas)
@@ -164,6 +170,12 @@ record TopicChanges(int defaultPartitions, short defaultReplicas) {
         if (!validateOnly) {
             context.stage(context.controller().createPartitions(topic.name(), placed))
                     .maybeThrow();
+        }
+    }
+
+    private static void requireRoom(MetadataImage image, int additional) {
+        if (Math.max(1, additional) > MAX_PARTITIONS - image.partitions().size()) {
+            throw new PolicyViolationException("this cluster can have at most " + MAX_PARTITIONS + " partitions");
         }
     }
 

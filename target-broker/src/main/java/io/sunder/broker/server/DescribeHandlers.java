@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.internals.Topic;
@@ -54,6 +55,10 @@ import org.apache.kafka.common.requests.DescribeTopicPartitionsResponse;
  */
 record DescribeHandlers(BrokerCore core, LogDirectory directory, Map<String, String> file, LogConfig defaults) {
     private static final byte BROKERS = 1;
+
+    /** Settings whose values no client may read. This broker uses none of them, but its file may have them. */
+    private static final Pattern SENSITIVE =
+            Pattern.compile("(?i)passw|secret|credential|jaas|user.?info|(token|key|pem)$");
 
     /** Lists the brokers. Reports this broker as the controller, because the real one serves no clients. */
     AbstractResponse cluster(Call call, DescribeClusterRequest request) {
@@ -142,7 +147,7 @@ record DescribeHandlers(BrokerCore core, LogDirectory directory, Map<String, Str
 
     AbstractResponse configs(Call call, DescribeConfigsRequest request) {
         List<DescribeConfigsResult> results =
-                request.data().resources().stream().map(this::settings).toList();
+                request.data().resources().stream().distinct().map(this::settings).toList();
         return new DescribeConfigsResponse(new DescribeConfigsResponseData().setResults(results));
     }
 
@@ -187,7 +192,11 @@ record DescribeHandlers(BrokerCore core, LogDirectory directory, Map<String, Str
             Map<String, DescribeConfigsResourceResult> settings, Map<String, String> values, ConfigSource source) {
         values.forEach((key, value) -> settings.put(
                 key,
-                new DescribeConfigsResourceResult().setName(key).setValue(value).setConfigSource(source.id())));
+                new DescribeConfigsResourceResult()
+                        .setName(key)
+                        .setIsSensitive(SENSITIVE.matcher(key).find())
+                        .setValue(SENSITIVE.matcher(key).find() ? null : value)
+                        .setConfigSource(source.id())));
     }
 
     /** Returns the sizes of the logs in the broker's single log directory. */

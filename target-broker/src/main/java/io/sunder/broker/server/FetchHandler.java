@@ -10,10 +10,12 @@ import io.sunder.broker.replica.Partition;
 import io.sunder.broker.replica.Peers.FetchCall;
 import io.sunder.broker.replica.Peers.FetchReply;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.IsolationLevel;
@@ -54,6 +56,7 @@ record FetchHandler(BrokerCore core, int maxBytes, boolean rackAware, BrokerMetr
         FetchResponseData data = new FetchResponseData();
         List<FetchCall.Part> parts = new ArrayList<>();
         List<PartitionData> slots = new ArrayList<>();
+        Set<TopicPartition> seen = new HashSet<>();
         boolean respondNow = false;
         for (FetchTopic topic : request.data().topics()) {
             Optional<String> name = core.nameOf(topic.topic(), topic.topicId());
@@ -72,7 +75,9 @@ record FetchHandler(BrokerCore core, int maxBytes, boolean rackAware, BrokerMetr
                     continue;
                 }
                 TopicPartition id = new TopicPartition(name.get(), requested.partition());
-                if (maybeRedirect(request, id, requested.fetchOffset(), slot)) {
+                if (!seen.add(id)) {
+                    topicResponse.partitions().remove(topicResponse.partitions().size() - 1);
+                } else if (maybeRedirect(request, id, requested.fetchOffset(), slot)) {
                     respondNow = true;
                 } else {
                     parts.add(part(id, requested));

@@ -4,8 +4,10 @@ import io.sunder.broker.log.MetaProperties;
 import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.network.Call;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -33,8 +35,11 @@ record MetadataHandler(BrokerCore core, MetaProperties node, boolean autoCreateT
             return new MetadataResponse(data, request.version());
         }
         List<String> missing = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
         for (MetadataRequestTopic requested : request.data().topics()) {
-            data.topics().add(topic(view, requested, missing));
+            if (core.nameOf(requested.name(), requested.topicId()).map(seen::add).orElse(true)) {
+                data.topics().add(topic(view, requested, missing));
+            }
         }
         if (autoCreateTopics && request.allowAutoTopicCreation() && !missing.isEmpty()) {
             creation.createAsync(call, missing);

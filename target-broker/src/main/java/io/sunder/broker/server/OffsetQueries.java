@@ -52,6 +52,9 @@ record OffsetQueries(BrokerCore core) {
         ListOffsetsPartitionResponse response =
                 new ListOffsetsPartitionResponse().setPartitionIndex(requested.partitionIndex());
         TopicPartition id = new TopicPartition(topic, requested.partitionIndex());
+        if (request.duplicatePartitions().contains(id)) {
+            return response.setErrorCode(Errors.INVALID_REQUEST.code());
+        }
         Optional<Partition> partition = core.replicas().partition(id);
         if (partition.isEmpty()) {
             return response.setErrorCode(core.notLeaderError(id).code());

@@ -3,6 +3,7 @@ package io.sunder.broker.server;
 import io.sunder.broker.coordinator.LocalTransactions;
 import io.sunder.broker.defect.Behaviour;
 import io.sunder.broker.defect.Defect;
+import io.sunder.broker.log.DecompressionBudget;
 import io.sunder.broker.log.KafkaBatches;
 import io.sunder.broker.log.ProducerStates.ProducerState;
 import io.sunder.broker.network.BrokerCore;
@@ -13,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.cache.LRUCache;
 import org.apache.kafka.common.errors.InvalidRequiredAcksException;
@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
 final class ProduceHandler implements RequestHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ProduceHandler.class);
     private static final short MIN_VERSION_WITH_TRANSACTION_V2 = 12;
+    private static final long MAX_DECOMPRESSED_BATCH_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     private final BrokerCore core;
     private final LocalTransactions transactions;
@@ -67,6 +68,7 @@ final class ProduceHandler implements RequestHandler {
         private final ProduceRequest request;
         private final CompletableFuture<Optional<AbstractResponse>> future;
         private final ProduceResponseData data = new ProduceResponseData();
+        private final DecompressionBudget decompression = new DecompressionBudget(MAX_DECOMPRESSED_BATCH_BYTES);
         private int pending = 1;
 
         PendingProduce(ProduceRequest request, CompletableFuture<Optional<AbstractResponse>> future) {
@@ -105,7 +107,8 @@ final class ProduceHandler implements RequestHandler {
             RecordBatch first;
             try {
                 first = batch.inMemory().firstBatch();
-            } catch (KafkaException e) {
+                decompression.charge(batch.inMemory());
+            } catch (RuntimeException e) {
                 reject(id, response, e);
                 return;
             }
