@@ -71,7 +71,7 @@ final class FrameContents {
         } else {
             ResponseHeader.parse(frame, api.responseHeaderVersion(version));
         }
-        ByteBufferAccessor body = new ByteBufferAccessor(frame);
+        ByteBufferAccessor body = new FrameReader(frame);
         List<Partition> found = new ArrayList<>();
         if (api == ApiKeys.FETCH && isRequest) {
             for (var topic : new FetchRequestData(body, version).topics()) {
@@ -101,7 +101,7 @@ final class FrameContents {
     static List<String> transactionalIds(ByteBuffer frame) {
         RequestHeader header = RequestHeader.parse(frame);
         short version = header.apiVersion();
-        ByteBufferAccessor body = new ByteBufferAccessor(frame);
+        ByteBufferAccessor body = new FrameReader(frame);
         return switch (header.apiKey()) {
             case PRODUCE -> ifAny(new ProduceRequestData(body, version).transactionalId());
             case INIT_PRODUCER_ID -> ifAny(new InitProducerIdRequestData(body, version).transactionalId());

@@ -8,7 +8,6 @@ import java.util.Set;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -59,7 +58,7 @@ public record InjectedError(Errors error) {
     Optional<ByteBuffer> responseTo(ByteBuffer request) {
         RequestHeader header = RequestHeader.parse(request);
         AbstractRequest parsed = AbstractRequest.parseRequest(
-                        header.apiKey(), header.apiVersion(), new ByteBufferAccessor(request))
+                        header.apiKey(), header.apiVersion(), new FrameReader(request))
                 .request;
         AbstractResponse response = parsed.getErrorResponse(0, error.exception());
         if (response == null) {

@@ -10,9 +10,13 @@ import java.util.function.UnaryOperator;
  * protocols pass unchanged.
  */
 final class RewritingStage extends FlowStage {
+    /** Larger frames pass unchanged. A Fetch response has at most 55 MiB with Kafka's defaults. */
+    private static final int MAX_BUFFERED_FRAME_BYTES = 64 << 20;
+
     private final ProtocolState protocolState;
     private final UnaryOperator<ByteBuffer> rewrite;
     private final ByteBuf buffer = Unpooled.buffer();
+    private long passingBytes;
 
     RewritingStage(ProtocolState protocolState, UnaryOperator<ByteBuffer> rewrite) {
         this.protocolState = protocolState;
@@ -23,21 +27,35 @@ final class RewritingStage extends FlowStage {
     void data(ByteBuf chunk) {
         buffer.writeBytes(chunk);
         chunk.release();
+        pass();
         while (!protocolState.isOpaque() && buffer.readableBytes() >= 2 * Integer.BYTES) {
             int length = buffer.getInt(buffer.readerIndex());
             if (length < Integer.BYTES) {
                 protocolState.stopParsing(ProtocolState.Protocol.OTHER);
                 break;
             }
-            if (length > buffer.readableBytes() - Integer.BYTES) {
+            if (length > MAX_BUFFERED_FRAME_BYTES) {
+                passingBytes = Integer.BYTES + (long) length;
+                pass();
+            } else if (length > buffer.readableBytes() - Integer.BYTES) {
                 break;
+            } else {
+                next().data(Unpooled.wrappedBuffer(rewrite.apply(take(Integer.BYTES + length))));
             }
-            next().data(Unpooled.wrappedBuffer(rewrite.apply(take(Integer.BYTES + length))));
         }
         if (protocolState.isOpaque()) {
             forwardRemaining();
         }
         buffer.discardReadBytes();
+    }
+
+    /** Forwards the bytes of a frame that is too large to be buffered. */
+    private void pass() {
+        int count = (int) Math.min(passingBytes, buffer.readableBytes());
+        if (count > 0) {
+            passingBytes -= count;
+            next().data(Unpooled.wrappedBuffer(take(count)));
+        }
     }
 
     private ByteBuffer take(int count) {

@@ -11,8 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +28,7 @@ public final class ControlSocket implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlSocket.class);
     private static final String NAME = "control.sock";
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
+    private static final int RECEIVE_TIMEOUT_SECONDS = 30;
 
     private final Path home = Files.createTempDirectory("sunder-up-");
     private final ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -33,20 +37,44 @@ public final class ControlSocket implements AutoCloseable {
     ControlSocket(Path run, Function<String, ControlCommands.Reply> handler) throws IOException {
         server.bind(UnixDomainSocketAddress.of(home.resolve(NAME)));
         this.link = Files.createSymbolicLink(run.resolve(NAME), home.resolve(NAME));
-        Thread thread = new Thread(() -> serve(handler), "control-socket");
-        thread.setDaemon(true);
-        thread.start();
+        start(() -> serve(handler));
     }
 
     private void serve(Function<String, ControlCommands.Reply> handler) {
         while (server.isOpen()) {
-            try (SocketChannel caller = server.accept()) {
-                ControlCommands.Reply reply = handler.apply(read(caller));
-                write(caller, reply.status() + "\n" + reply.text());
+            try {
+                SocketChannel caller = server.accept();
+                start(() -> respond(caller, handler));
             } catch (IOException e) {
-                LOG.debug("the client disconnected, or the run has ended", e);
+                LOG.debug("the run has ended, or a connection was lost", e);
             }
         }
+    }
+
+    /** Runs on the caller's own thread, so a silent caller or a slow command does not delay {@code heal}. */
+    private static void respond(SocketChannel caller, Function<String, ControlCommands.Reply> handler) {
+        try (caller) {
+            CompletableFuture<Boolean> timedOut =
+                    new CompletableFuture<Boolean>().completeOnTimeout(true, RECEIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            var unused = timedOut.thenAccept(silent -> {
+                if (silent) {
+                    Utils.closeQuietly(caller, "a silent caller");
+                }
+            });
+            String command = read(caller);
+            if (timedOut.complete(false)) {
+                ControlCommands.Reply reply = handler.apply(command);
+                write(caller, reply.status() + "\n" + reply.text());
+            }
+        } catch (IOException e) {
+            LOG.debug("the caller disconnected, or sent no command", e);
+        }
+    }
+
+    private static void start(Runnable task) {
+        Thread thread = new Thread(task, "control-socket");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     /** Returns the runs that currently accept commands, given a store or a run directory. */
