@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         name = "serve",
         description = {
             "Serves the reports of all runs and campaigns in a store, until Ctrl-C.",
-            "The server is read-only and listens on localhost only.",
+            "The server is read-only and listens on localhost only. Its address contains a secret token.",
             ""
         })
 final class ServeCommand implements Callable<Integer> {

@@ -266,6 +266,11 @@ public final class RunDirectory {
         }
     }
 
+    /** Returns the path of the file that {@link #live} reads. */
+    public Path liveFile() {
+        return path.resolve(LIVE);
+    }
+
     void endLive() {
         var unused = path.resolve(LIVE).toFile().delete();
     }

@@ -40,6 +40,11 @@ public record CampaignTrend(List<TrendEntry> earlier, List<TrendEntry> own) {
      */
     public record TrendEntry(Instant at, String scenario, int ok, int failed, int unknown) {
 
+        public TrendEntry {
+            // Not every instant has a date.
+            var unused = LocalDate.ofInstant(at, ZoneOffset.UTC);
+        }
+
         LocalDate date() {
             return LocalDate.ofInstant(at, ZoneOffset.UTC);
         }

@@ -27,18 +27,20 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
-/** Renders the HTML views of a store from the current content of its directories. */
+/** Renders the HTML views of a store from the current content of its directories. A damaged file affects only its own entry. */
 final class StoreHtml {
     /** The search depth, sufficient for {@code downloads/2026-12-24/nightly/runs/quickstart/RUN}. */
     private static final int DEPTH = 7;
 
+    private final PublicFiles files;
     private final Path store;
     private final List<RunDirectory> runs = new ArrayList<>();
     private final List<Path> campaigns = new ArrayList<>();
 
     /** Scans a store without following symbolic links. */
-    StoreHtml(Path store) {
-        this.store = store;
+    StoreHtml(PublicFiles files) {
+        this.files = files;
+        this.store = files.store();
         search(store, DEPTH);
         runs.sort(Comparator.comparing(RunDirectory::startTime).reversed());
     }
@@ -48,7 +50,7 @@ final class StoreHtml {
             runs.add(RunDirectory.of(directory));
             return;
         }
-        if (Files.isRegularFile(directory.resolve(CampaignTrend.FILE))) {
+        if (files.isParsable(directory.resolve(CampaignTrend.FILE))) {
             campaigns.add(directory);
         }
         // listFiles returns null if a campaign has just deleted the directory.
@@ -62,13 +64,23 @@ final class StoreHtml {
     record StoredRun(FileLink link, String verdict, String summary, Map<String, String> facts) {}
 
     private StoredRun read(RunDirectory run) {
-        JsonNode json;
         try {
-            json = JsonMapper.shared().readTree(run.verdict());
+            return read(
+                    run,
+                    files.isParsable(run.verdict())
+                            ? JsonMapper.shared().readTree(run.verdict())
+                            : MissingNode.getInstance());
         } catch (JacksonException e) {
-            json = MissingNode.getInstance();
+            return read(run, MissingNode.getInstance());
         }
-        String verdict = json.path("verdict").asString(run.live().isPresent() ? "running" : "no verdict");
+    }
+
+    private Optional<String> screen(RunDirectory run) {
+        return files.isParsable(run.liveFile()) ? run.live() : Optional.empty();
+    }
+
+    private StoredRun read(RunDirectory run, JsonNode json) {
+        String verdict = json.path("verdict").asString(screen(run).isPresent() ? "running" : "no verdict");
         Map<String, String> facts = new LinkedHashMap<>(Map.of("verdict", verdict));
         facts.putAll(settings(run));
         json.path("anomalies")
@@ -106,7 +118,10 @@ final class StoreHtml {
     }
 
     /** Returns the target and the seed from the run's schedule. */
-    private static Map<String, String> settings(RunDirectory run) {
+    private Map<String, String> settings(RunDirectory run) {
+        if (!files.isParsable(run.schedule())) {
+            return Map.of();
+        }
         try {
             return Pattern.compile("(?m)^(target|seed): (.*)$")
                     .matcher(Files.readString(run.schedule()))
@@ -177,7 +192,7 @@ final class StoreHtml {
     /** Renders the progress displays of the runs in progress. */
     String live() {
         List<Map<String, String>> screens = runs.stream()
-                .flatMap(run -> run.live().map(screen -> Map.of("name", name(run), "screen", screen)).stream())
+                .flatMap(run -> screen(run).map(screen -> Map.of("name", name(run), "screen", screen)).stream())
                 .toList();
         return HtmlTemplates.render("live", "Running now", Map.of("runs", screens));
     }

@@ -2,8 +2,10 @@ package io.sunder.harness.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.trial.Results;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StoreServerTest {
     private static final Instant NIGHT = Instant.parse("2026-12-04T22:00:00Z");
@@ -56,7 +60,7 @@ class StoreServerTest {
     }
 
     private String get(String path) throws IOException {
-        return send("GET " + path, "localhost:1");
+        return send("GET " + server.address().getPath() + path.substring(1), "localhost:1");
     }
 
     @Test
@@ -80,7 +84,64 @@ class StoreServerTest {
     void unreadableFilesAreReportedAndTheRestIsShown() throws IOException {
         Files.createDirectories(store.resolve("x/20261399T000000.000Z"));
         Files.createFile(store.resolve("x/nights.json"));
-        assertThat(get("/")).contains("nights.json cannot be read", FIRST);
+        assertThat(get("/")).contains("nights.json is damaged", FIRST);
+    }
+
+    @Test
+    void anotherUserNeedsTheToken() throws IOException {
+        String wrong = "/" + "0".repeat(server.address().getPath().length() - 2) + "/";
+        for (String path : List.of("/", "/live", "/files/" + FIRST + "/verdict.json", wrong)) {
+            assertThat(send("GET " + path, "localhost")).as(path).startsWith("HTTP/1.1 403");
+        }
+    }
+
+    @Test
+    void privateFilesAndNodeSettingsAreNotServed() throws IOException {
+        assumeFalse(PublicFiles.of(store).privateByDefault());
+        Path node = Files.createDirectories(store.resolve(FIRST + "/nodes/broker-1"));
+        Files.writeString(node.resolve("broker.yaml"), "secret");
+        Files.writeString(node.resolve("server.log"), "log");
+        AtomicFile.writePrivately(store.resolve(FIRST + "/verdict.json"), "{\"unknown\":[\"secret\"]}");
+        assertThat(get("/files/" + FIRST + "/nodes/broker-1/broker.yaml")).startsWith("HTTP/1.1 404");
+        assertThat(get("/files/" + FIRST + "/nodes/broker-1/server.log")).startsWith("HTTP/1.1 200");
+        assertThat(get("/files/" + FIRST + "/verdict.json")).startsWith("HTTP/1.1 404");
+        assertThat(get("/")).contains(FIRST).doesNotContain("secret");
+    }
+
+    @Test
+    void theOverviewReadsNothingOutsideTheStore() throws IOException {
+        Path outside = Files.writeString(folder.resolve("outside"), ProcessHandle.current().pid() + "\nsecret");
+        Files.createSymbolicLink(store.resolve(FIRST + "/live.txt"), outside);
+        assertThat(get("/live")).startsWith("HTTP/1.1 200").doesNotContain("secret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "null",
+                "[1]",
+                "{\"earlier\":[null],\"own\":[],\"verdict\":{},\"faults\":[[]],\"anomalies\":[7]}",
+                "{\"earlier\":[],\"own\":[{\"at\":\"+1000000000-12-31T00:00:00Z\",\"scenario\":\"a\",\"ok\":1,"
+                        + "\"failed\":0,\"unknown\":0}]}"
+            })
+    void aDamagedFileAffectsOnlyItsEntry(String content) throws IOException {
+        Files.writeString(Files.createDirectory(store.resolve("x")).resolve("nights.json"), content);
+        Files.writeString(store.resolve(FIRST + "/verdict.json"), content);
+        assertThat(get("/")).startsWith("HTTP/1.1 200").contains(FIRST, "1 ok");
+    }
+
+    @Test
+    void aFifoOrASilentClientBlocksNothing() throws IOException, InterruptedException {
+        Path run = Files.createDirectories(store.resolve("b/20261206T220000.000Z"));
+        ProcessBuilder mkfifo =
+                new ProcessBuilder("mkfifo", "verdict.json", "schedule.yaml", "live.txt", "../nights.json");
+        assertEquals(0, mkfifo.directory(run.toFile()).start().waitFor());
+        try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), server.address().getPort())) {
+            silent.getOutputStream().write('G');
+            assertThat(get("/")).contains(FIRST, "b/20261206T220000.000Z");
+            assertThat(get("/live")).startsWith("HTTP/1.1 200");
+            assertThat(get("/files/b/20261206T220000.000Z/verdict.json")).startsWith("HTTP/1.1 404");
+        }
     }
 
     @Test
