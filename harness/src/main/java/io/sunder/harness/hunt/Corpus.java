@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -26,9 +27,23 @@ final class Corpus {
     private static final double NEW_PLAN_PROBABILITY = 1.0 / 3;
 
     /** A plan, the situations that it reached, and the number of plans that were derived from it. */
-    record CorpusEntry(EpisodePlan plan, Set<String> reached, int mutations) {}
+    record CorpusEntry(EpisodePlan plan, Set<String> reached, int mutations) {
+        CorpusEntry {
+            reached = Collections.unmodifiableSet(new TreeSet<>(reached));
+            if (plan.faults().isEmpty() || mutations < 0 || mutations == Integer.MAX_VALUE) {
+                throw new IllegalArgumentException("a plan needs a fault and a valid number of mutations");
+            }
+        }
+    }
 
-    record CorpusFile(int version, Map<String, Integer> counts, List<CorpusEntry> plans) {}
+    record CorpusFile(int version, Map<String, Integer> counts, List<CorpusEntry> plans) {
+        CorpusFile {
+            plans = List.copyOf(plans);
+            if (counts.values().stream().anyMatch(count -> count < 1)) {
+                throw new IllegalArgumentException("a situation must have been reached at least once");
+            }
+        }
+    }
 
     private final Path file;
     private final Map<String, Integer> counts = new TreeMap<>();
