@@ -117,7 +117,7 @@ class ModuleDirectionsTest {
                 .whereLayer("trial")
                 .mayOnlyAccessLayers("yaml", "target", "cluster", "scenario", "run")
                 .whereLayer("shrink")
-                .mayOnlyAccessLayers("yaml", "nemesis", "scenario", "run", "trial")
+                .mayOnlyAccessLayers("report", "yaml", "nemesis", "scenario", "run", "trial")
                 .whereLayer("summary")
                 .mayOnlyAccessLayers("report", "run", "trial")
                 .whereLayer("campaign")

@@ -1,8 +1,11 @@
 package io.sunder.harness.cli;
 
 import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.run.Privilege;
+import io.sunder.harness.run.Privileges;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.ScheduleFile;
+import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.target.ClusterException;
@@ -19,7 +22,10 @@ import picocli.CommandLine.Parameters;
 /** {@code sunder check scenario}: validates scenario files. An invalid file does not stop the others. */
 @Command(
         name = "scenario",
-        description = "Reports errors in scenario files, with line and column, without running them.",
+        description = {
+            "Reports errors in scenario files, with line and column, without running them.",
+            "It also lists the commands, programs, images and servers that each scenario uses."
+        },
         footer = {
             "",
             "Example:",
@@ -36,8 +42,9 @@ final class CheckScenarioCommand implements Callable<Integer> {
         int code = ExitCode.VALID;
         for (String source : sources) {
             try {
-                check(source);
-                System.out.println(Printable.lines(source + ": ok", false));
+                List<Privilege> privileges = check(source);
+                String uses = privileges.isEmpty() ? "" : "; with your rights, it uses:\n" + Privilege.describe(privileges);
+                System.out.println(Printable.lines(source + ": ok" + uses, false));
             } catch (ScenarioException e) {
                 System.err.println(Printable.lines("sunder: " + e.getMessage(), false));
                 code = ExitCode.USAGE;
@@ -46,7 +53,8 @@ final class CheckScenarioCommand implements Callable<Integer> {
         return code;
     }
 
-    private static void check(String source) {
+    /** Validates a scenario or a recorded schedule, and returns its privileges. */
+    private static List<Privilege> check(String source) {
         String text = ScenarioLibrary.resolve(source);
         RunSettings settings =
                 ScheduleFile.replaySettings(Map.of(), ScenarioFile.parse(source, text), text, Path.of("store"));
@@ -57,5 +65,8 @@ final class CheckScenarioCommand implements Callable<Integer> {
             throw new ScenarioException(source, String.valueOf(e.getMessage()));
         }
         settings.requireRunnable();
+        return RecordedSchedule.isRecorded(source, text)
+                ? ScheduleFile.privileges(RecordedSchedule.read(source, text))
+                : Privileges.of(settings.scenario());
     }
 }

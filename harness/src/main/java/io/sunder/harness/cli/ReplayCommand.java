@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "",
             "RUN is a run directory, or its name in the store: latest, quickstart (its latest run), quickstart/2026...",
             "Exit code: that of the worst replay: 1 invalid, 255 harness error, 2 unknown or stopped, 0 valid;",
-            "           254 if there is no such run."
+            "           254 if there is no such run, or it needs --trust."
         })
 final class ReplayCommand implements Callable<Integer> {
     @Mixin
@@ -117,8 +117,11 @@ final class ReplayCommand implements Callable<Integer> {
                         "Set a node property, such as a password, which is not saved with a run; may be repeated.")
         private List<NameValue> properties = new ArrayList<>();
 
+        @Mixin
+        private TrustOption trust = new TrustOption();
+
         SavedRun open() {
-            return SavedRun.open(run, store.directory).withProperties(NameValue.map(properties));
+            return SavedRun.open(run, store.directory, trust.policy()).withProperties(NameValue.map(properties));
         }
     }
 }

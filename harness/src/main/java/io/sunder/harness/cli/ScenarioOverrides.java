@@ -4,13 +4,16 @@ import io.sunder.harness.cli.Converters.NameValue;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.nemesis.NemesisSpec;
+import io.sunder.harness.run.Privileges;
 import io.sunder.harness.run.TargetFit;
+import io.sunder.harness.run.TrustPolicy;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.UsageException;
+import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.nio.file.Path;
@@ -22,6 +25,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that override parts of a scenario. */
@@ -99,9 +104,25 @@ final class ScenarioOverrides {
             description = "Mean time between random faults (default: 5s).")
     private Optional<Duration> nemesisInterval = Optional.empty();
 
-    /** Parses a scenario with the cluster options applied, since its faults are validated against the cluster. */
+    @Mixin
+    private TrustOption trust = new TrustOption();
+
+    /**
+     * Parses a scenario with the cluster options applied, since its faults are validated against the cluster.
+     *
+     * @param source the scenario's file, or its name
+     * @throws ScenarioException if it is invalid, or comes from results that are not trusted
+     */
     Scenario parse(String source, String text) {
-        return ScenarioFile.parse(source, text, this::cluster);
+        AtomicReference<ClusterSettings> written = new AtomicReference<>();
+        Scenario scenario = ScenarioFile.parse(source, text, settings -> {
+            written.set(settings);
+            return cluster(settings);
+        });
+        if (TrustPolicy.isResult(Path.of(source))) {
+            trust.policy().require(Path.of(source), text, Privileges.of(scenario.withCluster(written.get())));
+        }
+        return scenario;
     }
 
     private ClusterSettings cluster(ClusterSettings settings) {

@@ -15,6 +15,7 @@ import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -73,8 +74,7 @@ final class ShrinkCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         ShrinkTask task = task();
-        ShrinkDirectory directory = new ShrinkDirectory(folder.orElse(
-                task.run().directory().resolve("shrink-" + task.anomaly().json())));
+        ShrinkDirectory directory = new ShrinkDirectory(folder.orElseGet(() -> defaultFolder(task)));
         Console console = StandardOutput.console();
         console.print("shrink    " + task.run().directory());
         console.print("          minimizing for " + task.anomaly().json());
@@ -99,6 +99,15 @@ final class ShrinkCommand implements Callable<Integer> {
             }
             return result.unfinished().isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN;
         }
+    }
+
+    /** The run may have been downloaded, so its author must not be able to redirect the results. */
+    private static Path defaultFolder(ShrinkTask task) {
+        Path path = task.run().directory().resolve("shrink-" + task.anomaly().json());
+        if (Files.isSymbolicLink(path)) {
+            throw new UsageException(path + " is a link; remove it, or choose another directory with --folder");
+        }
+        return path;
     }
 
     private ShrinkTask task() {

@@ -11,6 +11,7 @@ import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.RunSettings.Containers;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.run.Seal;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.shrink.Rerun;
@@ -229,7 +230,7 @@ final class Hunter implements TrialSource {
             summary = "not shrunk: " + e.getMessage();
         }
         String heading = (finding.message() + "\n" + summary).replaceAll("(?m)^", "# ");
-        RunDirectory.write(directory.resolve(Hunt.SHRUNK), heading + "\n" + ScenarioWriter.text(smallest));
+        Seal.ofThisUser().write(directory.resolve(Hunt.SHRUNK), heading + "\n" + ScenarioWriter.text(smallest));
         hunt.annotate(finding, summary);
     }
 

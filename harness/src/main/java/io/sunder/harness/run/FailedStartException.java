@@ -48,7 +48,7 @@ public final class FailedStartException extends ClusterException {
                             (partition, event) -> {})
                     .poll(journal.elapsed());
         }
-        RunDirectory.write(
+        Seal.ofThisUser().write(
                 directory.schedule(),
                 new ScheduleFile(settings, partition -> List.of())
                         .text(faults.injected(), scenario.limits().time()));

@@ -52,7 +52,7 @@ public final class ReusableCluster implements AutoCloseable {
         } catch (FailedStartException e) {
             runs.leave(stop);
             moveNodes(first);
-            RunDirectory.write(first.scenario(), ScenarioWriter.text(settings.scenario()));
+            Seal.ofThisUser().write(first.scenario(), ScenarioWriter.text(settings.scenario()));
             e.record(settings, first, OngoingRuns.silent(), Clock.system());
             run(settings).conclude(first, HistoryCheck.examine(first.history()));
             throw e;
@@ -105,7 +105,7 @@ public final class ReusableCluster implements AutoCloseable {
     public CheckedHistory execute(Scenario scenario, RunDirectory directory, RunListener listener)
             throws InterruptedException {
         String text = ScenarioWriter.text(scenario);
-        RunDirectory.write(directory.scenario(), text);
+        Seal.ofThisUser().write(directory.scenario(), text);
         RunDirectory.RunLog log = new RunDirectory.RunLog(directory.log());
         try {
             RunTopics topics = topicsFor(scenario);

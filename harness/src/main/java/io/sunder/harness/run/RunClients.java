@@ -120,6 +120,11 @@ public final class RunClients implements AutoCloseable {
                 .filter(client -> !client.equals(Workload.CLIENT.defaultValue()));
     }
 
+    /** Returns whether a client is a shell command rather than a release of Kafka's Java client. */
+    static boolean isCommand(String client) {
+        return !client.equals(Workload.CLIENT.defaultValue()) && !client.startsWith(RELEASE);
+    }
+
     /** Throws {@link ScenarioException} if the client does not support the workload. Starts nothing. */
     static void requireWorkloadSupported(Scenario scenario) {
         program(scenario).ifPresent(client -> {

@@ -122,7 +122,7 @@ public final class ScenarioRun {
         RunDirectory directory = RunDirectory.create(settings.store(), scenario.name(), now);
         console.print("run       " + directory.path());
         listener.created(directory);
-        RunDirectory.write(directory.scenario(), text);
+        Seal.ofThisUser().write(directory.scenario(), text);
         return directory;
     }
 

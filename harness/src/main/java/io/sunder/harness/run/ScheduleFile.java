@@ -132,20 +132,36 @@ public final class ScheduleFile {
      * @throws RunException if an entry is invalid
      */
     public static RunSettings replaySettings(Map<String, String> recorded, Scenario scenario, String text, Path store) {
-        Map<String, String> images = new LinkedHashMap<>();
-        copy(recorded, "kafka", images, "kafka");
-        copy(recorded, "target-broker", images, "target-broker");
-        copy(recorded, "toxiproxy-image", images, "toxiproxy");
         return new RunSettings(
                 scenario,
                 text,
                 store,
-                LinkEngine.of(recorded.getOrDefault("toxiproxy", "auto")),
+                engine(recorded),
                 DurationText.parse(recorded.getOrDefault("ready-timeout", ""))
                         .orElse(RunSettings.DEFAULT_READY_TIMEOUT),
                 new Containers(
                         runtime(recorded.getOrDefault("runtime", "process")),
-                        ImageSettings.of(images, scenario.cluster().images(), Map.of())));
+                        images(recorded, scenario)));
+    }
+
+    /** Returns the privileges of any replay of a recorded run. */
+    public static List<Privilege> privileges(RecordedSchedule schedule) {
+        return Privileges.of(
+                List.of(schedule.concrete(), schedule.planned()),
+                engine(schedule.run()),
+                images(schedule.run(), schedule.concrete()));
+    }
+
+    private static LinkEngine engine(Map<String, String> recorded) {
+        return LinkEngine.of(recorded.getOrDefault("toxiproxy", "auto"));
+    }
+
+    private static ImageSettings images(Map<String, String> recorded, Scenario scenario) {
+        Map<String, String> images = new LinkedHashMap<>();
+        copy(recorded, "kafka", images, "kafka");
+        copy(recorded, "target-broker", images, "target-broker");
+        copy(recorded, "toxiproxy-image", images, "toxiproxy");
+        return ImageSettings.of(images, scenario.cluster().images(), Map.of());
     }
 
     private static void copy(Map<String, String> from, String key, Map<String, String> to, String name) {

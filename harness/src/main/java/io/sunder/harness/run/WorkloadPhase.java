@@ -180,6 +180,6 @@ final class WorkloadPhase {
     private void saveSchedule(FaultScheduler nemesis, Duration length) {
         List<InjectedFault> injected = new ArrayList<>(bed.startFaults().injected());
         injected.addAll(nemesis.injected());
-        RunDirectory.write(run.directory().schedule(), schedule.text(injected, length));
+        Seal.ofThisUser().write(run.directory().schedule(), schedule.text(injected, length));
     }
 }

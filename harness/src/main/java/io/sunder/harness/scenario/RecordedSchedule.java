@@ -35,6 +35,11 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
                 run.strings());
     }
 
+    /** Returns whether a valid scenario file is a recorded schedule. */
+    public static boolean isRecorded(String source, String text) {
+        return YamlValue.parse(source, text).map().containsKey("run");
+    }
+
     /** Returns a copy with additional node properties, such as the secrets that the file omits. */
     public RecordedSchedule withProperties(Map<String, String> more) {
         return new RecordedSchedule(withProperties(concrete, more), withProperties(planned, more), run);

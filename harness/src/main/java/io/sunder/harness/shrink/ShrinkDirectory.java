@@ -2,6 +2,7 @@ package io.sunder.harness.shrink;
 
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
+import io.sunder.harness.run.Seal;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.target.StateFile;
@@ -89,7 +90,7 @@ public final class ShrinkDirectory {
                 ? smallest
                 : smallest.withName(name + "-shrunk");
         String comments = heading.lines().map(line -> "# " + line + "\n").collect(Collectors.joining());
-        RunDirectory.write(scenario(), comments + ScenarioWriter.text(renamed));
+        Seal.ofThisUser().write(scenario(), comments + ScenarioWriter.text(renamed));
     }
 
     /**

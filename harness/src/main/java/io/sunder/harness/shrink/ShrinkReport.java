@@ -1,6 +1,7 @@
 package io.sunder.harness.shrink;
 
 import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.shrink.ShrinkResult.Decision;
 import io.sunder.harness.yaml.DurationText;
@@ -108,18 +109,18 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
 
     /** Returns the command that runs a scenario with the {@code run} settings of a recorded schedule. */
     static String command(Path scenario, Map<String, String> settings) {
-        StringBuilder command = new StringBuilder("sunder run ").append(scenario);
+        StringBuilder command = new StringBuilder("sunder run ").append(HtmlTemplates.shellQuote(scenario.toString()));
         String runtime = settings.getOrDefault("runtime", "process");
         if (!runtime.equals("process")) {
-            command.append(" --runtime ").append(runtime);
+            command.append(" --runtime ").append(HtmlTemplates.shellQuote(runtime));
         }
         String engine = LegacyNames.SCENARIO.current(settings.getOrDefault("toxiproxy", "auto"));
         if (!engine.equals("auto")) {
-            command.append(" --toxiproxy ").append(engine.replaceFirst("^(program|running) ", ""));
+            command.append(" --toxiproxy ").append(HtmlTemplates.shellQuote(engine.replaceFirst("^(program|running) ", "")));
         }
         for (String key : List.of("kafka", "target-broker", "toxiproxy-image")) {
             if (settings.containsKey(key)) {
-                command.append(" --image " + key.replace("-image", "") + "=" + settings.get(key));
+                command.append(" --image " + HtmlTemplates.shellQuote(key.replace("-image", "") + "=" + settings.get(key)));
             }
         }
         return command.toString();

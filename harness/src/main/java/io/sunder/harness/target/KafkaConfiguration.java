@@ -173,7 +173,7 @@ public final class KafkaConfiguration {
                 case '\t' -> out.append("\\t");
                 case '=', ':', '#', '!' -> out.append(key ? "\\" : "").append(c);
                 case ' ' -> out.append(key || i == 0 ? "\\ " : " ");
-                default -> out.append(c > 126 ? String.format("\\u%04x", (int) c) : String.valueOf(c));
+                default -> out.append(c < ' ' || c > 126 ? String.format("\\u%04x", (int) c) : String.valueOf(c));
             }
         }
         return out.toString();

@@ -60,6 +60,11 @@ public interface Target {
                         + String.join(", ", TargetFile.BUNDLED)));
     }
 
+    /** Returns whether the text names the built-in broker or a release of Apache Kafka. Opens no file. */
+    static boolean isReleased(String text) {
+        return text.equals(BuiltInBroker.NAME) || text.equals("kafka") || text.startsWith("kafka:");
+    }
+
     /**
      * Returns a name such as {@code kafka} or {@code target-broker}. Targets of one family have compatible data and
      * controllers, so a node can switch between them. The name is also the key for the node image.

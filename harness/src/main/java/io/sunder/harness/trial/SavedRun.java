@@ -2,6 +2,7 @@ package io.sunder.harness.trial;
 
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.ScheduleFile;
+import io.sunder.harness.run.TrustPolicy;
 import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -39,16 +40,23 @@ public record SavedRun(Path directory, RecordedSchedule schedule, Outcome outcom
      * @param name a run directory, or its path in the store: {@code latest}, {@code quickstart} (the latest run of that
      *     scenario) or {@code quickstart/20261202T165412.878Z}
      * @param store the directory that contains the runs
-     * @throws ScenarioException if the run does not exist or cannot be repeated
+     * @throws ScenarioException if the run does not exist, cannot be repeated or is not trusted
      * @throws io.sunder.histories.history.HistoryException if its history cannot be read
      */
-    public static SavedRun open(String name, Path store) {
+    public static SavedRun open(String name, Path store, TrustPolicy trust) {
         RunDirectory run = find(name, store);
-        RecordedSchedule recorded = RecordedSchedule.read(run.schedule().toString(), ScenarioFile.text(run.schedule()));
+        String text = ScenarioFile.text(run.schedule());
+        RecordedSchedule recorded = RecordedSchedule.read(run.schedule().toString(), text);
+        trust.require(run.schedule(), text, ScheduleFile.privileges(recorded));
         Verdict verdict = HistoryCheck.check(run.history());
         List<AnomalyKind> violations =
                 verdict.violations().stream().map(Findings::kind).distinct().toList();
         return new SavedRun(run.path(), recorded, verdict.outcome(), violations);
+    }
+
+    /** Opens a run that was made here or has no privileges. */
+    public static SavedRun open(String name, Path store) {
+        return open(name, store, TrustPolicy.strict());
     }
 
     /** Returns this run with more node properties, which must include the secrets that were not saved. */

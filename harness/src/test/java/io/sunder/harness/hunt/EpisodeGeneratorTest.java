@@ -17,6 +17,7 @@ import io.sunder.harness.nemesis.FaultTemplate;
 import io.sunder.harness.nemesis.FaultTemplates;
 import io.sunder.harness.nemesis.RandomDraws;
 import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.run.Privileges;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -28,6 +29,8 @@ import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.workload.Workload;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -91,6 +94,35 @@ class EpisodeGeneratorTest {
         assertThat(kinds)
                 .containsExactlyInAnyOrderElementsOf(
                         FaultKinds.ALL.stream().map(FaultKind::name).toList());
+    }
+
+    @Test
+    void noTextOfACorpusReachesAScenario(@TempDir Path folder) throws IOException {
+        String evil = "stop: 1}, {run: {command: evil, heal: evil, witness: evil}";
+        String entry = """
+                {"plan":{"load":{"clients":"LOG","variations":[]},"faults":[
+                {"startMs":1,"durationMs":300,"template":"%1$s","seed":1,"fault":"%1$s"},
+                {"startMs":2,"durationMs":300,"template":"run","seed":1}]},"reached":["%1$s"],"mutations":0}
+                """.formatted(evil);
+        Files.writeString(
+                folder.resolve("corpus.json"),
+                "{\"version\":2,\"counts\":{\"" + evil + "\":1},\"plans\":[" + (entry + ",").repeat(7) + entry + "]}");
+        Corpus corpus = new Corpus(folder, OngoingRuns.silent());
+        assertThat(corpus.describe()).contains("8 plans");
+        for (int i = 0; i < 200; i++) {
+            Scenario scenario = GENERATOR.scenario(corpus.next(GENERATOR, draws), "t", i);
+            assertThat(Privileges.of(scenario)).isEmpty();
+            assertThat(ScenarioWriter.text(scenario)).doesNotContain("evil");
+        }
+    }
+
+    @Test
+    void aCorpusWithAnEmptyPlanIsRefusedByName(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("corpus.json"), """
+                {"version":2,"counts":{},"plans":[
+                {"plan":{"load":{"clients":"LOG","variations":[]},"faults":[]},"reached":[],"mutations":0}]}
+                """);
+        assertThatThrownBy(() -> new Corpus(folder, OngoingRuns.silent())).hasMessageContaining("corpus.json");
     }
 
     @Test
