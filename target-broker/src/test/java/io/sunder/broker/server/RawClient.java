@@ -29,7 +29,8 @@ import org.apache.kafka.common.utils.Utils;
 
 /** Sends frames that no real client would send. Each request uses a new connection. */
 record RawClient(String address) {
-    static final Duration TIMEOUT = Duration.ofSeconds(60);
+    /** Creating thousands of partitions syncs the disk several times for each. */
+    static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     Socket connect(Duration timeout) throws IOException {
         Socket socket = new Socket(Utils.getHost(address), Utils.getPort(address));
