@@ -63,11 +63,12 @@ public final class PropertyNames {
         if (listener.matches()) {
             return correction(listener.group(2)).map(correct -> listener.group(1) + correct);
         }
-        // A SASL mechanism or a plug-in may put its own prefix before one of Kafka's names.
-        if (known.contains(name) || known.stream().anyMatch(one -> name.endsWith("." + one))) {
+        if (known.contains(name)) {
             return Optional.empty();
         }
         return known.stream()
+                // A SASL mechanism or a plug-in may put its own prefix before one of Kafka's names.
+                .filter(one -> !name.endsWith("." + one))
                 .filter(one -> resembles(words(name), words(one)))
                 .min(Comparator.<String>comparingInt(one -> EDITS.apply(name, one))
                         .thenComparing(Comparator.naturalOrder()));

@@ -32,6 +32,7 @@ class PropertyNamesTest {
             replica.lag.max.time.ms,                   replica.lag.time.max.ms
             replica.lag.time.maximum.ms,               replica.lag.time.max.ms
             borker.sesion.timout.ms,                   broker.session.timeout.ms
+            controller.qorum.request.timeout.ms,       controller.quorum.request.timeout.ms
             segment.bytes,                             log.segment.bytes
             listener.name.client.max.conections,       listener.name.client.max.connections
             """)
