@@ -406,7 +406,7 @@
             <environmentVariables>
               <!-- Testcontainers' helper images would need a registry. Tests stop their own containers. -->
               <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
-              <TESTCONTAINERS_TINYIMAGE_CONTAINER_IMAGE>sunder/links:local</TESTCONTAINERS_TINYIMAGE_CONTAINER_IMAGE>
+              <TESTCONTAINERS_TINYIMAGE_CONTAINER_IMAGE>sunder/target-broker:local</TESTCONTAINERS_TINYIMAGE_CONTAINER_IMAGE>
             </environmentVariables>
             <properties>
               <configurationParameters>

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         name = "images",
         description = {
             "Builds the container images for --runtime docker, without a registry.",
-            "Builds a Java runtime image from this machine's Java, and on it Kafka, the built-in broker and the embedded link engine.",
+            "Builds a Java runtime image from this machine's Java, and on it Kafka and the built-in broker.",
             ""
         })
 final class ImagesCommand implements Runnable {

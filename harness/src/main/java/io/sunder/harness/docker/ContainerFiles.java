@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -28,11 +29,24 @@ record ContainerFiles(DockerDaemon daemon, String container) {
      * @param contents file contents by name; a name that ends in a slash is an empty directory
      */
     void put(String directory, Map<String, byte[]> contents) {
+        put(directory, contents, 0644);
+    }
+
+    /** Copies local files, given by their names in the container's directory, and makes them executable. */
+    void putPrograms(String directory, Map<String, Path> files) {
+        Map<String, byte[]> contents = new TreeMap<>();
+        files.forEach((name, file) ->
+                contents.put(name, ClusterException.wrapIo(file + " cannot be read", () -> Files.readAllBytes(file))));
+        put(directory, contents, 0755);
+    }
+
+    private void put(String directory, Map<String, byte[]> contents, int fileMode) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes, StandardCharsets.UTF_8.name())) {
+            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
             for (Map.Entry<String, byte[]> file : contents.entrySet()) {
                 TarArchiveEntry entry = new TarArchiveEntry(directory.substring(1) + "/" + file.getKey());
-                entry.setMode(file.getKey().endsWith("/") ? 0777 : 0644);
+                entry.setMode(file.getKey().endsWith("/") ? 0777 : fileMode);
                 entry.setSize(file.getValue().length);
                 tar.putArchiveEntry(entry);
                 tar.write(file.getValue());

@@ -7,7 +7,6 @@ import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.NodeClock;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.NodeJar;
-import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.JvmTarget.Server;
 import io.sunder.harness.target.KafkaConfiguration;
@@ -16,7 +15,6 @@ import io.sunder.harness.target.NodeLayout;
 import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,11 +36,7 @@ final class ContainerSetup {
     static final String DATA = HOME + "/data";
 
     private static final String PROPERTIES = HOME + "/server.properties";
-    private static final String LIBRARY = "libfaketime.so.1";
     private static final String LAUNCHER = "launcher.jar";
-
-    /** An image whose C library differs from the host's cannot load libfaketime. Its nodes then fail at startup. */
-    private static final NodeClock CLOCK = new NodeClock(HOME + "/" + LIBRARY, HOME);
 
     private final RunNetwork network;
     private final Images images;
@@ -89,11 +83,9 @@ final class ContainerSetup {
         boolean adjustableClock = spec.faultSupport().adjustableClocks();
         contents.put(LAUNCHER, NodeJar.content());
         if (adjustableClock) {
-            Path library = NodeClock.findLibrary();
-            contents.put(
-                    LIBRARY, ClusterException.wrapIo(library + " cannot be read", () -> Files.readAllBytes(library)));
+            contents.put(ContainerClock.LIBRARY, ContainerClock.library());
             setClock(Duration.ZERO);
-            environment.putAll(CLOCK.environment());
+            environment.putAll(ContainerClock.CLOCK.environment());
         }
         NodeLayout layout = addresses.layout(node, DATA);
         Map<String, String> texts = new TreeMap<>(target.files(layout, spec.propertiesOf(node)));
@@ -119,7 +111,7 @@ final class ContainerSetup {
         options.addAll(KafkaConfiguration.loggingOptions(Path.of(HOME)));
         options.add("-Dsunder.node.container=true");
         if (adjustableClock) {
-            options.add(CLOCK.option());
+            options.add(ContainerClock.CLOCK.option());
         }
         options.addAll(userOptions);
         List<String> arguments = new ArrayList<>(List.of(NodeJar.MAIN_CLASS, server.mainClass(), PROPERTIES, DATA));
@@ -179,7 +171,14 @@ final class ContainerSetup {
                         .toList());
         String id = daemon.call("create the container of " + node + " from image " + image, docker -> command)
                 .getId();
-        new ContainerFiles(daemon, id).put(HOME, contents);
+        ContainerFiles files = new ContainerFiles(daemon, id);
+        files.put(HOME, contents);
+        if (!images.nodeJars().isEmpty()) {
+            files.putPrograms(
+                    program.jvm().orElseThrow().image().jars(),
+                    images.nodeJars().stream()
+                            .collect(Collectors.toMap(jar -> jar.getFileName().toString(), jar -> jar)));
+        }
         return id;
     }
 }

@@ -1,11 +1,15 @@
 package io.sunder.harness.docker;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.AsyncDockerCmd;
 import com.github.dockerjava.api.command.ExecCreateCmdResponse;
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.command.SyncDockerCmd;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.Version;
+import com.github.dockerjava.api.model.VersionComponent;
 import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.target.ClusterException;
 import java.io.ByteArrayOutputStream;
@@ -17,12 +21,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
+import org.testcontainers.dockerclient.TransportConfig;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
 /**
@@ -40,12 +46,14 @@ public final class DockerDaemon {
     private final DockerClient client;
     private final String version;
 
+    private final PublishedHost publishedHost;
     private final long lowSpaceBytes;
 
     /** Wraps a connected client. Errors mention the daemon's disk if it has less than {@code lowSpaceBytes} free. */
-    DockerDaemon(DockerClient client, String version, long lowSpaceBytes) {
+    DockerDaemon(DockerClient client, String version, PublishedHost publishedHost, long lowSpaceBytes) {
         this.client = client;
         this.version = version;
+        this.publishedHost = publishedHost;
         this.lowSpaceBytes = lowSpaceBytes;
     }
 
@@ -56,18 +64,28 @@ public final class DockerDaemon {
             List<DockerClientProviderStrategy> strategies = new ArrayList<>();
             ServiceLoader.load(DockerClientProviderStrategy.class).forEach(strategies::add);
             DockerClientProviderStrategy strategy = DockerClientProviderStrategy.getFirstValidStrategy(strategies);
-            requireConfiguredHost(strategy.getTransportConfig().getDockerHost());
+            TransportConfig transport = strategy.getTransportConfig();
+            requireConfiguredHost(transport.getDockerHost());
             DockerClient client = strategy.getDockerClient();
             Version version = client.versionCmd().exec();
             String api = String.valueOf(version.getApiVersion());
             requireApi(api, String.valueOf(version.getVersion()));
-            return new DockerDaemon(client, "Docker " + version.getVersion() + " (API " + api + ")", LOW_SPACE_BYTES);
+            boolean tls = "1".equals(System.getenv("DOCKER_TLS_VERIFY"))
+                    || transport.getDockerHost().getScheme().equals("https");
+            PublishedHost host = PublishedHost.of(transport.getDockerHost(), tls, System.getenv());
+            return new DockerDaemon(client, describe(version), host, LOW_SPACE_BYTES);
         } catch (IllegalStateException | DockerException e) {
             throw new ClusterException(
                     "no Docker daemon responds (" + e.getMessage() + "); start one, set DOCKER_HOST, or run"
                             + " with --runtime process",
                     e);
         }
+    }
+
+    private static String describe(Version version) {
+        boolean podman = Objects.requireNonNullElse(version.getComponents(), List.<VersionComponent>of()).stream()
+                .anyMatch(component -> "Podman Engine".equals(component.getName()));
+        return (podman ? "Podman " : "Docker ") + version.getVersion() + " (API " + version.getApiVersion() + ")";
     }
 
     /** Detects a missing or inaccessible socket before contacting the daemon. */
@@ -125,6 +143,21 @@ public final class DockerDaemon {
         return version;
     }
 
+    /** Returns the host on which the harness reaches the ports of containers. */
+    public PublishedHost publishedHost() {
+        return publishedHost;
+    }
+
+    /** Returns whether the daemon has an image. */
+    boolean hasImage(String image) {
+        return callIfExists("look for image " + image, docker -> docker.inspectImageCmd(image))
+                .isPresent();
+    }
+
+    InspectContainerResponse inspect(String container) {
+        return call("inspect container " + container, docker -> docker.inspectContainerCmd(container));
+    }
+
     /**
      * Sends a request to the daemon and returns the result.
      *
@@ -158,21 +191,34 @@ public final class DockerDaemon {
                         .withAttachStdout(true)
                         .withAttachStderr(true)
                         .withCmd(command.toArray(String[]::new)));
+        String text = read(action, client.execStartCmd(exec.getId()));
+        Long code = call(action, docker -> docker.inspectExecCmd(exec.getId())).getExitCodeLong();
+        return new CommandOutput(code == null ? -1 : code.intValue(), text);
+    }
+
+    /** Waits until a container has exited, and returns its combined output. */
+    String outputOf(String container) {
+        return read(
+                "read the output of container " + container,
+                client.logContainerCmd(container)
+                        .withStdOut(true)
+                        .withStdErr(true)
+                        .withFollowStream(true));
+    }
+
+    private String read(String action, AsyncDockerCmd<?, Frame> request) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
-            if (!client.execStartCmd(exec.getId())
-                    .exec(new ContainerLog.OutputCopy(out))
+            if (!request.exec(new ContainerLog.OutputCopy(out))
                     .awaitCompletion(COMMAND_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new ClusterException("'" + command.get(0) + "' in container " + container + " timed out");
+                throw new ClusterException("Docker did not " + action + " within " + COMMAND_TIMEOUT_SECONDS + " s");
             }
         } catch (DockerException e) {
             throw failure(action, e);
         } catch (InterruptedException e) {
             throw ClusterException.interrupted("trying to " + action, e);
         }
-        Long code = call(action, docker -> docker.inspectExecCmd(exec.getId())).getExitCodeLong();
-        String text = out.toString(StandardCharsets.UTF_8).strip();
-        return new CommandOutput(code == null ? -1 : code.intValue(), text);
+        return out.toString(StandardCharsets.UTF_8).strip();
     }
 
     /** Converts a daemon error to a readable exception, with a hint if the daemon's disk is nearly full. */

@@ -1,10 +1,8 @@
 package io.sunder.harness.docker;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.Ports;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.docker.Images.EngineKind;
 import io.sunder.harness.link.EngineSockets;
@@ -17,28 +15,26 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * A link engine in a container. It runs for the entire run, so its port mappings are stable.
  *
- * <p>Its ports are published only on loopback, because anyone who can reach an engine can control it. If the daemon is
- * remote or the harness itself runs in a container, {@code TESTCONTAINERS_HOST_OVERRIDE} names the host to connect to,
- * and the ports are published on all addresses.
- *
  * @param id the container id
  * @param hostAddresses the address at which the harness reaches each container port
  * @param api the API address; the real Toxiproxy has no token
+ * @param sockets reads the sockets of the real Toxiproxy
  */
 record EngineContainer(
-        DockerDaemon daemon, String id, Map<Integer, InetSocketAddress> hostAddresses, EngineAddress api) {
+        DockerDaemon daemon,
+        String id,
+        Map<Integer, InetSocketAddress> hostAddresses,
+        EngineAddress api,
+        EngineSockets sockets) {
     private static final int API_PORT = 8474;
-    private static final String LOOPBACK = "127.0.0.1";
-    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /**
      * A killed container's address disappears, and packets to it are dropped while the neighbor entry is cached.
@@ -46,22 +42,6 @@ record EngineContainer(
      * three seconds.
      */
     private static final Map<String, String> FAST_CONNECT_FAILURE = Map.of("net.ipv4.tcp_syn_retries", "1");
-
-    static final String CLASS_PATH =
-            "/opt/sunder/lib/*:/opt/sunder/lib/classes-0:/opt/sunder/lib/classes-1:/opt/sunder/lib/classes-2";
-
-    /** Keeps the JVM small, because several engines share the machine with the brokers. */
-    private static final List<String> JAVA = List.of(
-            "java",
-            "-Xmx128m",
-            "-XX:+UseSerialGC",
-            "-XX:-UsePerfData",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:SharedArchiveFile=" + ImageBuilder.CLASS_DATA,
-            "-Xshare:auto",
-            "-cp",
-            CLASS_PATH,
-            "io.sunder.harness.toxiproxy.EngineMain");
 
     /**
      * Starts an engine. Use {@link #awaitReady} to wait for its API.
@@ -80,55 +60,32 @@ record EngineContainer(
         HostConfig host = HostConfig.newHostConfig()
                 .withNetworkMode(network.id())
                 .withSysctls(FAST_CONNECT_FAILURE)
-                .withPortBindings(bindings(ports));
+                .withPortBindings(daemon.publishedHost().bindings(ports));
         CreateContainerCmd command = network.containerCommand(images.links(), name, host)
                 .withIpv4Address(address.getHostAddress())
                 .withExposedPorts(ports.stream().map(ExposedPort::tcp).toList());
-        String token = images.engine() == EngineKind.EMBEDDED ? EngineAddress.newToken() : "";
-        switch (images.engine()) {
-            case TOXIPROXY -> command.withCmd("-host=0.0.0.0", "-port=" + API_PORT, "-proxy-metrics");
-            case EMBEDDED -> {
-                command.withEnv(EngineMain.TOKEN + "=" + token);
-                command.withEntrypoint(JAVA);
-                command.withCmd("0.0.0.0", Integer.toString(API_PORT), Long.toString(seed), "anywhere");
-            }
+        boolean embedded = images.engine() == EngineKind.EMBEDDED;
+        String token = embedded ? EngineAddress.newToken() : "";
+        if (embedded) {
+            command.withEnv(EngineMain.TOKEN + "=" + token)
+                    .withEntrypoint(EngineJars.command())
+                    .withCmd("0.0.0.0", Integer.toString(API_PORT), Long.toString(seed), "anywhere");
+        } else {
+            command.withCmd("-host=0.0.0.0", "-port=" + API_PORT, "-proxy-metrics");
         }
         String id = daemon.call("create container " + name + " from image " + images.links(), docker -> command)
                 .getId();
-        daemon.call("start container " + name, docker -> docker.startContainerCmd(id));
-        Map<Integer, InetSocketAddress> hostAddresses = hostAddresses(daemon, id, ports);
-        return new EngineContainer(daemon, id, hostAddresses, new EngineAddress(hostAddresses.get(API_PORT), token));
-    }
-
-    /** Lets the daemon choose the host ports. */
-    private static Ports bindings(Collection<Integer> ports) {
-        Ports bindings = new Ports();
-        String address = host().equals(LOOPBACK) ? LOOPBACK : "0.0.0.0";
-        ports.forEach(port -> bindings.bind(ExposedPort.tcp(port), Ports.Binding.bindIp(address)));
-        return bindings;
-    }
-
-    private static String host() {
-        String override = System.getenv().getOrDefault("TESTCONTAINERS_HOST_OVERRIDE", LOOPBACK);
-        return override.isEmpty() || override.equals("localhost") ? LOOPBACK : override;
-    }
-
-    private static Map<Integer, InetSocketAddress> hostAddresses(
-            DockerDaemon daemon, String container, Collection<Integer> ports) {
-        InspectContainerResponse state = inspect(daemon, container);
-        Map<ExposedPort, Ports.Binding[]> bindings =
-                state.getNetworkSettings().getPorts().getBindings();
-        Map<Integer, InetSocketAddress> hostAddresses = new TreeMap<>();
-        for (int port : ports) {
-            Ports.Binding[] bound = bindings.get(ExposedPort.tcp(port));
-            if (bound == null || bound.length == 0) {
-                throw new ClusterException("Docker gave container " + container
-                        + " no host port for its port " + port + "; is the container still running? ("
-                        + state.getState().getStatus() + ")");
-            }
-            hostAddresses.put(port, new InetSocketAddress(host(), Integer.parseInt(bound[0].getHostPortSpec())));
+        ContainerFiles files = new ContainerFiles(daemon, id);
+        EngineSockets sockets = EngineSockets.UNAVAILABLE;
+        if (embedded) {
+            EngineJars.copyTo(files);
+        } else {
+            sockets = SocketLister.find().map(lister -> lister.copyTo(files)).orElse(sockets);
         }
-        return hostAddresses;
+        daemon.call("start container " + name, docker -> docker.startContainerCmd(id));
+        Map<Integer, InetSocketAddress> hostAddresses = daemon.publishedHost().awaitMapped(daemon, id, ports);
+        EngineAddress api = new EngineAddress(hostAddresses.get(API_PORT), token);
+        return new EngineContainer(daemon, id, hostAddresses, api, sockets);
     }
 
     /** Returns the address at which the harness reaches a container port. */
@@ -141,26 +98,22 @@ record EngineContainer(
         return address;
     }
 
-    /** Returns the inspector of the engine's sockets. It works only for root, with a local daemon. */
-    EngineSockets sockets() {
-        Long pid = inspect(daemon, id).getState().getPidLong();
-        return pid == null || pid <= 0 ? EngineSockets.UNAVAILABLE : EngineSockets.ofNamespace(pid);
-    }
-
-    private static InspectContainerResponse inspect(DockerDaemon daemon, String id) {
-        return daemon.call("inspect container " + id, docker -> docker.inspectContainerCmd(id));
-    }
-
     /** Waits until the API responds. */
     void awaitReady() {
-        if (!Deadline.after(READY_TIMEOUT).await(this::responds, POLL_INTERVAL, "waiting for a link engine")) {
-            String shortId = id.substring(0, 12);
-            String status = inspect(daemon, id).getState().getStatus();
-            throw new ClusterException("the link engine in container " + shortId + " does not respond at " + api
-                    + " (the container is " + status + "); see 'docker logs " + shortId
-                    + "'. If its image is older than this Sunder, rebuild it: sunder setup images."
-                    + " If Docker is not on this machine, set TESTCONTAINERS_HOST_OVERRIDE to its host");
+        boolean settled = Deadline.after(READY_TIMEOUT)
+                .await(() -> responds() || hasExited(), POLL_INTERVAL, "waiting for a link engine");
+        if (hasExited()) {
+            throw new ClusterException("the link engine in container " + id.substring(0, 12)
+                    + " has exited (the embedded engine needs an image with Java 17 or later): " + daemon.outputOf(id));
         }
+        if (!settled) {
+            throw new ClusterException("the link engine in container " + id.substring(0, 12) + " does not respond at "
+                    + api + "; if Docker is not on that host, set " + PublishedHost.OVERRIDE + " to its host");
+        }
+    }
+
+    private boolean hasExited() {
+        return !Boolean.TRUE.equals(daemon.inspect(id).getState().getRunning());
     }
 
     private boolean responds() {

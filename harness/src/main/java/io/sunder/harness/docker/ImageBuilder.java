@@ -8,10 +8,8 @@ import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.JvmTarget;
-import io.sunder.harness.toxiproxy.EngineMain;
 import io.sunder.histories.history.IoReason;
 import java.io.BufferedOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -30,8 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Builds images without a registry. The base is {@code sunder/java}, made from this JVM, or an image that the user
- * names. On top of it come {@code sunder/kafka} (jars from Maven), {@code sunder/target-broker} (jars from the build),
- * {@code sunder/links} (the embedded engine) and optionally {@code sunder/toxiproxy} (the user's binary).
+ * names. On top of it come {@code sunder/kafka} (jars from Maven), {@code sunder/target-broker} (jars from the build)
+ * and optionally {@code sunder/toxiproxy} (the user's binary).
  */
 public final class ImageBuilder {
     /** The class data archive in Sunder's images, which halves JVM startup time. */
@@ -91,7 +89,6 @@ public final class ImageBuilder {
         List<String> names = new ArrayList<>();
         String baseImage = base.orElseGet(() -> java(rebuildRuntime, names));
         targets.forEach(target -> names.add(nodes(target, baseImage)));
-        names.add(links(baseImage));
         toxiproxy.ifPresent(program -> names.add(build(
                 Images.LOCAL_TOXIPROXY,
                 "toxiproxy",
@@ -123,14 +120,6 @@ public final class ImageBuilder {
         return build(target.image().local(), target.family(), baseImage, steps, content);
     }
 
-    private String links(String baseImage) {
-        String classPath = "'" + EngineContainer.CLASS_PATH + "'";
-        String steps =
-                "COPY lib/ /opt/sunder/lib/\nRUN java -XX:DumpLoadedClassList=" + CLASS_LIST + " -cp " + classPath + " "
-                        + EngineMain.class.getName() + " " + EngineMain.WARM_UP + " && " + archiveClasses(classPath);
-        return build(Images.LINKS, "links", baseImage, steps, harnessClassPath());
-    }
-
     /** Returns a command that creates the class data archive. A failure is ignored, because the archive is optional. */
     private static String archiveClasses(String classPath) {
         return "java -Xshare:dump -XX:SharedClassListFile=" + CLASS_LIST + " -XX:SharedArchiveFile=" + CLASS_DATA
@@ -144,7 +133,7 @@ public final class ImageBuilder {
 
     private String java(boolean rebuildRuntime, List<String> names) {
         String name = "sunder/java:" + System.getProperty("java.version").replaceAll("[^A-Za-z0-9_.-]", "-");
-        if (!rebuildRuntime && new ImageFinder(daemon, progress).isPresent(name)) {
+        if (!rebuildRuntime && daemon.hasImage(name)) {
             return name;
         }
         progress.step("building a Java runtime with jlink");
@@ -156,21 +145,6 @@ public final class ImageBuilder {
                 JavaRuntime.build(directory)));
         names.add(name);
         return name;
-    }
-
-    /** Returns the harness's own class path, without test classes. */
-    private static List<ContextEntry> harnessClassPath() {
-        List<ContextEntry> entries = new ArrayList<>();
-        int number = 0;
-        for (String element : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-            Path path = Path.of(element);
-            if (Files.isDirectory(path) && !path.endsWith("test-classes")) {
-                entries.addAll(tree(path, "lib/classes-" + number++));
-            } else if (Files.isRegularFile(path)) {
-                entries.add(ContextEntry.file("lib/" + path.getFileName(), path));
-            }
-        }
-        return entries;
     }
 
     /** Returns an entry for every file under a directory, sorted by path. */

@@ -1,71 +1,80 @@
 package io.sunder.harness.docker;
 
-import com.github.dockerjava.api.command.InspectImageResponse;
-import com.github.dockerjava.api.command.PullImageResultCallback;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.model.ContainerConfig;
 import io.sunder.harness.docker.Images.EngineKind;
+import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.target.TargetFile;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the images for a run. An image that the user names is always used. Otherwise the order of preference is a
- * published image that is present, a locally built image, and pulling the published image.
+ * published image that is present, a locally built image, and pulling the published image. The built-in broker and the
+ * embedded link engine need only Java, and can use Kafka's image.
  */
 public final class ImageFinder {
-    private static final int PULL_TIMEOUT_MINUTES = 10;
+    private static final JvmTarget KAFKA = JvmTarget.parse("kafka");
+    private static final JvmTarget BUILT_IN = JvmTarget.parse("target-broker");
 
     private final DockerDaemon daemon;
-    private final ClusterProgress progress;
+    /** Receives the progress of pulls; empty if nothing may be pulled. */
+    private final Optional<ClusterProgress> pulls;
 
-    public ImageFinder(DockerDaemon daemon, ClusterProgress progress) {
+    private ImageFinder(DockerDaemon daemon, Optional<ClusterProgress> pulls) {
         this.daemon = daemon;
-        this.progress = progress;
+        this.pulls = pulls;
+    }
+
+    /** Returns a finder that pulls missing images. */
+    public static ImageFinder pulling(DockerDaemon daemon, ClusterProgress progress) {
+        return new ImageFinder(daemon, Optional.of(progress));
+    }
+
+    /** Returns a finder that uses only the images that the daemon has. */
+    public static ImageFinder withoutPulling(DockerDaemon daemon) {
+        return new ImageFinder(daemon, Optional.empty());
     }
 
     /**
-     * Returns the images for a target, pulling them if necessary.
+     * Returns the images for a run.
      *
-     * @param additionalTargets targets that nodes may switch to; an image that the user names does not apply to them
-     * @param engine the required link engine; empty for either
+     * @param notes receives the reason if the embedded engine replaces a Toxiproxy that is unavailable or unsuitable
      * @throws ClusterException if an image is unavailable; the message explains how to build or name it
+     * @throws UnsupportedImageException if the images do not support the faults
      */
-    public Images find(
-            Target target, List<Target> additionalTargets, Optional<EngineKind> engine, ImageSettings settings) {
-        String nodes = target.file()
+    public Images find(ImageRequest request, Consumer<String> notes) {
+        Target target = request.target();
+        boolean clocks = request.support().adjustableClocks();
+        Optional<String> own = target.file()
                 .map(this::ensureImagesOf)
-                .or(() -> settings.nodes(target).map(image -> ensurePresent(image, target.family())))
-                .orElseGet(() -> nodes(target.jvm().orElseThrow()));
-        String links = settings.toxiproxy()
-                .map(image -> ensurePresent(image, "toxiproxy"))
-                .orElseGet(() -> links(engine));
-        EngineKind found = kindOf(links);
-        if (engine.isPresent() && engine.get() != found) {
-            throw new ClusterException(wrongEngineMessage(links, engine.get()));
-        }
-        Map<Target, String> others = new LinkedHashMap<>();
-        additionalTargets.forEach(each -> others.put(each, nodes(each.jvm().orElseThrow())));
-        return new Images(nodes, others, links, found);
-    }
+                .or(() -> request.settings().nodes(target).map(image -> ensurePresent(image, target.family())))
+                .map(image -> clocks && target.jvm().isPresent() ? firstWithClock(List.of(image)) : image);
+        boolean copiesJars = own.isEmpty()
+                && target.family().equals(BUILT_IN.family())
+                && !daemon.hasImage(BUILT_IN.image().local());
+        String nodes = own.orElseGet(() ->
+                choose(copiesJars ? javaImages(request.settings()) : imagesOf(target.jvm().orElseThrow()), clocks));
+        List<Path> jars = copiesJars ? BuiltInBroker.jars() : List.of();
 
-    /** Like {@link #find}, but returns empty instead of pulling a missing image. */
-    public Optional<Images> findPresent(JvmTarget target, ImageSettings settings) {
-        Optional<String> nodes =
-                firstPresent(settings.nodes(target).map(List::of).orElseGet(() -> nodeNames(target)));
-        Optional<String> links =
-                firstPresent(settings.toxiproxy().map(List::of).orElseGet(() -> linkNames(Optional.empty())));
-        return nodes.flatMap(n -> links.map(l -> new Images(n, Map.of(), l, kindOf(l))));
+        Map<Target, String> others = new LinkedHashMap<>();
+        for (Target other : request.support().additionalTargets()) {
+            others.put(other, copiesJars ? nodes : choose(imagesOf(other.jvm().orElseThrow()), clocks));
+        }
+        return toxiproxy(request, nodes, notes)
+                .map(image -> new Images(nodes, jars, others, image, EngineKind.TOXIPROXY))
+                .orElseGet(() -> {
+                    String java = target.jvm().isPresent() ? nodes : javaImages(request.settings()).get(0);
+                    return new Images(nodes, jars, others, java, EngineKind.EMBEDDED);
+                });
     }
 
     /** Ensures that the images of all nodes are present, and returns the broker image. */
@@ -80,104 +89,106 @@ public final class ImageFinder {
         return images.get(0);
     }
 
-    private String nodes(JvmTarget target) {
-        return firstPresent(nodeNames(target)).orElseGet(() -> {
-            if (target.image().published().isPresent()) {
-                return pull(target.image().published().get(), target.family());
-            }
-            throw new ClusterException("there is no image " + target.image().local() + " of " + target
-                    + "; build it with: sunder setup images --target " + target
-                    + ", or name one with --image " + target.family() + "=IMAGE");
-        });
+    /** Returns the present images of a target in order of preference. If there is none, pulls the published one. */
+    private List<String> imagesOf(JvmTarget target) {
+        List<String> present = presentImagesOf(target);
+        if (!present.isEmpty()) {
+            return present;
+        }
+        String published = target.image()
+                .published()
+                .orElseThrow(() -> new ClusterException("there is no image " + target.image().local() + " of " + target
+                        + "; build it with: sunder setup images --target " + target
+                        + ", or name one with --image " + target.family() + "=IMAGE"));
+        return List.of(ensurePresent(published, target.family()));
     }
 
-    private String links(Optional<EngineKind> engine) {
-        return firstPresent(linkNames(engine)).orElseGet(() -> {
-            if (engine.equals(Optional.of(EngineKind.EMBEDDED))) {
-                throw new ClusterException("there is no image " + Images.LINKS
-                        + " of the embedded engine, which this run needs; build it with: sunder setup images");
-            }
-            return pull(Images.TOXIPROXY, "toxiproxy");
-        });
-    }
-
-    private static String wrongEngineMessage(String image, EngineKind required) {
-        return switch (required) {
-            case EMBEDDED ->
-                "the image " + image + " contains Toxiproxy, but this run needs the embedded engine, because"
-                        + " it was requested or a fault acts on Kafka frames; name no image for toxiproxy, or "
-                        + Images.LINKS;
-            case TOXIPROXY ->
-                "the image " + image + " contains the embedded engine, but Toxiproxy was requested; omit"
-                        + " --toxiproxy container, or name a Toxiproxy image";
-        };
-    }
-
-    private static List<String> nodeNames(JvmTarget target) {
-        return Stream.concat(
-                        target.image().published().stream(),
-                        Stream.of(target.image().local()))
+    private List<String> presentImagesOf(JvmTarget target) {
+        return Stream.concat(target.image().published().stream(), Stream.of(target.image().local()))
+                .filter(daemon::hasImage)
                 .toList();
     }
 
-    private static List<String> linkNames(Optional<EngineKind> engine) {
-        List<String> real = List.of(Images.TOXIPROXY, Images.LOCAL_TOXIPROXY);
-        return engine.map(kind -> kind == EngineKind.EMBEDDED ? List.of(Images.LINKS) : real)
-                .orElseGet(() -> List.of(Images.TOXIPROXY, Images.LOCAL_TOXIPROXY, Images.LINKS));
+    /** Returns at least one present image that has Java, in order of preference. */
+    private List<String> javaImages(ImageSettings settings) {
+        if (settings.kafka().isPresent()) {
+            return List.of(ensurePresent(settings.kafka().get(), KAFKA.family()));
+        }
+        List<String> builtIn = presentImagesOf(BUILT_IN);
+        return builtIn.isEmpty() ? imagesOf(KAFKA) : builtIn;
     }
 
-    private String ensurePresent(String image, String family) {
-        return isPresent(image) ? image : pull(image, family);
+    private String choose(List<String> images, boolean clocks) {
+        return clocks ? firstWithClock(images) : images.get(0);
     }
 
-    private Optional<String> firstPresent(List<String> names) {
-        return names.stream().filter(this::isPresent).findFirst();
-    }
-
-    /** Returns whether the daemon has the image. */
-    public boolean isPresent(String image) {
-        return inspect(image).isPresent();
-    }
-
-    private Optional<InspectImageResponse> inspect(String image) {
-        return daemon.callIfExists("look for image " + image, docker -> docker.inspectImageCmd(image));
-    }
-
-    private EngineKind kindOf(String image) {
-        Map<String, String> labels = inspect(image)
-                .map(InspectImageResponse::getConfig)
-                .map(ContainerConfig::getLabels)
-                .orElse(Map.of());
-        return "links".equals(labels.get(Images.PURPOSE)) ? EngineKind.EMBEDDED : EngineKind.TOXIPROXY;
-    }
-
-    private String pull(String image, String family) {
-        progress.step("pulling " + image);
-        try {
-            boolean done = daemon.client()
-                    .pullImageCmd(image)
-                    .exec(new PullImageResultCallback())
-                    .awaitCompletion(PULL_TIMEOUT_MINUTES, TimeUnit.MINUTES);
-            if (done && isPresent(image)) {
+    private String firstWithClock(List<String> images) {
+        List<String> problems = new ArrayList<>();
+        for (String image : images) {
+            Optional<String> problem = ContainerClock.problemOf(daemon, image);
+            if (problem.isEmpty()) {
                 return image;
             }
-            throw unavailable(image, family, "the pull did not produce an image", null);
-        } catch (DockerException e) {
-            throw unavailable(image, family, String.valueOf(e.getMessage()).strip(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw unavailable(image, family, "interrupted", e);
+            problems.add(image + " (" + problem.get() + ")");
         }
+        throw new UnsupportedImageException("the fault clock-skew needs this machine's libfaketime, which has no effect in "
+                + String.join(" or ", problems) + "; images with musl, such as apache/kafka, cannot load it: use"
+                + " --runtime process, or build images with 'sunder setup images'");
     }
 
-    private static ClusterException unavailable(String image, String family, String reason, @Nullable Exception cause) {
-        return new ClusterException(
-                "the image " + image + " is not present and cannot be pulled: " + reason
-                        + (family.isEmpty()
-                                ? "\n        name another in the target file"
-                                : "\n        build images without a registry: sunder setup images"
-                                        + "\n        or name a local image:           --image " + family + "=IMAGE")
-                        + "\n        or run without containers:       --runtime process",
-                cause == null ? new IllegalStateException(reason) : cause);
+    /** Returns the image of the real Toxiproxy, or empty to use the embedded engine. */
+    private Optional<String> toxiproxy(ImageRequest request, String nodes, Consumer<String> notes) {
+        if (request.engine().equals(Optional.of(EngineKind.EMBEDDED))) {
+            return Optional.empty();
+        }
+        boolean required = request.engine().isPresent();
+        Optional<String> image = request.settings()
+                .toxiproxy()
+                .or(() -> Stream.of(Images.TOXIPROXY, Images.LOCAL_TOXIPROXY)
+                        .filter(daemon::hasImage)
+                        .findFirst())
+                .or(() -> required ? Optional.of(Images.TOXIPROXY) : Optional.empty())
+                .map(name -> ensurePresent(name, "toxiproxy"))
+                .or(() -> pullToxiproxy(request.target(), nodes, notes));
+        Optional<String> problem =
+                image.filter(any -> request.liveCounters()).flatMap(name -> SocketLister.problemOf(daemon, name));
+        if (problem.isEmpty()) {
+            return image;
+        }
+        String reason = "on Toxiproxy, the witness of a stall, delay, throttle or slice needs ss, but " + problem.get();
+        if (required) {
+            throw new UnsupportedImageException(reason + "; run it without --toxiproxy container");
+        }
+        notes.accept("the links use the embedded engine: " + reason);
+        return Optional.empty();
+    }
+
+    /** Pulls Toxiproxy if that is possible. A user who has built the nodes' image probably has no registry. */
+    private Optional<String> pullToxiproxy(Target target, String nodes, Consumer<String> notes) {
+        if (pulls.isEmpty() || target.jvm().filter(jvm -> jvm.image().local().equals(nodes)).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<String> failure = ImagePull.attempt(daemon, Images.TOXIPROXY, pulls.get());
+        failure.ifPresent(reason ->
+                notes.accept("the links use the embedded engine: " + Images.TOXIPROXY + " cannot be pulled: " + reason));
+        return failure.isEmpty() ? Optional.of(Images.TOXIPROXY) : Optional.empty();
+    }
+
+    /** Takes the key under which the user can name another image; empty for an image of a target file. */
+    private String ensurePresent(String image, String key) {
+        if (daemon.hasImage(image)) {
+            return image;
+        }
+        ClusterProgress progress = pulls.orElseThrow(() -> new ClusterException("the image " + image + " is not present"));
+        Optional<String> failure = ImagePull.attempt(daemon, image, progress);
+        if (failure.isPresent()) {
+            throw new ClusterException("the image " + image + " is not present and cannot be pulled: " + failure.get()
+                    + (key.isEmpty()
+                            ? "\n        name another in the target file"
+                            : "\n        build images without a registry: sunder setup images"
+                                    + "\n        or name a local image:           --image " + key + "=IMAGE")
+                    + "\n        or run without containers:       --runtime process");
+        }
+        return image;
     }
 }

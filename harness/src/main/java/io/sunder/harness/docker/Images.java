@@ -1,33 +1,32 @@
 package io.sunder.harness.docker;
 
 import io.sunder.harness.target.Target;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /**
  * The images of a run. All are present on the daemon.
  *
  * @param nodes the node image
+ * @param nodeJars the jars to copy into the nodes' containers; empty if the image has them
  * @param additional the images of targets that nodes may switch to
  * @param links the link engine image
- * @param engine the engine that {@code links} contains
+ * @param engine the engine that runs in {@code links}
  */
-public record Images(String nodes, Map<Target, String> additional, String links, EngineKind engine) {
+public record Images(
+        String nodes, List<Path> nodeJars, Map<Target, String> additional, String links, EngineKind engine) {
     /** The official Toxiproxy image. */
     public static final String TOXIPROXY = "ghcr.io/shopify/toxiproxy:2.12.0";
 
     /** A Toxiproxy image built locally from the user's binary. */
     public static final String LOCAL_TOXIPROXY = "sunder/toxiproxy:local";
 
-    /** The locally built image of the embedded engine. */
-    public static final String LINKS = "sunder/links:local";
-
-    /**
-     * The label that states an image's purpose: {@code java}, {@code kafka}, {@code target-broker}, {@code toxiproxy}
-     * or {@code links}.
-     */
+    /** The label that states an image's purpose: {@code java}, {@code kafka}, {@code target-broker} or {@code toxiproxy}. */
     static final String PURPOSE = "io.sunder.image";
 
     public Images {
+        nodeJars = List.copyOf(nodeJars);
         additional = Map.copyOf(additional);
     }
 
@@ -36,11 +35,17 @@ public record Images(String nodes, Map<Target, String> additional, String links,
         return additional.getOrDefault(program, nodes);
     }
 
-    /** The link engine that an image contains. */
+    /** Returns a description such as {@code nodes apache/kafka:4.4.0, links embedded engine in apache/kafka:4.4.0}. */
+    public String describe() {
+        return "nodes " + (nodeJars.isEmpty() ? "" : "built-in broker in ") + nodes + ", links "
+                + (engine == EngineKind.EMBEDDED ? "embedded engine in " : "") + links;
+    }
+
+    /** The implementation of the link engine. */
     public enum EngineKind {
         /** The real Toxiproxy, or a program with the same command line. */
         TOXIPROXY,
-        /** Sunder's engine, in an image built by {@code sunder setup images}. */
+        /** Sunder's engine, whose jars are copied into containers of an image that has Java. */
         EMBEDDED
     }
 }

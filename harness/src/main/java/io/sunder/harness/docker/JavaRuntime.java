@@ -111,7 +111,7 @@ final class JavaRuntime {
     }
 
     /** Returns the paths of the shared libraries that the programs need. Requires {@code ldd}. */
-    private static Set<Path> librariesOf(Collection<Path> programs) {
+    static Set<Path> librariesOf(Collection<Path> programs) {
         Set<Path> found = new TreeSet<>();
         for (Path program : programs) {
             found.addAll(parseLdd(ldd(program)));

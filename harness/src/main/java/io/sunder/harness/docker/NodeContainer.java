@@ -33,7 +33,6 @@ import org.slf4j.LoggerFactory;
 /** A node that runs in a container. It keeps its data and address when it is restarted or its container is replaced. */
 final class NodeContainer extends ClusterNode {
     private static final Logger LOG = LoggerFactory.getLogger(NodeContainer.class);
-    private static final int FREEZE_ATTEMPTS = 4;
     private static final int SHORT_ID = 12;
 
     private final DockerDaemon daemon;
@@ -41,6 +40,8 @@ final class NodeContainer extends ClusterNode {
     private final Optional<ContainerDisk> disk;
     private volatile String id;
     private volatile ContainerLog log;
+    /** Whether the processes were suspended by a signal, which the daemon does not report as a pause. */
+    private volatile boolean suspended;
 
     NodeContainer(
             DockerDaemon daemon,
@@ -68,7 +69,10 @@ final class NodeContainer extends ClusterNode {
         if (Boolean.TRUE.equals(state.getPaused())) {
             return NodeState.PAUSED;
         }
-        return Boolean.TRUE.equals(state.getRunning()) ? NodeState.RUNNING : NodeState.STOPPED;
+        if (!Boolean.TRUE.equals(state.getRunning())) {
+            return NodeState.STOPPED;
+        }
+        return suspended ? NodeState.PAUSED : NodeState.RUNNING;
     }
 
     /** Sends a request, and ignores the errors that the daemon returns if the container has just changed state. */
@@ -89,6 +93,7 @@ final class NodeContainer extends ClusterNode {
 
     @Override
     protected void launch() {
+        suspended = false;
         request("start", daemon.client().startContainerCmd(id));
         log.follow();
     }
@@ -108,35 +113,32 @@ final class NodeContainer extends ClusterNode {
         request("stop", daemon.client().stopContainerCmd(id).withTimeout(timeoutSeconds));
     }
 
+    /**
+     * Freezes the container's cgroup, or else suspends its processes with a signal. With cgroup v1, a rootless engine has
+     * no freezer, and on a busy machine the runtime gives up on a JVM that keeps creating threads.
+     */
     @Override
     protected void freeze() {
-        retryPause(() -> request("pause", daemon.client().pauseContainerCmd(id)));
-    }
-
-    /**
-     * Retries a pause request. The kernel freezes threads one at a time. On a busy machine with cgroup v1, the runtime
-     * gives up on a JVM that keeps creating threads ("unable to freeze") and thaws the container; a retry may succeed.
-     *
-     * @throws ClusterException if the daemon fails for another reason, or on every attempt
-     */
-    static void retryPause(Runnable request) {
-        for (int attempt = 1; attempt < FREEZE_ATTEMPTS; attempt++) {
-            try {
-                request.run();
-                return;
-            } catch (ClusterException e) {
-                if (!(e.getCause() instanceof InternalServerErrorException)) {
-                    throw e;
-                }
-                LOG.warn("attempt {} of {} failed", attempt, FREEZE_ATTEMPTS, e);
+        try {
+            request("pause", daemon.client().pauseContainerCmd(id));
+        } catch (ClusterException e) {
+            if (!(e.getCause() instanceof InternalServerErrorException)) {
+                throw e;
             }
+            LOG.info("{} is suspended with SIGSTOP, since {}", node(), e.getMessage());
+            new ContainerSignals(daemon, id).suspend();
+            suspended = true;
         }
-        request.run();
     }
 
     @Override
     protected void thaw() {
-        request("resume", daemon.client().unpauseContainerCmd(id));
+        if (suspended) {
+            new ContainerSignals(daemon, id).resume();
+            suspended = false;
+        } else {
+            request("resume", daemon.client().unpauseContainerCmd(id));
+        }
     }
 
     @Override

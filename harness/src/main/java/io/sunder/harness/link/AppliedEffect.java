@@ -1,8 +1,9 @@
 package io.sunder.harness.link;
 
-import io.sunder.harness.link.EngineSockets.SocketTable;
+import io.sunder.harness.link.SocketTable.Traffic;
 import io.sunder.harness.toxiproxy.EngineMetrics;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,9 +23,8 @@ public final class AppliedEffect implements AutoCloseable {
     private final Set<String> toxics = new LinkedHashSet<>();
     private EngineMetrics before = EngineMetrics.NONE;
     private EngineMetrics afterApply = EngineMetrics.NONE;
-    private Optional<SocketTable> socketsBefore = Optional.empty();
-    private long heldInSockets;
-    private boolean measuresSockets;
+    private Optional<SocketMeter> meter = Optional.empty();
+    private Traffic socketTraffic = Traffic.NONE;
     private boolean disabling;
     private boolean healed;
     private Optional<String> witnessAtHeal = Optional.empty();
@@ -40,10 +40,7 @@ public final class AppliedEffect implements AutoCloseable {
     void apply() throws IOException {
         synchronized (link) {
             before = link.metrics();
-            if (effect.holdsAll() && !before.countsLive(link.name())) {
-                measuresSockets = true;
-                socketsBefore = link.sockets().read();
-            }
+            link.activate(this);
             String prefix = effect.kind() + "-" + link.nextEffect() + "-";
             for (String stream : direction.streams()) {
                 // Record the name first: the engine may add the toxic even if its response is lost.
@@ -56,6 +53,9 @@ public final class AppliedEffect implements AutoCloseable {
             }
             afterApply = link.metrics();
             requireReadable();
+            if (!afterApply.countsLive(link.name()) && (effect.needsLiveCounters() || effect.forwardsNothing())) {
+                meter = Optional.of(new SocketMeter(link.sockets(), link.endpoint(), direction));
+            }
         }
     }
 
@@ -85,6 +85,7 @@ public final class AppliedEffect implements AutoCloseable {
             }
             LinkException failure = new LinkException("cannot heal " + this);
             try {
+                measureSockets();
                 witnessAtHeal = witnessIn(link.metrics());
             } catch (IOException e) {
                 failure.addSuppressed(e);
@@ -102,11 +103,12 @@ public final class AppliedEffect implements AutoCloseable {
 
     private void undo() throws IOException {
         link.remove(toxics);
+        link.deactivate(this);
         if (disabling) {
             link.enable();
             disabling = false;
         }
-        for (int i = 0; i < MAX_POLLS_AFTER_HEAL && witnessAtHeal.isEmpty() && !measuresSockets; i++) {
+        for (int i = 0; i < MAX_POLLS_AFTER_HEAL && witnessAtHeal.isEmpty() && effect.closesConnections(); i++) {
             EngineMetrics after = link.metrics();
             if (after.isEmpty() || after.countsLive(link.name())) {
                 break;
@@ -122,39 +124,44 @@ public final class AppliedEffect implements AutoCloseable {
     public Optional<String> witness() {
         synchronized (link) {
             try {
-                return healed ? witnessAtHeal : witnessIn(link.metrics());
+                if (healed) {
+                    return witnessAtHeal;
+                }
+                measureSockets();
+                return witnessIn(link.metrics());
             } catch (IOException e) {
                 throw new LinkException("cannot read the counters of " + this, e);
             }
         }
     }
 
-    private Optional<String> witnessIn(EngineMetrics now) throws IOException {
+    private Optional<String> witnessIn(EngineMetrics now) {
         return effect.witness(impact(now), direction);
     }
 
     /**
-     * Returns the bytes held on a stalled link according to the operating system, for engines that count bytes only
-     * when a connection closes. Returns 0 once the toxics are gone, because unsent bytes may then simply be in transit.
+     * Reads the operating system's counters until they show traffic, for engines that count bytes only when a connection
+     * closes. They are ignored if the toxics were removed by hand, or if an earlier effect keeps bytes from reaching them.
      */
-    private long heldBytes() throws IOException {
-        if (!measuresSockets || !link.hasAll(toxics)) {
-            return 0;
+    private void measureSockets() throws IOException {
+        if (socketTraffic.equals(Traffic.NONE) && meter.isPresent() && !link.isBlockedBefore(this)) {
+            Traffic traffic = meter.get().poll();
+            boolean leaked = effect.forwardsNothing() && traffic.passed() > 0;
+            if (!traffic.equals(Traffic.NONE) && !leaked && link.hasAll(toxics)) {
+                socketTraffic = traffic;
+            }
         }
-        // Keep the first nonzero result, because reading the sockets is expensive.
-        if (heldInSockets == 0 && socketsBefore.isPresent()) {
-            heldInSockets = link.sockets()
-                    .read()
-                    .map(now -> now.heldSince(socketsBefore.get(), link.endpoint(), direction))
-                    .orElse(0L);
-        }
-        return heldInSockets;
     }
 
-    private Impact impact(EngineMetrics now) throws IOException {
+    /** Returns whether no byte passes this effect in some direction of another effect. */
+    boolean blocks(AppliedEffect other) {
+        return effect.forwardsNothing() && !Collections.disjoint(direction.streams(), other.direction.streams());
+    }
+
+    private Impact impact(EngineMetrics now) {
         return new Impact(
-                toxicCounter(now, "entered_bytes_total") + heldBytes(),
-                toxicCounter(now, "held_bytes"),
+                toxicCounter(now, "entered_bytes_total") + socketTraffic.passed() + socketTraffic.held(),
+                toxicCounter(now, "held_bytes") + socketTraffic.held(),
                 toxicCounter(now, "affected_connections_total"),
                 disabling ? link.connectionsCut(now) : 0,
                 linkCounter(now::sent) - linkCounter(afterApply::sent),
@@ -169,8 +176,10 @@ public final class AppliedEffect implements AutoCloseable {
         if (now.countsLive(link.name())) {
             return Impact.ClosedConnections.NONE;
         }
-        long received = linkCounter(now::received) - linkCounter(before::received);
-        long sent = linkCounter(now::sent) - linkCounter(before::sent);
+        // An effect may close connections while it is still being applied.
+        EngineMetrics start = effect.closesConnections() ? before : afterApply;
+        long received = linkCounter(now::received) - linkCounter(start::received);
+        long sent = linkCounter(now::sent) - linkCounter(start::sent);
         return new Impact.ClosedConnections(received, Math.max(0, received - sent));
     }
 

@@ -19,6 +19,16 @@ public record Blackhole() implements LinkEffect {
     }
 
     @Override
+    public boolean forwardsNothing() {
+        return true;
+    }
+
+    @Override
+    public boolean closesConnections() {
+        return true;
+    }
+
+    @Override
     public Optional<String> witness(Impact impact, Direction direction) {
         long bytes = Math.max(impact.enteredBytes(), impact.closed().lostBytes());
         return Impact.ifAny(bytes, bytes + " bytes dropped");

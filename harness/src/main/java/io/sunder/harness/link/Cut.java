@@ -25,6 +25,11 @@ public record Cut() implements LinkEffect {
     }
 
     @Override
+    public boolean closesConnections() {
+        return true;
+    }
+
+    @Override
     public Optional<String> witness(Impact impact, Direction direction) {
         return direction == Direction.BOTH ? fullCut(impact) : oneWayCut(impact, direction);
     }

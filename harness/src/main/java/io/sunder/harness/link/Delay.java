@@ -37,6 +37,11 @@ public record Delay(Duration latency, Duration jitter) implements LinkEffect {
     }
 
     @Override
+    public boolean needsLiveCounters() {
+        return true;
+    }
+
+    @Override
     public Optional<String> witness(Impact impact, Direction direction) {
         String spread = jitter.isZero() ? "" : " +/- " + jitter.toMillis();
         return Impact.ifAny(

@@ -26,6 +26,11 @@ public record Limit(long bytes) implements LinkEffect {
     }
 
     @Override
+    public boolean closesConnections() {
+        return true;
+    }
+
+    @Override
     public Optional<String> witness(Impact impact, Direction direction) {
         long closed = impact.affectedConnections();
         return closed > 0

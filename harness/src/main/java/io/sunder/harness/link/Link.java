@@ -3,6 +3,8 @@ package io.sunder.harness.link;
 import eu.rekawek.toxiproxy.Proxy;
 import io.sunder.harness.toxiproxy.EngineMetrics;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 
 /** One link of the mesh and its proxy. Callers must hold this object's lock to change it. */
@@ -10,6 +12,9 @@ final class Link {
     private final LinkEndpoint endpoint;
     private final Proxy proxy;
     private final EngineApi engine;
+    /** The active effects, in the order in which bytes pass through them. */
+    private final List<AppliedEffect> active = new ArrayList<>();
+
     private EngineMetrics beforeCut = EngineMetrics.NONE;
     private int cuts;
     private int effects;
@@ -48,6 +53,19 @@ final class Link {
             }
         }
         return true;
+    }
+
+    void activate(AppliedEffect effect) {
+        active.add(effect);
+    }
+
+    void deactivate(AppliedEffect effect) {
+        active.remove(effect);
+    }
+
+    /** Returns whether an earlier effect keeps bytes from reaching the given one. */
+    boolean isBlockedBefore(AppliedEffect effect) {
+        return active.stream().takeWhile(other -> !other.equals(effect)).anyMatch(earlier -> earlier.blocks(effect));
     }
 
     /** Returns a number that is unique among the effects on this link. */

@@ -26,8 +26,18 @@ public sealed interface LinkEffect
         return false;
     }
 
-    /** Returns whether the effect holds all bytes and loses none, so that it accounts for all unforwarded bytes. */
-    default boolean holdsAll() {
+    /** Returns whether the effect holds or drops all bytes, while connections stay open. */
+    default boolean forwardsNothing() {
+        return false;
+    }
+
+    /** Returns whether the effect closes the connections that it affects, at the latest when it is healed. */
+    default boolean closesConnections() {
+        return false;
+    }
+
+    /** Returns whether the witness needs the byte counters of open connections, which Toxiproxy does not have. */
+    default boolean needsLiveCounters() {
         return false;
     }
 

@@ -57,8 +57,8 @@ public final class LinkMesh implements AutoCloseable {
      * Creates a mesh on existing engines, one per {@code from}.
      *
      * @param apis the API address of each engine, keyed by the {@code from} of its links
-     * @param sockets the socket inspector of each engine. Without one, a stall has no witness on an engine that counts
-     *     bytes only when connections close
+     * @param sockets the socket inspector of each engine. Without one, an effect that {@linkplain
+     *     LinkEffect#needsLiveCounters needs live counters} has no witness on Toxiproxy
      */
     public static LinkMesh connect(Map<String, EngineAddress> apis, Map<String, EngineSockets> sockets) {
         return connect(Engines.each(apis, sockets));

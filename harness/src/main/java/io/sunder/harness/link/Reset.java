@@ -27,6 +27,11 @@ public record Reset(Duration after) implements LinkEffect {
     }
 
     @Override
+    public boolean closesConnections() {
+        return true;
+    }
+
+    @Override
     public Optional<String> witness(Impact impact, Direction direction) {
         long reset = impact.affectedConnections();
         return reset > 0

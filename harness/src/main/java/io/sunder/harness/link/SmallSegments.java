@@ -47,6 +47,11 @@ public record SmallSegments(int averageBytes, int variationBytes, Duration pause
     }
 
     @Override
+    public boolean needsLiveCounters() {
+        return true;
+    }
+
+    @Override
     public Optional<String> witness(Impact impact, Direction direction) {
         long passed = impact.enteredBytes() - impact.heldBytes();
         return Impact.ifAny(passed, passed + " bytes sliced into segments of about " + averageBytes + " bytes");

@@ -23,7 +23,12 @@ public record Stall() implements LinkEffect {
     }
 
     @Override
-    public boolean holdsAll() {
+    public boolean forwardsNothing() {
+        return true;
+    }
+
+    @Override
+    public boolean needsLiveCounters() {
         return true;
     }
 

@@ -26,6 +26,11 @@ public record Throttle(long kilobytesPerSecond) implements LinkEffect {
     }
 
     @Override
+    public boolean needsLiveCounters() {
+        return true;
+    }
+
+    @Override
     public Optional<String> witness(Impact impact, Direction direction) {
         long passed = impact.enteredBytes() - impact.heldBytes();
         String rate = kilobytesPerSecond + " KB/s";

@@ -47,7 +47,7 @@ public sealed interface LinkEngine {
                 .orElseThrow(() -> new RunException("the run's schedule names an unknown engine '" + text + "'"));
     }
 
-    /** Uses the embedded engine for local processes, and in containers the engine whose image is present. */
+    /** Uses the embedded engine for local processes, and in containers Toxiproxy if it supports the faults. */
     record Auto() implements LinkEngine {
         @Override
         public String text() {

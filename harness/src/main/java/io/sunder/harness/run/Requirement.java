@@ -2,8 +2,8 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.docker.DockerDaemon;
 import io.sunder.harness.docker.ImageFinder;
+import io.sunder.harness.docker.ImageRequest;
 import io.sunder.harness.docker.ImageSettings;
-import io.sunder.harness.docker.Images;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.JvmTarget;
 import io.sunder.histories.history.IoReason;
@@ -153,15 +153,13 @@ public record Requirement(Grade grade, String subject, String description) {
 
     private static Requirement images(DockerDaemon daemon, String name, String target) {
         try {
-            Optional<Images> images = new ImageFinder(daemon, line -> {})
-                    .findPresent(JvmTarget.parse(target), ImageSettings.of(System.getenv()));
-            return images.map(found -> ok(name, "nodes " + found.nodes() + ", links " + found.links()))
-                    .orElseGet(() -> optional(
-                            name,
-                            "some are missing; --runtime docker pulls what it can, and 'sunder setup images' builds them"
-                                    + " without a registry"));
+            ImageRequest request = ImageRequest.of(JvmTarget.parse(target), ImageSettings.of(System.getenv()));
+            return ok(name, ImageFinder.withoutPulling(daemon).find(request, note -> {}).describe());
         } catch (ClusterException e) {
-            return optional(name, reason(e));
+            return optional(
+                    name,
+                    reason(e) + "; --runtime docker pulls what is missing, and 'sunder setup images' builds images"
+                            + " without a registry");
         }
     }
 

@@ -4,7 +4,6 @@ import io.sunder.harness.toxiproxy.ToxiproxyServer.BindScope;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
@@ -15,26 +14,21 @@ public final class EngineMain {
     /** The environment variable that holds the token. */
     public static final String TOKEN = "SUNDER_LINKS_TOKEN";
 
-    /** As the only argument, creates one proxy and exits, to record the classes that an engine loads. */
-    public static final String WARM_UP = "--warm-up";
-
     private static final int USAGE = 254;
     private static final int FAILED = 255;
 
     private EngineMain() {}
 
     /** Serves until the process is terminated. Exits with 254 for invalid arguments, and 255 for other errors. */
-    public static void main(String[] arguments) throws InterruptedException, IOException {
-        if (List.of(arguments).equals(List.of(WARM_UP))) {
-            warmUp();
-            return;
-        }
+    public static void main(String[] arguments) throws InterruptedException {
         String token = System.getenv().getOrDefault(TOKEN, "");
         if (arguments.length != 4 || token.isEmpty()) {
             System.err.println(
                     "expected arguments: HOST PORT SEED loopback|anywhere, and a token in the environment as " + TOKEN);
             System.exit(USAGE);
         }
+        // Loading Kafka's protocol classes takes a second, which would otherwise delay the first fault on frames.
+        var unused = ApiNames.find("Fetch");
         try {
             ToxiproxyServer server = ToxiproxyServer.start(
                     new InetSocketAddress(InetAddress.getByName(arguments[0]), Integer.parseInt(arguments[1])),
@@ -50,14 +44,6 @@ public final class EngineMain {
         } catch (IOException e) {
             System.err.println(e.getMessage());
             System.exit(FAILED);
-        }
-    }
-
-    private static void warmUp() throws IOException {
-        String token = EngineAddress.newToken();
-        try (ToxiproxyServer server = ToxiproxyServer.start(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, BindScope.LOOPBACK, token)) {
-            server.address().client().createProxy("link", "127.0.0.1:0", "127.0.0.1:1");
         }
     }
 

@@ -144,7 +144,7 @@ class DockerRunsIT {
         try (SunderProcess sunder = SunderProcess.start(
                 folder, "run", "alter-partition-held", "--runtime", "docker", "--toxiproxy", "container")) {
             Ended ended = sunder.await(Duration.ofMinutes(1));
-            assertEquals(ExitCode.HARNESS, ended.exitCode(), ended.output());
+            assertEquals(ExitCode.USAGE, ended.exitCode(), ended.output());
             assertTrue(ended.output().contains("only the embedded link engine supports"), ended.output());
             assertEquals(Set.of(), containersOf(sunder));
         }

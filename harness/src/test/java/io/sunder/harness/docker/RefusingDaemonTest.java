@@ -4,23 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.sunder.harness.docker.FakeDaemon.Reply;
 import io.sunder.harness.target.ClusterException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.testcontainers.shaded.com.github.dockerjava.core.DefaultDockerClientConfig;
-import org.testcontainers.shaded.com.github.dockerjava.core.DockerClientImpl;
 
 /** Tests the messages for daemon errors, with a fake server that responds as the Docker API documents. */
 class RefusingDaemonTest {
@@ -30,58 +19,23 @@ class RefusingDaemonTest {
     @TempDir
     private Path dockerRoot;
 
-    private HttpServer server;
-    private DockerClient client;
-
-    @BeforeEach
-    void open() throws IOException {
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.start();
-        URI host = URI.create("tcp://127.0.0.1:" + server.getAddress().getPort());
-        client = DockerClientImpl.getInstance(
-                DefaultDockerClientConfig.createDefaultConfigBuilder()
-                        .withDockerHost(host.toString())
-                        .withDockerTlsVerify(false)
-                        .build(),
-                new ZerodepDockerHttpClient.Builder().dockerHost(host).build());
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        client.close();
-        server.stop(0);
-    }
-
-    /** Makes the daemon reject requests with this response, and report its root directory. */
-    private void refuses(int status, String body) {
-        server.createContext("/", exchange -> {
-            boolean info = exchange.getRequestURI().getPath().endsWith("/info");
-            respond(exchange, info ? 200 : status, info ? "{\"DockerRootDir\":\"" + dockerRoot + "\"}" : body);
-        });
-    }
-
-    private static void respond(HttpExchange exchange, int status, String body) throws IOException {
-        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        exchange.getRequestBody().readAllBytes();
-        exchange.getResponseHeaders().set("Content-Type", "application/json");
-        exchange.sendResponseHeaders(status, bytes.length);
-        exchange.getResponseBody().write(bytes);
-        exchange.close();
-    }
-
-    private String message(long scarceBytes) {
-        DockerDaemon daemon = new DockerDaemon(client, "Docker 29 (API 1.52)", scarceBytes);
-        var refused = assertThrows(
-                ClusterException.class,
-                () -> daemon.call(
-                        "create the container of broker-1", docker -> docker.createContainerCmd("sunder/kafka:4.4.0")));
-        return String.valueOf(refused.getMessage());
+    /** Returns the error for a request that the daemon rejects. The daemon also reports its root directory. */
+    private String message(Reply refusal, long scarceBytes) throws IOException {
+        Reply info = new Reply(200, "{\"DockerRootDir\":\"" + dockerRoot + "\"}");
+        try (FakeDaemon fake = new FakeDaemon(request -> request.endsWith("/info") ? info : refusal)) {
+            DockerDaemon daemon = fake.daemon(scarceBytes);
+            var refused = assertThrows(
+                    ClusterException.class,
+                    () -> daemon.call(
+                            "create the container of broker-1",
+                            docker -> docker.createContainerCmd("sunder/kafka:4.4.0")));
+            return String.valueOf(refused.getMessage());
+        }
     }
 
     @Test
-    void aFullDiskIsReportedWithTheDaemonsMessageAndAHint() {
-        refuses(500, FULL);
-        String message = message(Long.MAX_VALUE);
+    void aFullDiskIsReportedWithTheDaemonsMessageAndAHint() throws IOException {
+        String message = message(new Reply(500, FULL), Long.MAX_VALUE);
         assertTrue(message.startsWith("Docker cannot create the container of broker-1: "), message);
         assertTrue(message.contains("no space left on device"), message);
         assertTrue(message.contains("; its directory " + dockerRoot + " has only "), message);
@@ -89,9 +43,8 @@ class RefusingDaemonTest {
     }
 
     @Test
-    void aRefusalForAnotherReasonBlamesNoDisk() {
-        refuses(403, FORBIDDEN);
-        String message = message(0);
+    void aRefusalForAnotherReasonBlamesNoDisk() throws IOException {
+        String message = message(new Reply(403, FORBIDDEN), 0);
         assertTrue(message.contains("authorization denied by plugin: not your containers"), message);
         assertFalse(message.contains("MiB left"), message);
     }

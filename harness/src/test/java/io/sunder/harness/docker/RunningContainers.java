@@ -23,12 +23,9 @@ public record RunningContainers(DockerDaemon daemon, DockerCluster cluster, Link
     public static RunningContainers prepare(ClusterSpec wanted, Path runDirectory) {
         DockerDaemon daemon = DockerDaemon.connect();
         ClusterSpec spec = wanted.withReadyTimeout(Duration.ofMinutes(3));
-        Images images = new ImageFinder(daemon, System.out::println)
-                .find(
-                        spec.target(),
-                        spec.faultSupport().additionalTargets(),
-                        Optional.empty(),
-                        ImageSettings.of(System.getenv()));
+        ImageRequest request = new ImageRequest(
+                spec.target(), spec.faultSupport(), Optional.empty(), true, ImageSettings.of(System.getenv()));
+        Images images = ImageFinder.pulling(daemon, System.out::println).find(request, System.out::println);
         DockerCluster cluster = DockerCluster.create(daemon, spec, images, runDirectory, 7, System.out::println);
         LinkMesh mesh = LinkMesh.connect(cluster.engines(), cluster.engineSockets());
         mesh.add(cluster.links());

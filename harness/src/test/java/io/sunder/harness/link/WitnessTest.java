@@ -24,6 +24,11 @@ class WitnessTest {
         assertWitness("30 request bytes lost with their connections", new Cut(), ENDED, Direction.REQUEST);
         assertWitness("30 bytes dropped", new Blackhole(), ENDED, Direction.RESPONSE);
         assertWitness("30 bytes beyond the limit lost", new Limit(70), ENDED, Direction.RESPONSE);
+        assertWitness(
+                "the ends of streams that had carried 100 bytes delayed by 5 ms",
+                new SlowClose(Duration.ofMillis(5)),
+                ENDED,
+                Direction.BOTH);
         assertWitness("30 bytes lost in resets", new Reset(Duration.ZERO), ENDED, Direction.RESPONSE);
     }
 
@@ -33,7 +38,6 @@ class WitnessTest {
         assertEquals(Optional.empty(), new Delay(Duration.ofMillis(5)).witness(ENDED, Direction.BOTH));
         assertEquals(Optional.empty(), new Throttle(5).witness(ENDED, Direction.BOTH));
         assertEquals(Optional.empty(), new SmallSegments(5, 0, Duration.ZERO).witness(ENDED, Direction.BOTH));
-        assertEquals(Optional.empty(), new SlowClose(Duration.ofMillis(5)).witness(ENDED, Direction.BOTH));
     }
 
     @Test

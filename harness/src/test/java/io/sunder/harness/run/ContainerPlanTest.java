@@ -1,36 +1,45 @@
 package io.sunder.harness.run;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sunder.harness.run.ContainerPlan.EngineRequirement;
+import io.sunder.harness.docker.ImageRequest;
+import io.sunder.harness.docker.Images.EngineKind;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.yaml.ScenarioException;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ContainerPlanTest {
-    @ParameterizedTest
-    @CsvSource({
-        "acks-1-leader-lost, NOTHING",
-        "quickstart, LIVE_COUNTERS",
-        "alter-partition-held, KAFKA_FRAMES",
-        "produce-response-lost, KAFKA_FRAMES",
-    })
-    void followsFromTheScenariosFaults(String scenario, EngineRequirement need) {
+    private static ImageRequest request(String scenario, LinkEngine engine) {
         String text = ScenarioLibrary.text(scenario).orElseThrow();
-        assertEquals(need, EngineRequirement.of(ScenarioFile.parse(scenario, text)));
+        return ContainerPlan.request(new RunSettings(
+                ScenarioFile.parse(scenario, text), text, Path.of("store"), engine, RunSettings.DEFAULT_READY_TIMEOUT));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"acks-1-leader-lost, false", "quickstart, true"})
+    void faultsOnBytesLeaveTheEngineOpen(String scenario, boolean liveCounters) {
+        ImageRequest request = request(scenario, new LinkEngine.Auto());
+
+        assertThat(request.engine()).isEmpty();
+        assertThat(request.liveCounters()).isEqualTo(liveCounters);
     }
 
     @Test
-    void theMostDemandingFaultDecides() {
-        String faults = """
-                name: x
-                faults:
-                  - {at: 1s, hold: {link: 2>101, api: AlterPartition, message: request}}
-                  - {at: 2s, isolate: {node: 1, effect: cut}}
-                """;
-        assertEquals(EngineRequirement.KAFKA_FRAMES, EngineRequirement.of(ScenarioFile.parse("x", faults)));
-        assertEquals(EngineRequirement.NOTHING, EngineRequirement.of(ScenarioFile.parse("x", "name: x")));
+    void faultsOnFramesSelectTheEmbeddedEngine() {
+        assertThat(request("produce-response-lost", new LinkEngine.Auto()).engine())
+                .isEqualTo(Optional.of(EngineKind.EMBEDDED));
+    }
+
+    @Test
+    void faultsOnFramesAreRefusedIfToxiproxyWasRequested() {
+        assertThatThrownBy(() -> request("alter-partition-held", new LinkEngine.Container()))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining("cannot be run in containers: a fault acts on Kafka frames");
     }
 }

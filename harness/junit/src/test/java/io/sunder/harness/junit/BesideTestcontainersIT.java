@@ -3,7 +3,6 @@ package io.sunder.harness.junit;
 import static io.sunder.harness.junit.SunderAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.docker.Images;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,7 @@ import org.testcontainers.utility.DockerImageName;
 @SunderTest(target = "target-broker", runtime = "docker", settings = "workload: {name: log, rate: 100}")
 class BesideTestcontainersIT {
     @Container
-    private final GenericContainer<?> own = new GenericContainer<>(DockerImageName.parse(Images.LINKS))
+    private final GenericContainer<?> own = new GenericContainer<>(DockerImageName.parse("sunder/target-broker:local"))
             .withCreateContainerCmdModifier(command -> command.withStdinOpen(true)
                     .withEntrypoint("/bin/sh", "-c", "echo here; exec cat")
                     .withCmd())
