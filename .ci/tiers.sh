@@ -2,7 +2,7 @@
 # Functions shared by .ci/run and .ci/nightly.
 #
 # A missing tool is a failure, so that a skipped test is never mistaken for a passed one. SUNDER_CI_SKIP lists the tools that
-# may be missing, separated by commas: docker, toxiproxy, kcat, faketime, browser, shells, clients, gradle.
+# may be missing, separated by commas: docker, podman, toxiproxy, kcat, faketime, browser, shells, clients, gradle.
 skipped=()
 
 # skip TOOL: exits with a failure, unless SUNDER_CI_SKIP allows the tool to be missing.
@@ -32,16 +32,22 @@ need() {
 # is_skipped TOOL
 is_skipped() { [[ " ${skipped[*]:-} " = *" $1 "* ]]; }
 
-# with_docker TARGETS COMMAND...: runs the command through .ci/docker.
-with_docker() {
+# with_engine ENGINE SCRIPT...: runs a script that exits with 75 if the container engine is unavailable.
+with_engine() {
     local code=0
-    .ci/docker "$@" || code=$?
+    "${@:2}" || code=$?
     case $code in
         0) ;;
-        75) skip docker ;;
+        75) skip "$1" ;;
         *) exit "$code" ;;
     esac
 }
+
+# with_docker TARGETS COMMAND...: runs the command through .ci/docker, with locally built images.
+with_docker() { with_engine docker .ci/docker "$@"; }
+
+# as_user docker|podman TARGETS COMMAND...: runs the command through .ci/as-user, without root and with a registry.
+as_user() { with_engine "$1" .ci/as-user "$@"; }
 
 # report_skipped
 report_skipped() {
