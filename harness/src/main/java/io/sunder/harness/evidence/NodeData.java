@@ -29,6 +29,9 @@ public final class NodeData {
     /** Logs up to this total size for each node are kept and dumped in full. */
     private static final long MAX_KEPT_BYTES = 300_000;
 
+    /** A log with violations is dumped in full up to this size, because their causes may lie anywhere in it. */
+    private static final long MAX_VIOLATED_BYTES = 16_000_000;
+
     /** The number of offsets dumped at each end of a long range with findings. */
     private static final int RANGE_EDGE_OFFSETS = 200;
 
@@ -53,8 +56,7 @@ public final class NodeData {
                     String name = partition.getFileName().toString();
                     long bytes = dropIndexes(partition);
                     boolean fits = bytes <= remainingBytes;
-                    ReplicaDump.of(partition, fits ? (first, last) -> true : relevantOffsets(name, findings))
-                            .write(run, node.getFileName().toString(), name);
+                    dump(run, node, partition, fits || (violated(findings).contains(name) && bytes <= MAX_VIOLATED_BYTES), findings);
                     if (fits) {
                         remainingBytes -= bytes;
                     } else {
@@ -65,16 +67,46 @@ public final class NodeData {
         }
     }
 
-    /** Sorts partitions with violations first, and otherwise keeps their order. */
-    private static List<Path> byPriority(List<Path> partitions, List<Findings> findings) {
-        Set<String> violated = findings.stream()
+    /**
+     * Writes a {@link ReplicaDump} of each replica of the partitions that have violations. The nodes may be running.
+     *
+     * @param from a directory that contains {@code nodes}; it is not changed
+     * @param run the destination run directory
+     */
+    public static void dumpViolated(Path from, Path run, List<Findings> findings) throws IOException {
+        Set<String> violated = violated(findings);
+        for (Path node : list(from.resolve("nodes"))) {
+            for (Path partition : list(new NodeFiles(node).data())) {
+                if (violated.contains(partition.getFileName().toString())) {
+                    long bytes = list(partition).stream()
+                            .filter(file -> file.toString().endsWith(".log"))
+                            .mapToLong(file -> file.toFile().length())
+                            .sum();
+                    dump(run, node, partition, bytes <= MAX_VIOLATED_BYTES, findings);
+                }
+            }
+        }
+    }
+
+    private static void dump(Path run, Path node, Path partition, boolean complete, List<Findings> findings) throws IOException {
+        String name = partition.getFileName().toString();
+        ReplicaDump.of(partition, complete ? (first, last) -> true : relevantOffsets(name, findings))
+                .write(run, node.getFileName().toString(), name);
+    }
+
+    private static Set<String> violated(List<Findings> findings) {
+        return findings.stream()
                 .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
                 .flatMap(found -> found.extents().stream())
                 .map(Extent::partition)
                 .collect(Collectors.toSet());
+    }
+
+    /** Sorts partitions with violations first, and otherwise keeps their order. */
+    private static List<Path> byPriority(List<Path> partitions, List<Findings> findings) {
+        Set<String> violated = violated(findings);
         return partitions.stream()
-                .sorted(Comparator.comparing(
-                        partition -> !violated.contains(partition.getFileName().toString())))
+                .sorted(Comparator.comparing(partition -> !violated.contains(partition.getFileName().toString())))
                 .toList();
     }
 

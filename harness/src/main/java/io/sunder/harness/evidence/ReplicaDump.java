@@ -2,6 +2,7 @@ package io.sunder.harness.evidence;
 
 import io.sunder.harness.target.StateFile;
 import java.io.ByteArrayInputStream;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -46,6 +47,7 @@ import tools.jackson.databind.json.JsonMapper;
 public record ReplicaDump(
         long start, long end, long total, List<EpochStart> epochs, List<DumpedBatch> batches, List<String> damage) {
     private static final String DIRECTORY = "replicas";
+    private static final String MARKER = " marker";
     private static final String SUFFIX = ".json.gz";
 
     /** The number of batches retained on each side of a relevant batch. */
@@ -81,6 +83,17 @@ public record ReplicaDump(
             boolean intact,
             String transaction,
             Map<Long, Long> values) {
+        /** Returns whether this batch is a control batch, such as the marker that ends a transaction. */
+        @JsonIgnore
+        public boolean isMarker() {
+            return transaction.endsWith(MARKER);
+        }
+
+        /** Returns whether this batch is a commit marker. */
+        public boolean commits() {
+            return transaction.equals(ControlRecordType.COMMIT + MARKER);
+        }
+
         private DumpedBatch ended(String outcome) {
             return new DumpedBatch(
                     number, first, last, epoch, producer, producerEpoch, sequence, crc, intact, outcome, values);
@@ -190,7 +203,7 @@ public record ReplicaDump(
                 return false;
             }
             Map<Long, DumpedBatch> within = kept.tailMap(since);
-            String outcome = marker.transaction.startsWith("COMMIT") ? "committed" : "aborted";
+            String outcome = marker.commits() ? "committed" : "aborted";
             within.replaceAll((number, batch) -> batch.producer == marker.producer ? batch.ended(outcome) : batch);
             return within.values().stream()
                     .anyMatch(batch -> batch.producer == marker.producer && !tentative.contains(batch.number));
@@ -203,7 +216,7 @@ public record ReplicaDump(
             if (intact) {
                 for (Record record : batch) {
                     if (batch.isControlBatch()) {
-                        transaction = ControlRecordType.parse(record.key()) + " marker";
+                        transaction = ControlRecordType.parse(record.key()) + MARKER;
                     } else if (withValues && record.valueSize() >= Long.BYTES) {
                         values.put(record.offset(), record.value().getLong());
                     }

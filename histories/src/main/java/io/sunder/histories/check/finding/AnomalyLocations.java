@@ -21,9 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The offsets and events of all findings of one kind and class in one partition, including those that are not kept as
@@ -84,6 +87,26 @@ public final class AnomalyLocations {
     /** Returns the ids of the affected values, as assigned by the history's index. */
     public LongStream values() {
         return values.longStream().filter(value -> value != NO_VALUE);
+    }
+
+    /**
+     * The place of one finding.
+     *
+     * @param offset the first affected offset; negative if it is unknown
+     * @param value the id of the affected value, if any
+     * @param firstEvent index of the first event that proves the finding
+     * @param lastEvent index of the last one
+     */
+    public record FindingPlace(long offset, OptionalLong value, long firstEvent, long lastEvent) {}
+
+    /** Returns the place of each finding. */
+    public Stream<FindingPlace> places() {
+        return IntStream.range(0, offsets.size())
+                .mapToObj(i -> new FindingPlace(
+                        offsets.getLong(i),
+                        values.getLong(i) == NO_VALUE ? OptionalLong.empty() : OptionalLong.of(values.getLong(i)),
+                        firstEvents.getLong(i),
+                        lastEvents.getLong(i)));
     }
 
     /** Returns one extent for each cause, by time. */

@@ -1,0 +1,55 @@
+package io.sunder.harness.signature;
+
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.Election;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.history.FaultEffects.Effect;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Derives what happened to the cluster between the first and the last event that prove a violation. */
+final class Circumstances {
+    private static final Map<Effect, Fact> BY_EFFECT = Map.of(
+            Effect.CRASH, Fact.AFTER_CRASH,
+            Effect.SHUTDOWN, Fact.AFTER_SHUTDOWN,
+            Effect.PAUSE, Fact.AFTER_PAUSE,
+            Effect.PARTITION, Fact.AFTER_NETWORK_FAULT,
+            Effect.DATA_LOSS, Fact.AFTER_DATA_LOSS,
+            Effect.CORRUPTION, Fact.AFTER_DATA_LOSS,
+            Effect.CLOCK_SKEW, Fact.AFTER_CLOCK_SKEW,
+            Effect.REASSIGNMENT, Fact.AFTER_REASSIGNMENT);
+
+    private Circumstances() {}
+
+    static Set<Fact> of(ViolatedPartition partition, Violation violation) {
+        // A stall is proved by events after the last heal, so any earlier fault may have caused it.
+        boolean stall = violation.kind() == AnomalyKind.NO_PROGRESS || violation.kind() == AnomalyKind.HANGING_TRANSACTION;
+        long fromEvent = stall ? 0 : violation.firstEvent();
+        Set<Fact> facts = ofFaults(partition.history(), fromEvent, violation.lastEvent());
+        for (Election election : partition.timeline().leaderChanges()) {
+            if (election.observedEvent() > fromEvent && election.earliestEvent() <= violation.lastEvent()) {
+                facts.add(election.unclean() ? Fact.AFTER_UNCLEAN_ELECTION : Fact.AFTER_ELECTION);
+            }
+        }
+        if (violation.kind().canResultFromTruncation()
+                && partition.truncations(fromEvent, violation.lastEvent()).anyMatch(cut -> cut.truncatedTo() <= violation.offset())) {
+            facts.add(Fact.AFTER_TRUNCATION);
+        }
+        return facts;
+    }
+
+    /** Returns the effects of the faults that were active between two events. */
+    static Set<Fact> ofFaults(HistoryIndex history, long fromEvent, long toEvent) {
+        Set<Fact> facts = EnumSet.noneOf(Fact.class);
+        for (RecordedFault fault : history.cluster().nodes().faults()) {
+            BY_EFFECT.forEach((effect, fact) -> {
+                if (fault.overlaps(fromEvent, toEvent) && fault.effects().any(effect)) {
+                    facts.add(fact);
+                }
+            });
+        }
+        return facts;
+    }
+}

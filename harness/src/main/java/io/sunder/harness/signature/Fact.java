@@ -1,0 +1,86 @@
+package io.sunder.harness.signature;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/** A statement about how a violation came about. A signature has a fact only if the evidence shows it. */
+public enum Fact {
+    APPENDED_WITH_SAME_SEQUENCE("the log has both copies with the same producer id, epoch and sequence number"),
+    APPENDED_OUT_OF_SEQUENCE("the log has both records in one producer epoch, with decreasing or different sequence numbers"),
+    RESENT_IN_NEW_PRODUCER_EPOCH("the producer bumped its epoch, and resent the batches that were in flight"),
+    FIRST_SEQUENCE_SKIPPED(
+            "the producer's first batch in the log has a sequence number above 0, and the batch that it resent first is"
+                    + " an earlier one"),
+    RETRY_OLDER_THAN_FIVE_BATCHES("the log had the batch that was resent first, and five or more later ones of its producer"),
+    RETRY_AMONG_LAST_FIVE_BATCHES("the log had the batch that was resent first, and fewer than five later ones of its producer"),
+    PRODUCER_STATE_RELOADED("a leader of that time had restarted or truncated its log since it received that batch"),
+    PRODUCER_STATE_KEPT("no leader of that time had restarted or truncated its log since it received that batch"),
+    DEPOSED_LEADER_ACTIVE("a deposed leader that lacked later records was still in its old leader epoch"),
+    CLIENT_MAY_REBOOTSTRAP("the client's metadata.recovery.strategy was not set to none"),
+    SENT_WITHOUT_RETRIES("the producer had neither idempotence nor retries"),
+    APPENDED_BY_REELECTED_LEADER(
+            "another leader appended the later record, and then a leader of an earlier epoch, elected again, appended"
+                    + " the earlier one"),
+    SENT_TO_ANOTHER_PARTITION("the value was sent to another partition"),
+    SEND_EXPIRED("its producer had given up on a send to this partition"),
+    LEADER_MISSED_EPOCH(
+            "a leader went from one of its epochs to the next without following the leader in between, whose log lacked"
+                    + " the offset, and committed the offset afterwards"),
+    TRUNCATED_TO_EARLIER_EPOCH(
+            "a follower truncated the offset to the start of an earlier epoch of its leader, although the current epoch"
+                    + " started beyond it"),
+    END_OFFSET_BELOW_EPOCH_START("a new leader returned an end offset below the start of its epoch"),
+    HIGH_WATERMARK_CAUGHT_UP("every request after that response found the high watermark advanced"),
+    HIGH_WATERMARK_STILL_BEHIND("a request after that response found the high watermark still behind"),
+    MARKER_MISSING("the transaction has no marker in this partition"),
+    PARTITION_WITHOUT_LEADER("the partition had no leader while the transaction ended"),
+    ENDED_BY_REPEATED_MARKER(
+            "a marker with the outcome of the producer's previous transaction ended this one early, or with the wrong"
+                    + " outcome"),
+    PRODUCER_EPOCH_SHARED("several transactions had that producer epoch, as in transaction version 1"),
+    PRODUCER_EPOCH_PER_TRANSACTION("only this transaction had that producer epoch, as in transaction version 2"),
+
+    AFTER_ELECTION(true, "the leader changed"),
+    AFTER_UNCLEAN_ELECTION(true, "a replica outside the ISR was elected"),
+    AFTER_TRUNCATION(true, "a replica truncated the offset"),
+    AFTER_CRASH(true, "a node was killed"),
+    AFTER_SHUTDOWN(true, "a node was shut down"),
+    AFTER_PAUSE(true, "a node was paused"),
+    AFTER_NETWORK_FAULT(true, "messages were lost, held or delayed"),
+    AFTER_DATA_LOSS(true, "a node lost data, or its data was corrupted"),
+    AFTER_CLOCK_SKEW(true, "a node's clock was wrong"),
+    AFTER_REASSIGNMENT(true, "a partition was reassigned");
+
+    private final boolean circumstance;
+    private final String description;
+
+    Fact(String description) {
+        this(false, description);
+    }
+
+    Fact(boolean circumstance, String description) {
+        this.circumstance = circumstance;
+        this.description = description;
+    }
+
+    /** Returns whether this fact only says what happened around a violation. Many causes share such a fact. */
+    public boolean isCircumstance() {
+        return circumstance;
+    }
+
+    /** Returns a clause in lower case, without a final period. */
+    public String description() {
+        return description;
+    }
+
+    /** Returns the name in files and messages, such as {@code marker-missing}. */
+    public String json() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the fact with this {@link #json} name, if there is one. */
+    public static Optional<Fact> named(String json) {
+        return Arrays.stream(values()).filter(fact -> fact.json().equals(json)).findFirst();
+    }
+}

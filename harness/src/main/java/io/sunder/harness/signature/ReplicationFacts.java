@@ -1,0 +1,145 @@
+package io.sunder.harness.signature;
+
+import io.sunder.histories.check.index.EndOffsets;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Derives why a committed offset was lost, or why an end offset was too low, from the role changes of the replicas. */
+final class ReplicationFacts {
+    private final ViolatedPartition partition;
+
+    /** The role changes of all brokers, by time. */
+    private final List<ReplicaReport> roles;
+
+    private final List<MissedEpoch> missedEpochs = new ArrayList<>();
+
+    /**
+     * The offsets for which a leader may have trusted stale follower state.
+     *
+     * @param toOffset exclusive
+     * @param earliestEvent all events below this index preceded the leader's second epoch
+     */
+    private record MissedEpoch(long fromOffset, long toOffset, long earliestEvent) {}
+
+    ReplicationFacts(ViolatedPartition partition) {
+        this.partition = partition;
+        this.roles = partition.history().cluster().replicas().roles(partition.index().name());
+        Map<Integer, ReplicaReport> previous = new HashMap<>();
+        for (ReplicaReport role : roles) {
+            ReplicaReport before = previous.put(role.broker(), role);
+            if (before != null && before.leads() && role.leads()) {
+                missedEpoch(before, role).ifPresent(missedEpochs::add);
+            }
+        }
+    }
+
+    private Optional<MissedEpoch> missedEpoch(ReplicaReport first, ReplicaReport second) {
+        int broker = first.broker();
+        Predicate<ReplicaReport> between = report -> first.epoch() < report.epoch() && report.epoch() < second.epoch();
+        if (partition.history().cluster().nodes().mayHaveRestarted(broker, first.event(), second.event())
+                || partition.timeline().replicaReports().stream().anyMatch(between.and(report -> report.broker() == broker))) {
+            return Optional.empty();
+        }
+        return roles.stream()
+                .filter(between.and(ReplicaReport::leads))
+                .map(ReplicaReport::logEnd)
+                .min(Comparator.naturalOrder())
+                .flatMap(shortest -> partition
+                        .startOf(second.epoch())
+                        .map(phase -> new MissedEpoch(
+                                Math.max(shortest, second.highWatermark()), second.logEnd(), phase.earliestEvent())));
+    }
+
+    /** Returns the facts for any violation that a lost offset can cause. */
+    Set<Fact> ofLoss(Violation violation) {
+        Set<Fact> facts = EnumSet.noneOf(Fact.class);
+        long offset = violation.offset();
+        long seenEvent = violation.hasRecord() ? partition.records().firstSeen(violation.row()) : violation.firstEvent();
+        if (missedEpochs.stream()
+                .anyMatch(missed -> missed.fromOffset <= offset && offset < missed.toOffset && missed.earliestEvent <= seenEvent)) {
+            facts.add(Fact.LEADER_MISSED_EPOCH);
+        }
+        if (partition.truncations(violation.firstEvent(), violation.lastEvent()).anyMatch(cut -> isStale(cut, offset))) {
+            facts.add(Fact.TRUNCATED_TO_EARLIER_EPOCH);
+        }
+        return facts;
+    }
+
+    private boolean isStale(ReplicaReport truncation, long offset) {
+        Optional<ReplicaReport> current = roles.stream()
+                .filter(role -> role.broker() == truncation.broker() && role.time() <= truncation.time())
+                .reduce((earlier, later) -> later)
+                .flatMap(own -> elections().filter(start -> start.epoch() == own.epoch()).findFirst())
+                .filter(start -> start.broker() != truncation.broker() && start.logEnd() > offset);
+        return truncation.truncatedTo() <= offset
+                && current.isPresent()
+                && elections()
+                        .anyMatch(earlier -> earlier.broker() == current.get().broker()
+                                && earlier.epoch() < current.get().epoch()
+                                && earlier.logEnd() == truncation.truncatedTo());
+    }
+
+    /** Returns the facts for an end offset that is too low. */
+    Set<Fact> ofEndOffset(Violation violation) {
+        List<EndOffsets.Response> low = Stream.concat(
+                        partition.index().endOffsets().belowKnownOffsets().stream(),
+                        partition.index().endOffsets().regressions().stream().map(EndOffsets.Regression::response))
+                .toList();
+        Set<Fact> facts = EnumSet.noneOf(Fact.class);
+        low.stream().filter(response -> response.event() == violation.lastEvent()).findFirst().ifPresent(response -> {
+            if (isOfDeposedLeader(response)) {
+                facts.add(Fact.DEPOSED_LEADER_ACTIVE);
+                partition.rebootstrap("consumer").ifPresent(facts::add);
+                return;
+            }
+            elections().filter(start -> mayHaveResponded(start, response)).reduce((earlier, later) -> later).ifPresent(start -> {
+                facts.add(Fact.END_OFFSET_BELOW_EPOCH_START);
+                facts.add(isStillBehind(start, response, low) ? Fact.HIGH_WATERMARK_STILL_BEHIND : Fact.HIGH_WATERMARK_CAUGHT_UP);
+            });
+        });
+        return facts;
+    }
+
+    private boolean isOfDeposedLeader(EndOffsets.Response response) {
+        return partition.leadersAfter(response.event())
+                .anyMatch(report -> report.highWatermark() == response.endOffset()
+                        && partition.timeline().phases().stream()
+                                .anyMatch(phase -> phase.state().epoch() > report.epoch()
+                                        && phase.observedEvent() < response.requestEvent()));
+    }
+
+    /** Returns whether a leader may have returned an end offset before its high watermark reached its epoch. */
+    private boolean mayHaveResponded(ReplicaReport start, EndOffsets.Response response) {
+        // A last stable offset can be below the high watermark.
+        long lowest = partition.index().hasTransactions() ? Math.min(start.highWatermark(), response.endOffset()) : start.highWatermark();
+        return lowest <= response.endOffset()
+                && Math.max(start.highWatermark(), response.endOffset()) < start.logEnd()
+                && partition.startOf(start.epoch()).filter(phase -> phase.earliestEvent() <= response.event()).isPresent()
+                && partition.timeline().replicaReports().stream()
+                        .noneMatch(report -> report.broker() == start.broker()
+                                && report.event() < response.requestEvent()
+                                && (report.epoch() > start.epoch()
+                                        || (report.epoch() == start.epoch() && report.highWatermark() >= start.logEnd())));
+    }
+
+    /** A leader that checks its high watermark too late returns a low offset only while it catches up, not before. */
+    private boolean isStillBehind(ReplicaReport start, EndOffsets.Response response, List<EndOffsets.Response> low) {
+        long caughtUpOffset = partition.index().hasTransactions() ? response.endOffset() + 1 : start.logEnd();
+        return low.stream().anyMatch(later -> later.requestEvent() > response.event() && later.endOffset() < caughtUpOffset)
+                || partition.leadersAfter(response.event())
+                        .anyMatch(report -> report.epoch() == start.epoch() && report.highWatermark() < start.logEnd());
+    }
+
+    private Stream<ReplicaReport> elections() {
+        return roles.stream().filter(ReplicaReport::leads);
+    }
+}

@@ -1,0 +1,134 @@
+package io.sunder.harness.signature;
+
+import io.sunder.harness.evidence.ReplicaDump;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.check.finding.AnomalyLocations;
+import io.sunder.histories.check.finding.AnomalyLocations.FindingPlace;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.SunderException;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Findings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Derives the signature of every violation of a run, not only of the verdict's examples. */
+public final class Signatures {
+    private static final Logger LOG = LoggerFactory.getLogger(Signatures.class);
+    private static final ReplicaDump NO_DUMP = new ReplicaDump(0, 0, 0, List.of(), List.of(), List.of());
+
+    private final ViolatedPartition partition;
+    private final ProducerFacts producers;
+    private final ReplicationFacts replication;
+    private final TransactionFacts transactions;
+
+    private Signatures(ViolatedPartition partition) {
+        this.partition = partition;
+        this.producers = new ProducerFacts(partition);
+        this.replication = new ReplicationFacts(partition);
+        this.transactions = new TransactionFacts(partition);
+    }
+
+    /**
+     * Groups the violations of a run by signature. Each violation is in at least one group; a record with more than two
+     * copies is in several if the copies have different causes.
+     *
+     * @param run the run directory, if there is one; a replica dump that is missing or damaged provides no facts
+     * @return groups without tickets, the most severe anomaly first
+     */
+    public static List<ViolationGroup> of(CheckedHistory checked, Optional<Path> run) {
+        Map<Signature, ViolationGroup> groups = new LinkedHashMap<>();
+        Map<String, Signatures> partitions = new HashMap<>();
+        for (Findings found : checked.verdict().violations()) {
+            Map<String, Long> unlocated = new TreeMap<>(found.byPartition());
+            for (AnomalyLocations locations : checked.locations()) {
+                if (locations.kind() == found.kind() && locations.anomalyClass() == AnomalyClass.VIOLATION) {
+                    String name = locations.partition();
+                    Signatures signatures = partitions.computeIfAbsent(name, unused -> open(checked.history(), name, run));
+                    locations.places().forEach(place -> {
+                        unlocated.merge(name, -1L, Long::sum);
+                        signatures.derive(found.kind(), place).forEach(signature -> add(groups, signature, 1, name));
+                    });
+                }
+            }
+            // The violations of nodes and of the recovery have no place in a partition.
+            Signature general = new Signature(found.kind(), Circumstances.ofFaults(checked.history(), 0, EventIndex.NEVER));
+            unlocated.forEach((name, count) -> add(groups, general, count, name));
+        }
+        return List.copyOf(groups.values());
+    }
+
+    private static void add(Map<Signature, ViolationGroup> groups, Signature signature, long count, String partition) {
+        if (count > 0) {
+            groups.merge(signature, new ViolationGroup(signature, count, List.of(partition), Optional.empty()), ViolationGroup::plus);
+        }
+    }
+
+    private static Signatures open(HistoryIndex history, String name, Optional<Path> run) {
+        ReplicaDump longest = NO_DUMP;
+        try {
+            Map<String, SortedMap<Integer, Path>> files = run.isPresent() ? ReplicaDump.files(run.get()) : Map.of();
+            for (Path file : files.getOrDefault(name, new TreeMap<>()).values()) {
+                ReplicaDump dump = ReplicaDump.read(file);
+                longest = dump.end() - dump.start() > longest.end() - longest.start() ? dump : longest;
+            }
+        } catch (IOException | SunderException e) {
+            LOG.warn("the replica dumps of {} cannot be read", name, e);
+        }
+        return new Signatures(ViolatedPartition.of(history, name, longest));
+    }
+
+    private Stream<Signature> derive(AnomalyKind kind, FindingPlace place) {
+        int row = place.value().isPresent() ? rowAt(place.value().getAsLong(), place.offset()) : Records.NONE;
+        Violation violation = new Violation(kind, place.offset(), row, place.firstEvent(), place.lastEvent());
+        return mechanismsOrNone(violation).stream()
+                .map(facts -> new Signature(kind, facts.isEmpty() ? Circumstances.of(partition, violation) : facts))
+                .distinct();
+    }
+
+    /** Returns the row of a value, and of several copies the one at the offset. */
+    private int rowAt(long value, long offset) {
+        Records records = partition.records();
+        return records.rowsAt(offset).intStream().filter(row -> records.value(row) == value).findFirst().orElse(records.rowOf(value));
+    }
+
+    /** A violation without facts is new, so a failure here must not cost the run its verdict. */
+    private List<Set<Fact>> mechanismsOrNone(Violation violation) {
+        try {
+            return mechanisms(violation);
+        } catch (RuntimeException e) {
+            LOG.debug("the cause of {} cannot be derived", violation, e);
+            return List.of(Set.of());
+        }
+    }
+
+    private List<Set<Fact>> mechanisms(Violation violation) {
+        if (violation.hasRecord() && violation.kind() == AnomalyKind.DUPLICATE) {
+            return producers.ofDuplicate(violation.row());
+        }
+        if (violation.hasRecord() && violation.kind() == AnomalyKind.NONMONOTONIC_SEND) {
+            return List.of(producers.ofReordering(violation.row()));
+        }
+        if (violation.hasRecord() && violation.kind() == AnomalyKind.PHANTOM) {
+            return List.of(producers.ofPhantom(violation));
+        }
+        Set<Fact> loss = replication.ofLoss(violation);
+        if (!loss.isEmpty()) {
+            return List.of(loss);
+        }
+        return List.of(violation.isLowEndOffset() ? replication.ofEndOffset(violation) : transactions.of(violation));
+    }
+}

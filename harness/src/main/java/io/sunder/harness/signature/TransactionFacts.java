@@ -1,0 +1,99 @@
+package io.sunder.harness.signature;
+
+import io.sunder.harness.evidence.ReplicaDump.DumpedBatch;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.Phase;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Derives why a transaction had the wrong outcome in a partition, from its markers in the log. */
+final class TransactionFacts {
+    private final ViolatedPartition partition;
+    private final Transactions transactions;
+    private final FinalLog log;
+
+    TransactionFacts(ViolatedPartition partition) {
+        this.partition = partition;
+        this.transactions = partition.history().transactions();
+        this.log = partition.log();
+    }
+
+    /** Returns the facts for a violation that concerns a record of a transaction, or the offset of one. */
+    Set<Fact> of(Violation violation) {
+        Optional<DumpedBatch> batch = violation.hasRecord() ? log.withValue(partition.text(violation.row())) : log.at(violation.offset());
+        return batch.flatMap(found -> transactionOf(found).map(transaction -> of(found, transaction))).orElse(Set.of());
+    }
+
+    private Set<Fact> of(DumpedBatch batch, int transaction) {
+        Set<Fact> facts = EnumSet.noneOf(Fact.class);
+        Optional<DumpedBatch> next = log.after(batch)
+                .filter(later -> later.isMarker() || !transactionOf(later).equals(Optional.of(transaction)))
+                .findFirst();
+        // From transaction version 2 on, a marker has the epoch after that of its transaction.
+        boolean missing = next.map(later -> !later.isMarker() || later.producerEpoch() > batch.producerEpoch() + 1)
+                .orElseGet(() -> log.isCompleteAfter(batch));
+        if (missing) {
+            facts.add(Fact.MARKER_MISSING);
+            if (wasWithoutLeader(transaction)) {
+                facts.add(Fact.PARTITION_WITHOUT_LEADER);
+            }
+        } else if (next.isPresent() && isRepeated(next.get(), batch, transaction)) {
+            facts.add(Fact.ENDED_BY_REPEATED_MARKER);
+            boolean shared = Stream.concat(log.before(batch), log.after(batch))
+                    .anyMatch(other -> other.producerEpoch() == batch.producerEpoch()
+                            && transactionOf(other).filter(id -> id != transaction).isPresent());
+            facts.add(shared ? Fact.PRODUCER_EPOCH_SHARED : Fact.PRODUCER_EPOCH_PER_TRANSACTION);
+        }
+        return facts;
+    }
+
+    /** The coordinator writes the markers after it has responded, but before the producer's next transaction ends. */
+    private boolean wasWithoutLeader(int transaction) {
+        long endedEvent = IntStream.range(transaction + 1, transactions.size())
+                .filter(later -> isOfSameProcess(later, transaction) && transactions.committed(later))
+                .mapToLong(transactions::completed)
+                .findFirst()
+                .orElse(EventIndex.NEVER);
+        List<Phase> phases = partition.timeline().phases();
+        return IntStream.range(0, phases.size())
+                .anyMatch(i -> !phases.get(i).state().hasLeader()
+                        && phases.get(i).earliestEvent() <= endedEvent
+                        && (i + 1 == phases.size() || phases.get(i + 1).observedEvent() > transactions.invoked(transaction)));
+    }
+
+    /** Returns whether a marker is not the transaction's own, and has the outcome of an earlier one of its producer. */
+    private boolean isRepeated(DumpedBatch marker, DumpedBatch batch, int transaction) {
+        boolean contradicts = marker.commits() ? transactions.aborted(transaction) : transactions.committed(transaction);
+        return marker.producerEpoch() == batch.producerEpoch()
+                && (contradicts || isEarly(marker, transaction))
+                && IntStream.range(0, transaction)
+                        .anyMatch(earlier -> isOfSameProcess(earlier, transaction) && transactions.committed(earlier) == marker.commits());
+    }
+
+    /** Returns whether the log had a marker before the transaction requested it. */
+    private boolean isEarly(DumpedBatch marker, int transaction) {
+        long requestedEvent = transactions.commitInvoked(transaction);
+        Records records = partition.records();
+        return log.after(marker).anyMatch(later -> transactionOf(later).equals(Optional.of(transaction)))
+                || partition.timeline().replicaReports().stream()
+                        .anyMatch(report -> report.isPolled() && report.event() < requestedEvent && report.highWatermark() > marker.last())
+                || records.firstBetween(marker.last(), Long.MAX_VALUE, row -> records.firstSeen(row) < requestedEvent) != Records.NONE;
+    }
+
+    private boolean isOfSameProcess(int one, int other) {
+        return !transactions.single(one) && transactions.process(one) == transactions.process(other);
+    }
+
+    private Optional<Integer> transactionOf(DumpedBatch batch) {
+        return partition.rowOf(batch).stream()
+                .filter(row -> !batch.transaction().isEmpty() && partition.records().inTransaction(row))
+                .mapToObj(partition.records()::operation)
+                .findFirst();
+    }
+}

@@ -1,0 +1,93 @@
+package io.sunder.harness.signature;
+
+import io.sunder.harness.evidence.ReplicaDump;
+import io.sunder.harness.evidence.ReplicaDump.DumpedBatch;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionIndex;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.check.timeline.Phase;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.history.HistoryHeader;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.CommonClientConfigs;
+
+/**
+ * The evidence on a partition that has violations.
+ *
+ * @param log the longest replica log; empty of batches if the run has no dump
+ */
+record ViolatedPartition(HistoryIndex history, PartitionIndex index, FinalLog log, List<ReplicaReport> truncations) {
+    static ViolatedPartition of(HistoryIndex history, String name, ReplicaDump dump) {
+        List<ReplicaReport> truncations = history.cluster().replicas().of(name).stream()
+                .filter(report -> report.truncatedTo() >= 0)
+                .toList();
+        return new ViolatedPartition(history, history.partition(history.partitionIds().id(name)), new FinalLog(dump), truncations);
+    }
+
+    Records records() {
+        return index.records();
+    }
+
+    PartitionTimeline timeline() {
+        return history.cluster().partition(index.name());
+    }
+
+    /** Returns the value of a record. */
+    String text(int row) {
+        return history.values().text(records().value(row));
+    }
+
+    /** Returns the batch of a record, if the log has the record's value at its offset. */
+    Optional<DumpedBatch> batchOf(int row) {
+        long offset = records().offset(row);
+        String value = text(row);
+        return log.at(offset).filter(batch -> value.equals(String.valueOf(batch.values().get(offset))));
+    }
+
+    /** Returns the first record of a batch, if the history has its send. */
+    OptionalInt rowOf(DumpedBatch batch) {
+        int original = Optional.ofNullable(batch.values().get(batch.first()))
+                .map(value -> records().rowOf(history.values().of(value.toString(), true)))
+                .orElse(Records.NONE);
+        return original != Records.NONE && records().sent(original) ? OptionalInt.of(original) : OptionalInt.empty();
+    }
+
+    /** Returns the first phase of a leader epoch, if it was observed with a leader. */
+    Optional<Phase> startOf(long epoch) {
+        return timeline().phases().stream()
+                .filter(phase -> phase.state().epoch() == epoch && phase.state().hasLeader())
+                .findFirst();
+    }
+
+    /** Returns whether a broker was observed as the leader of an epoch. */
+    boolean led(int broker, long epoch) {
+        return startOf(epoch).filter(phase -> phase.state().leader() == broker).isPresent();
+    }
+
+    /** Returns the observer's reports of brokers that were still in an epoch that they led, after an event. */
+    Stream<ReplicaReport> leadersAfter(long event) {
+        return timeline().replicaReports().stream()
+                .filter(report -> report.isPolled() && report.asOfEvent() > event && led(report.broker(), report.epoch()));
+    }
+
+    /** Returns the brokers' reports of their truncations between two events. */
+    Stream<ReplicaReport> truncations(long fromEvent, long toEvent) {
+        long fromNanos = history.times().earliestNanos(fromEvent);
+        long toNanos = history.times().latestNanos(toEvent);
+        return truncations.stream().filter(report -> fromNanos <= report.time() && report.time() <= toNanos);
+    }
+
+    /** Returns {@link Fact#CLIENT_MAY_REBOOTSTRAP} if it holds for the {@code producer} or the {@code consumer}. */
+    Optional<Fact> rebootstrap(String client) {
+        return history.header()
+                .flatMap(HistoryHeader::provenance)
+                .filter(tested -> tested.settings().stream()
+                        .noneMatch(setting -> setting.scope().equals(client)
+                                && setting.name().equals(CommonClientConfigs.METADATA_RECOVERY_STRATEGY_CONFIG)))
+                .map(tested -> Fact.CLIENT_MAY_REBOOTSTRAP);
+    }
+}
