@@ -56,6 +56,10 @@ class ModuleDirectionsTest {
                 .definedBy("io.sunder.harness.scenario")
                 .layer("evidence")
                 .definedBy("io.sunder.harness.evidence")
+                .layer("signature")
+                .definedBy("io.sunder.harness.signature")
+                .layer("baseline")
+                .definedBy("io.sunder.harness.baseline")
                 .layer("report")
                 .definedBy("io.sunder.harness.report")
                 .layer("run")
@@ -98,11 +102,15 @@ class ModuleDirectionsTest {
                 .mayOnlyAccessLayers("yaml", "fault", "nemesis")
                 .whereLayer("evidence")
                 .mayOnlyAccessLayers("yaml", "target", "cluster")
-                .whereLayer("report")
+                .whereLayer("signature")
                 .mayOnlyAccessLayers("evidence")
+                .whereLayer("baseline")
+                .mayOnlyAccessLayers("yaml", "signature")
+                .whereLayer("report")
+                .mayOnlyAccessLayers("signature", "baseline", "evidence")
                 .whereLayer("run")
                 .mayOnlyAccessLayers(
-                        "toxiproxy",
+                        "signature", "toxiproxy",
                         "link",
                         "metadata",
                         "target",
@@ -115,18 +123,18 @@ class ModuleDirectionsTest {
                         "report",
                         "yaml")
                 .whereLayer("trial")
-                .mayOnlyAccessLayers("yaml", "target", "cluster", "scenario", "run")
+                .mayOnlyAccessLayers("signature", "baseline", "yaml", "target", "cluster", "scenario", "run")
                 .whereLayer("shrink")
                 .mayOnlyAccessLayers("report", "yaml", "nemesis", "scenario", "run", "trial")
                 .whereLayer("summary")
-                .mayOnlyAccessLayers("report", "run", "trial")
+                .mayOnlyAccessLayers("signature", "baseline", "report", "run", "trial")
                 .whereLayer("campaign")
-                .mayOnlyAccessLayers("yaml", "target", "docker", "nemesis", "scenario", "run", "trial", "summary")
+                .mayOnlyAccessLayers("baseline", "yaml", "target", "docker", "nemesis", "scenario", "run", "trial", "summary")
                 .whereLayer("up")
                 .mayOnlyAccessLayers("yaml", "target", "cluster", "fault", "nemesis", "scenario", "report", "run")
                 .whereLayer("hunt")
                 .mayOnlyAccessLayers(
-                        "yaml",
+                        "signature", "baseline", "yaml",
                         "link",
                         "target",
                         "cluster",
@@ -142,7 +150,7 @@ class ModuleDirectionsTest {
                         "campaign")
                 .whereLayer("cli")
                 .mayOnlyAccessLayers(
-                        "yaml",
+                        "signature", "baseline", "yaml",
                         "link",
                         "target",
                         "cluster",

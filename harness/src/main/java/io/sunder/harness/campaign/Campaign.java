@@ -1,5 +1,6 @@
 package io.sunder.harness.campaign;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -45,6 +46,7 @@ public final class Campaign {
     private int jobs = 1;
     private Duration budget = TimeBudget.UNLIMITED;
     private WorkShard shard = WorkShard.ALL;
+    private Baseline baseline = Baseline.NONE;
     private boolean fresh;
     private boolean keepAll;
     private int runsWithNodes = DEFAULT_RUNS_WITH_NODES;
@@ -114,6 +116,12 @@ public final class Campaign {
         return this;
     }
 
+    /** Sets the known findings. They also apply to the results that the directory already has. */
+    public Campaign baseline(Baseline baseline) {
+        this.baseline = baseline;
+        return this;
+    }
+
     /** Compares the results with those in the directory of an earlier campaign, and continues its trend. */
     public Campaign compareWith(Path earlier) {
         this.compareWith = Optional.of(earlier);
@@ -141,24 +149,26 @@ public final class Campaign {
         CampaignSources scenarios = new CampaignSources(sources, configurer, new RunStore(path).root());
         CampaignPlan all = new CampaignPlan(scenarios.cases(seeds), seeds.text(), scenarios.settings(), runOptions);
         CampaignPlan plan = all.withCases(shard.of(all.cases()));
-        Optional<Baseline> baseline = compareWith.map(earlier -> Baseline.read(earlier, plan));
+        Optional<EarlierCampaign> previous = compareWith.map(earlier -> EarlierCampaign.read(earlier, plan, baseline));
         try (CampaignDirectory directory = CampaignDirectory.lock(path)) {
             ResultFile results = directory.results();
             Optional<String> caveat = fresh ? Optional.empty() : checkReuse(scenarios, plan, results);
-            prepare(directory, all, baseline);
+            prepare(directory, all, previous);
+            results.classify(baseline);
+            KeepPolicy keep = new KeepPolicy(keepAll, runsWithNodes, results.latest());
             runner.resume(
                     plan.cases().stream().map(scenarios::trial).toList(),
                     jobs,
                     results,
                     new TimeBudget(budget),
-                    new KeepPolicy(keepAll, runsWithNodes, results.latest()),
+                    result -> keep.apply(result.against(baseline)),
                     listener);
             directory.runs().unlink();
-            CampaignReport own = CampaignReport.of(plan, results, directory.runs());
+            CampaignReport own = CampaignReport.of(plan, results, directory.runs()).withBaseline(baseline);
             CampaignReport report = own.withRemarks(
                     Stream.concat(own.remarks().stream(), caveat.stream()).toList());
             return directory.summarize(
-                    baseline.map(earlier -> earlier.compare(report)).orElse(report));
+                    previous.map(earlier -> earlier.compare(report)).orElse(report));
         }
     }
 
@@ -192,7 +202,7 @@ public final class Campaign {
         return Optional.of("resumed: the results of an earlier call count, assuming that " + programs + " has not changed");
     }
 
-    private void prepare(CampaignDirectory directory, CampaignPlan all, Optional<Baseline> baseline) {
+    private void prepare(CampaignDirectory directory, CampaignPlan all, Optional<EarlierCampaign> previous) {
         SettingsFile settings = new SettingsFile(path);
         directory.runs().requireOwnership(directory.results().exists() || settings.exists());
         if (fresh) {
@@ -203,7 +213,7 @@ public final class Campaign {
             settings.clear();
         }
         directory.register(new ShardFile(shard, all, Optional.empty(), false), ", or start again with --fresh");
-        baseline.ifPresent(
+        previous.ifPresent(
                 earlier -> CampaignTrend.read(path).after(earlier.trend()).write(path));
         // Runs without a result were in progress when an earlier call was killed.
         directory.runs().removeAllBut(directory.results().latest());

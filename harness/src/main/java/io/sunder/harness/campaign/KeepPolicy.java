@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the disk usage of a campaign. Runs that ended as expected are deleted. Of the other runs, the first few per
+ * Limits the disk usage of a campaign. Runs that ended as expected are deleted, except for the first few with known findings. Of the other runs, the first few per
  * scenario and status are kept completely, and the rest without their nodes' logs and data. Thread-safe.
  */
 final class KeepPolicy implements UnaryOperator<TrialResult> {
@@ -39,7 +39,7 @@ final class KeepPolicy implements UnaryOperator<TrialResult> {
         }
         try {
             if (result.category() == Category.AS_EXPECTED) {
-                return result.deleteRun();
+                return result.hasOnlyKnownFindings() && count(result) <= runsWithNodes ? result : result.deleteRun();
             }
             if (count(result) > runsWithNodes) {
                 result.directory().ifPresent(RunDirectory::deleteNodes);
@@ -52,6 +52,6 @@ final class KeepPolicy implements UnaryOperator<TrialResult> {
     }
 
     private int count(TrialResult result) {
-        return keptByScenarioAndStatus.merge(result.key().scenario() + " " + result.status(), 1, Integer::sum);
+        return keptByScenarioAndStatus.merge(result.key().scenario() + " " + result.status() + " " + result.hasOnlyKnownFindings(), 1, Integer::sum);
     }
 }

@@ -1,5 +1,6 @@
 package io.sunder.harness.campaign;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.summary.CampaignPlan;
 import io.sunder.harness.summary.CampaignReport;
@@ -126,23 +127,24 @@ public final class Merge {
      * Writes the results, runs, settings and summaries to a directory, replacing those of an earlier merge.
      *
      * @param compareWith the directory of an earlier campaign to compare with, which may be the same directory
+     * @param baseline the known findings; those that the shards used do not count
      * @param hunts called only if the work is a hunt
      * @throws UsageException if the directory is in use or has other files
      */
-    public CampaignReport into(Path path, Optional<Path> compareWith, HuntReporter hunts) {
+    public CampaignReport into(Path path, Optional<Path> compareWith, Baseline baseline, HuntReporter hunts) {
         try (CampaignDirectory directory = new CampaignDirectory(path)) {
-            Optional<Baseline> baseline = compareWith.map(earlier -> Baseline.read(earlier, plan()));
-            copyInto(path, directory);
-            baseline.map(earlier -> earlier.trend().closed())
+            Optional<EarlierCampaign> previous = compareWith.map(earlier -> EarlierCampaign.read(earlier, plan(), baseline));
+            copyInto(path, directory, baseline);
+            previous.map(earlier -> earlier.trend().closed())
                     .orElse(CampaignTrend.EMPTY)
                     .write(path);
             CampaignReport all = hunted().isPresent()
                     ? hunts.report(this)
                     : CampaignReport.of(plan(), directory.results(), directory.runs());
-            CampaignReport report = all.withRemarks(
+            CampaignReport report = all.withBaseline(baseline).withRemarks(
                     Stream.concat(Stream.of(describe()), all.remarks().stream()).toList());
             return directory.summarize(
-                    baseline.map(earlier -> earlier.compare(report)).orElse(report));
+                    previous.map(earlier -> earlier.compare(report)).orElse(report));
         } catch (IOException e) {
             throw new RunException("the shards cannot be merged into " + path + ": " + IoReason.of(e), e);
         }
@@ -156,7 +158,7 @@ public final class Merge {
                 : merged + "; missing or unfinished: " + missing + ". Run them, then merge again";
     }
 
-    private void copyInto(Path path, CampaignDirectory directory) throws IOException {
+    private void copyInto(Path path, CampaignDirectory directory, Baseline baseline) throws IOException {
         try (Stream<Path> files = Files.list(path)) {
             if (!isMerged(path) && files.anyMatch(file -> !file.endsWith("lock"))) {
                 throw new UsageException(
@@ -171,7 +173,7 @@ public final class Merge {
         List<TrialResult> all = new ArrayList<>();
         for (Shard shard : shards) {
             for (TrialResult result : shard.results) {
-                all.add(new RunStore(shard.path).copy(result, runs));
+                all.add(new RunStore(shard.path).copy(result.against(baseline), runs));
             }
         }
         // Earlier calls may have left a case in two shards. The last result counts, so failures go last.

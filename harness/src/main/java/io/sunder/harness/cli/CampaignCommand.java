@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
             "  sunder campaign my-scenarios/ --seeds 1..50 --jobs 2 --budget 2h --folder nightly",
             "  sunder campaign my-scenarios/ --seeds 1..50 --folder tonight --compare nightly",
             "",
-            "A run counts as expected if it has the verdict that its scenario expects.",
+            "A run counts as expected if it has the verdict that its scenario expects, apart from known findings.",
             "Exit code: 1 if a verdict was not expected, else 255 after harness errors, else 2 if a verdict is unknown",
             "or cases were not run, else 0."
         })
@@ -100,6 +100,9 @@ final class CampaignCommand implements Callable<Integer> {
     private int runsWithNodes = Campaign.DEFAULT_RUNS_WITH_NODES;
 
     @Mixin
+    private SharedOptions.BaselineOption baseline = new SharedOptions.BaselineOption();
+
+    @Mixin
     private SharedOptions.Compare compare = new SharedOptions.Compare();
 
     @Mixin
@@ -115,6 +118,7 @@ final class CampaignCommand implements Callable<Integer> {
                 .jobs(jobs.count())
                 .budget(budget)
                 .shard(shard)
+                .baseline(baseline.read())
                 .fresh(fresh.enabled)
                 .keep(keepAll, UsageException.requireAtLeast(0, "--keep-nodes", runsWithNodes))
                 .configure(this::settings, sharedOptions(command, run));

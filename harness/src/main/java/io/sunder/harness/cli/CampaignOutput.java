@@ -60,7 +60,7 @@ final class CampaignOutput implements TrialListener {
         results.add(result);
         done++;
         exitCodeSoFar.accept(exitCode(results, results.size() + planned - done));
-        String message = result.message().lines().findFirst().orElse("");
+        String message = result.headline().lines().findFirst().orElse("");
         console.print(colour(result.category())
                 .of(String.format(
                         Locale.ROOT,
@@ -71,7 +71,7 @@ final class CampaignOutput implements TrialListener {
                         result.status().json(),
                         result.seconds(),
                         done == planned ? "" : "  (" + timeLeft() + ")",
-                        result.category() == Category.AS_EXPECTED ? "" : "  " + message)));
+                        result.category() == Category.AS_EXPECTED && !result.hasOnlyKnownFindings() ? "" : "  " + message)));
     }
 
     @Override
@@ -112,6 +112,7 @@ final class CampaignOutput implements TrialListener {
                     + (Merge.isMerged(directory) ? "" : "; run the command again to resume"));
         }
         report.tested().forEach(line -> console.print("tested     " + line));
+        report.findings().lines().forEach(console::print);
         report.notes().forEach(console::print);
         report.comparison().ifPresent(comparison -> console.print(comparison.text()));
         console.print("see        " + directory.resolve(CampaignHtml.FILE));

@@ -1,5 +1,6 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.trial.TrialResult;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
 
@@ -25,6 +26,15 @@ public final class ExitCode {
             case VALID -> VALID;
             case INVALID -> INVALID;
             case UNKNOWN -> UNKNOWN;
+        };
+    }
+
+    static int of(TrialResult.Status status) {
+        return switch (status) {
+            case VALID -> VALID;
+            case INVALID -> INVALID;
+            case UNKNOWN -> UNKNOWN;
+            case HARNESS_ERROR -> HARNESS;
         };
     }
 

@@ -9,14 +9,12 @@ import io.sunder.harness.run.RunException;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.histories.history.IoReason;
-import io.sunder.histories.verdict.AnomalyKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,11 +32,11 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Examples:",
-            "  sunder hunt --budget 1h",
+            "  sunder hunt --budget 1h --baseline kafka",
             "  sunder hunt --defect RP-3003 --budget 3m --folder store/try",
             "  sunder hunt --target kafka-home:build --corpus corpus --folder tonight",
             "",
-            "Exit code: 1 for a violation, else 255 for a harness error, else 2 if a cluster did not recover, the hunt",
+            "Exit code: 1 for a new violation, else 255 for a harness error, else 2 if a cluster did not recover, the hunt",
             "was stopped, or fewer than half of the episodes reached a verdict, else 0."
         })
 final class HuntCommand implements Callable<Integer> {
@@ -83,14 +81,10 @@ final class HuntCommand implements Callable<Integer> {
     @Option(names = "--unguided", description = "Draw every episode at random, and do not measure code coverage.")
     private boolean unguided;
 
-    @Option(
-            names = "--known",
-            paramLabel = "ANOMALY",
-            split = ",",
-            description = "Expect this anomaly: list the episodes that show it, but do not fail the hunt.")
-    private List<AnomalyKind> known = new ArrayList<>();
+    @Mixin
+    private SharedOptions.BaselineOption baseline = new SharedOptions.BaselineOption();
 
-    @Option(names = "--first", description = "Stop at the first violation, without shrinking it.")
+    @Option(names = "--first", description = "Stop at the first new violation, without shrinking it.")
     private boolean first;
 
     @Option(
@@ -124,7 +118,7 @@ final class HuntCommand implements Callable<Integer> {
                 jobs.count(),
                 seed,
                 !unguided,
-                Set.copyOf(known),
+                baseline.read(),
                 first,
                 folder,
                 corpus,

@@ -58,7 +58,7 @@ public final class Main implements Runnable {
                             HuntCommand.class,
                             ReplayCommand.class,
                             ShrinkCommand.class,
-                            MergeCommand.class)),
+                            MergeCommand.class, BaselineCommand.class)),
             new CommandGroup(
                     "Analyse",
                     List.of(

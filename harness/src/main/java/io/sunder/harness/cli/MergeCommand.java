@@ -49,6 +49,9 @@ final class MergeCommand implements Callable<Integer> {
     private Optional<Path> corpus = Optional.empty();
 
     @Mixin
+    private SharedOptions.BaselineOption baseline = new SharedOptions.BaselineOption();
+
+    @Mixin
     private SharedOptions.Compare compare = new SharedOptions.Compare();
 
     @Override
@@ -58,7 +61,7 @@ final class MergeCommand implements Callable<Integer> {
             throw new UsageException("--corpus is for hunts, but these are the shards of a campaign");
         }
         Console console = StandardOutput.console();
-        CampaignReport report = merge.into(directory, compare.directory, hunt -> mergeHunt(hunt, console));
+        CampaignReport report = merge.into(directory, compare.directory, baseline.read(), hunt -> mergeHunt(hunt, console));
         CampaignOutput.print(directory, report, console);
         return CampaignOutput.exitCode(report);
     }

@@ -5,7 +5,6 @@ import io.sunder.harness.report.Console;
 import io.sunder.harness.trial.Reproduction;
 import io.sunder.harness.trial.SavedRun;
 import io.sunder.harness.trial.Trial;
-import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.UsageException;
 import java.util.ArrayList;
@@ -75,21 +74,14 @@ final class ReplayCommand implements Callable<Integer> {
                 System.out.println(reproduction.json(saved.directory(), times));
             }
             return shutdown.exitWith(reproduction.replays().stream()
-                    .map(ReplayCommand::exitCode)
+                    .map(replay -> ExitCode.of(replay.status()))
                     .reduce(
                             reproduction.replays().size() < times ? ExitCode.UNKNOWN : ExitCode.VALID,
                             ExitCode::worse));
         }
     }
 
-    private static int exitCode(TrialResult replay) {
-        return switch (replay.status()) {
-            case VALID -> ExitCode.VALID;
-            case INVALID -> ExitCode.INVALID;
-            case UNKNOWN -> ExitCode.UNKNOWN;
-            case HARNESS_ERROR -> ExitCode.HARNESS;
-        };
-    }
+
 
     /** The arguments that {@code replay} and {@code shrink} share. */
     static final class ReplayOptions {

@@ -1,5 +1,6 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.cli.Converters.NameValue;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.Interruption;
@@ -8,10 +9,14 @@ import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.ScenarioRun;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.summary.FindingSummary;
+import io.sunder.harness.trial.Trial;
+import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
@@ -92,8 +97,12 @@ final class RunCommand implements Callable<Integer> {
             description = "Validate the scenario, apply the options, and print it as YAML without running it.")
     private boolean print;
 
+    @Mixin
+    private SharedOptions.BaselineOption baseline = new SharedOptions.BaselineOption();
+
     @Override
     public Integer call() throws InterruptedException {
+        Baseline known = baseline.read();
         String text = ScenarioLibrary.resolve(scenario);
         Scenario asWritten = options.overrides.parse(scenario, text);
         Scenario effective = options.applyTo(asWritten);
@@ -113,7 +122,7 @@ final class RunCommand implements Callable<Integer> {
                 .forEach(fault -> console.print("skipped   " + fault.id() + ": it would start after the time limit"));
         Interruption stop = new Interruption();
         try (GracefulShutdown shutdown = new GracefulShutdown(stop)) {
-            return execute(settings, console, stop, shutdown);
+            return execute(settings, known, console, stop, shutdown);
         }
     }
 
@@ -141,7 +150,7 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** Runs the scenario. The output and the exit code are produced here, before the shutdown hook may halt the JVM. */
-    private int execute(RunSettings settings, Console console, Interruption stop, GracefulShutdown shutdown)
+    private int execute(RunSettings settings, Baseline known, Console console, Interruption stop, GracefulShutdown shutdown)
             throws InterruptedException {
         try {
             ScenarioRun.Result result = new ScenarioRun(settings, console, stop, Clock.system())
@@ -154,9 +163,13 @@ final class RunCommand implements Callable<Integer> {
             if (!outcome.json().equals(expected)) {
                 console.print("expected   " + expected + " (for a correct broker); actual: " + outcome.json());
             }
+            TrialResult classified = TrialResult.of(Trial.of(settings).key(), ExpectedVerdict.VALID, result).against(known);
+            if (!known.entries().isEmpty() || resemblesKnownBug(classified)) {
+                FindingSummary.of(List.of(classified), known).lines().forEach(console::print);
+            }
             RunDirectory run = result.directory();
             console.print("see        " + (Files.exists(run.report()) ? run.report() : run.path()));
-            return shutdown.exitWith(ExitCode.of(outcome));
+            return shutdown.exitWith(ExitCode.of(classified.statusWithoutKnown()));
         } catch (StoppedException e) {
             console.print("sunder: " + e.getMessage());
             return shutdown.exitWith(ExitCode.UNKNOWN);
@@ -167,6 +180,11 @@ final class RunCommand implements Callable<Integer> {
             }
             throw e;
         }
+    }
+
+    private static boolean resemblesKnownBug(TrialResult result) {
+        return result.newFindings().stream()
+                .anyMatch(group -> Baseline.NONE.resemblance(group.signature(), result.key().scenario(), result.provenance()).isPresent());
     }
 
     /** Prepends the command line to the scenario's text, so that the run directory records what was run. */

@@ -1,6 +1,9 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.baseline.Baseline;
+import io.sunder.harness.baseline.BaselineFile;
 import io.sunder.harness.trial.UsageException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -39,6 +42,24 @@ public final class SharedOptions {
     static final class Compare {
         @Option(names = "--compare", paramLabel = "DIR", description = "Compare with the campaign in this directory.")
         Optional<Path> directory = Optional.empty();
+    }
+
+    static final class BaselineOption {
+        @Option(
+                names = "--baseline",
+                paramLabel = "FILE|kafka|none",
+                description = "Known findings, which are listed but do not fail the command: a file, or the bugs of Kafka's releases"
+                        + " (default: " + BaselineFile.DEFAULT_NAME + " if it exists, otherwise none).")
+        private Optional<String> source = Optional.empty();
+
+        Baseline read() {
+            String name = source.orElse(Files.exists(Path.of(BaselineFile.DEFAULT_NAME)) ? BaselineFile.DEFAULT_NAME : "none");
+            return switch (name) {
+                case "none" -> Baseline.NONE;
+                case Baseline.KAFKA -> Baseline.kafka();
+                default -> Baseline.read(Path.of(name));
+            };
+        }
     }
 
     static final class Fresh {

@@ -1,47 +1,57 @@
 package io.sunder.harness.hunt;
 
-import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.baseline.Baseline;
+import io.sunder.harness.run.ScenarioRun;
+import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.harness.trial.Symptom;
+import io.sunder.harness.trial.TrialFindings;
 import io.sunder.harness.trial.TrialKey;
 import io.sunder.harness.trial.TrialResult;
-import io.sunder.harness.trial.TrialResult.Liveness;
 import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The meaning of an episode's verdict for a hunt.
  *
- * @param verdict the verdict without the known anomalies, so that they hide nothing; with them if nothing else is wrong
- * @param symptom the name by which findings are grouped: the first anomaly, and whether an election or a truncation
- *     caused it; or {@code no-recovery} or {@code never-ready}; empty if the episode found nothing
- * @param known whether only known anomalies were found
+ * @param result the episode's result, with the tickets of the baseline
+ * @param symptom the name by which findings are grouped: the first new anomaly, whether an election or a truncation
+ *     caused it, and its mechanism; or {@code no-recovery} or {@code never-ready}; or the tickets if all violations
+ *     are known; empty if the episode found nothing
  */
-record Diagnosis(Verdict verdict, Optional<String> symptom, boolean known) {
+record Diagnosis(Verdict verdict, TrialResult result, Optional<String> symptom) {
     /** The symptom of a cluster that never became ready. */
     static final String NEVER_READY = "never-ready";
 
-    static Diagnosis of(Verdict verdict, Set<AnomalyKind> knownAnomalies) {
-        Verdict rest = verdict.without(knownAnomalies);
-        return symptomOf(rest).isEmpty()
-                        && !isInconclusive(rest)
-                        && symptomOf(verdict).isPresent()
-                ? new Diagnosis(verdict, symptomOf(verdict).map(name -> name + " (known)"), true)
-                : new Diagnosis(rest, symptomOf(rest), false);
+    /** Diagnoses an episode. Its result is a harness error if Sunder itself failed and no new violation was found. */
+    static Diagnosis of(TrialKey key, ScenarioRun.Result run, Baseline baseline) {
+        Verdict verdict = run.verdict();
+        TrialResult result = TrialResult.of(key, ExpectedVerdict.VALID, run).against(baseline);
+        if (!isInconclusive(verdict)) {
+            // An episode that reaches a known bug has tested enough, even if some of its faults had no effect.
+            result = result.withFindings(TrialFindings.NONE.withGroups(result.findings().groups()));
+        }
+        Optional<String> symptom = symptomOf(verdict, result);
+        boolean failed = symptom.isEmpty() && verdict.hasUnknown(UnknownReason.Category.HARNESS);
+        return new Diagnosis(verdict, failed ? result.withStatus(Status.HARNESS_ERROR) : result, symptom);
     }
 
-    /** Returns the episode's result. It is a harness error if Sunder itself failed and no violation was found. */
-    TrialResult result(TrialKey key, RunDirectory directory) {
-        TrialResult result = TrialResult.of(key, known ? Status.INVALID : Status.VALID, verdict, directory);
-        return symptom.isEmpty() && verdict.hasUnknown(UnknownReason.Category.HARNESS)
-                ? result.withStatus(Status.HARNESS_ERROR)
-                : result;
+    /** Diagnoses an episode whose cluster never became ready. */
+    static Diagnosis ofFailedStart(TrialKey key, ScenarioRun.Result run, Baseline baseline) {
+        TrialResult result = TrialResult.of(key, ExpectedVerdict.VALID, run).against(baseline);
+        return new Diagnosis(run.verdict(), result, Optional.of(NEVER_READY));
+    }
+
+    /** Returns whether only known violations were found, and nothing else is wrong. */
+    boolean known() {
+        return result.hasOnlyKnownFindings() && result.category() == TrialResult.Category.AS_EXPECTED;
     }
 
     /** Returns whether there is no verdict only because the episode tested too little. */
@@ -54,22 +64,35 @@ record Diagnosis(Verdict verdict, Optional<String> symptom, boolean known) {
         return verdict.unknown().stream().anyMatch(reason -> reason.category() != UnknownReason.Category.VACUOUS);
     }
 
-    private static Optional<String> symptomOf(Verdict verdict) {
-        return verdict.violations().stream()
+    private static Optional<String> symptomOf(Verdict verdict, TrialResult result) {
+        if (!result.newFindings().isEmpty()) {
+            return Optional.of(name(result.newFindings().get(0), verdict));
+        }
+        if (!result.liveness().recovered()) {
+            return Optional.of(Symptom.NO_RECOVERY.toString());
+        }
+        return result.hasOnlyKnownFindings() && !isInconclusive(verdict)
+                ? Optional.of(String.join(" and ", result.tickets()))
+                : Optional.empty();
+    }
+
+    private static String name(ViolationGroup group, Verdict verdict) {
+        AnomalyKind kind = group.signature().anomaly();
+        List<Cause> causes = verdict.findings(kind).get(0).extents().stream()
+                .filter(extent -> group.partitions().contains(extent.partition()))
                 .findFirst()
-                .map(found -> (found.kind().isAcknowledgedLoss() ? AnomalyKind.LOST_WRITE : found.kind()).json()
-                        + origin(found.extents().get(0).causes()))
-                .or(() -> Liveness.of(verdict).recovered()
-                        ? Optional.empty()
-                        : Optional.of(Symptom.NO_RECOVERY.toString()));
+                .map(Extent::causes)
+                .orElse(List.of());
+        return (kind.isAcknowledgedLoss() ? AnomalyKind.LOST_WRITE : kind).json()
+                + origin(causes)
+                + (group.signature().mechanism().isEmpty() ? "" : " (" + group.signature().describeFacts() + ")");
     }
 
     /** Distinguishes a new leader that never had the missing records from one that truncated them. */
     private static String origin(List<Cause> causes) {
         boolean byElection = causes.stream()
                 .filter(Cause::election)
-                .anyMatch(election ->
-                        causes.stream().noneMatch(other -> !other.election() && other.broker() == election.broker()));
+                .anyMatch(election -> causes.stream().noneMatch(other -> !other.election() && other.broker() == election.broker()));
         return causes.isEmpty() ? "" : byElection ? " by an election" : " by a truncation";
     }
 }

@@ -24,6 +24,9 @@ interface EpisodeExecutor extends AutoCloseable {
     /** Returns the directory of the nodes of the last episode. */
     Path nodes();
 
+    /** Adds dumps of the partitions with violations to the last episode's directory. This may stop the cluster. */
+    void dumpViolated(RunDirectory directory) throws IOException;
+
     /** Adds the nodes' files to the last episode's directory, and a verdict and an HTML report if it was checked. */
     void saveEvidence(RunDirectory directory, boolean stopCluster) throws IOException;
 

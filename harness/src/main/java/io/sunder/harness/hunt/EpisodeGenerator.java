@@ -14,6 +14,7 @@ import io.sunder.harness.nemesis.FaultTemplate;
 import io.sunder.harness.nemesis.FaultTemplates;
 import io.sunder.harness.nemesis.RandomDraws;
 import io.sunder.harness.run.TargetFit;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
@@ -204,8 +205,7 @@ final class EpisodeGenerator {
                 seed,
                 Map.of(),
                 faults,
-                Optional.empty(),
-                "valid");
+                Optional.empty(), ExpectedVerdict.VALID);
         return new TargetFit(scenario).adapted(change -> {});
     }
 }

@@ -50,6 +50,7 @@ public final class Hunt implements AutoCloseable {
     static final String SHRUNK = "shrunk.yaml";
 
     private static final int MAX_KEPT_ERRORS = 5;
+    private static final int MAX_KEPT_KNOWN = 5;
 
     /** Two bugs can share a symptom, and only the evidence separates them. An episode on Kafka takes 7 to 35 MB. */
     private static final int MAX_KEPT_PER_SYMPTOM = 50;
@@ -58,7 +59,7 @@ public final class Hunt implements AutoCloseable {
     enum Disposition {
         DELETE,
         KEEP,
-        /** It is kept, and it is the first with its symptom, which is not a known anomaly. */
+        /** It is kept, and it is the first with its symptom, which is not a known bug. */
         NEW_FINDING
     }
 
@@ -109,6 +110,7 @@ public final class Hunt implements AutoCloseable {
                 List.of(), Long.toString(settings.seed()), Map.of(NAME, settings.describe()), List.of());
         shardFile = new ShardFile(settings.shard().orElse(WorkShard.ALL), plan, Optional.of(settings.target()), false);
         directory.register(shardFile, "");
+        directory.results().classify(settings.baseline());
 
         Path corpusPath = Files.createDirectories(settings.writableCorpus());
         if (settings.shard().isPresent()) {
@@ -199,7 +201,7 @@ public final class Hunt implements AutoCloseable {
     public CampaignReport summarize() throws IOException {
         Map<String, String> description = shardFile.plan().settings();
         CampaignReport report = state().report(settings.directory(), description, corpus, coverage, console);
-        return directory.summarize(report.withShortfalls(shortfalls()));
+        return directory.summarize(report.withShortfalls(shortfalls()).withBaseline(settings.baseline()));
     }
 
     /** Earlier invocations cannot make this one pass: the program under test may have changed since. */
@@ -265,7 +267,7 @@ public final class Hunt implements AutoCloseable {
         } else {
             disposition = ++errors <= MAX_KEPT_ERRORS ? Disposition.KEEP : Disposition.DELETE;
             directory.results().add(disposition == Disposition.KEEP ? result : result.deleteRun());
-            note("episode " + result.key().seed() + " has no verdict: " + result.message());
+            note("episode " + result.key().seed() + " has no verdict: " + result.headline());
         }
         savedResults += vacuous == vacuousBefore ? 1 : 0;
         saveState();
@@ -280,10 +282,10 @@ public final class Hunt implements AutoCloseable {
             directory.results().add(result);
             Colour colour = diagnosis.known() ? Colour.PLAIN : Colour.RED;
             console.print(colour.of("found      " + symptom + " in episode "
-                    + result.key().seed() + ", at " + Console.clock(budget.elapsed()) + ": " + result.message()));
+                    + result.key().seed() + ", at " + Console.clock(budget.elapsed()) + ": " + result.headline()));
             return diagnosis.known() ? Disposition.KEEP : Disposition.NEW_FINDING;
         }
-        boolean keep = numbers.size() <= MAX_KEPT_PER_SYMPTOM;
+        boolean keep = numbers.size() <= (diagnosis.known() ? MAX_KEPT_KNOWN : MAX_KEPT_PER_SYMPTOM);
         TrialResult repeat = result.withDetails(List.of("the same symptom as episode " + numbers.get(0)));
         directory.results().add(keep ? repeat : repeat.deleteRun());
         return keep ? Disposition.KEEP : Disposition.DELETE;

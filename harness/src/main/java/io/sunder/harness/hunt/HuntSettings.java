@@ -1,5 +1,6 @@
 package io.sunder.harness.hunt;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
@@ -10,14 +11,12 @@ import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.TestedBuild;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.SecretSettings;
-import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -30,7 +29,7 @@ import java.util.TreeMap;
  * @param budget no episode starts after this time
  * @param jobs the number of concurrent clusters
  * @param guided whether to mutate plans that reached something new; otherwise code coverage is not measured either
- * @param known expected anomalies, which are listed but do not fail the hunt
+ * @param baseline the known findings, which are listed but do not fail the hunt
  * @param firstOnly whether to end at the first violation, without shrinking it
  * @param directory receives the results and the summaries
  * @param corpus the directory of the corpus, if not the default inside {@code directory}; a shard only reads it
@@ -45,7 +44,7 @@ public record HuntSettings(
         int jobs,
         long seed,
         boolean guided,
-        Set<AnomalyKind> known,
+        Baseline baseline,
         boolean firstOnly,
         Path directory,
         Optional<Path> corpus,
@@ -91,7 +90,6 @@ public record HuntSettings(
             throw new UsageException(String.valueOf(e.getMessage()));
         }
         faults = List.copyOf(faults);
-        known = Set.copyOf(known);
     }
 
     /** Returns the cluster of every episode: three brokers and one controller. */
@@ -110,7 +108,6 @@ public record HuntSettings(
         StringBuilder text = new StringBuilder(target);
         text.append(", build ").append(TestedBuild.of(Target.parse(target)).checksum());
         text.append(", ").append(new TreeMap<>(SecretSettings.masked(properties)));
-        known.stream().sorted().forEach(kind -> text.append(", known ").append(kind.json()));
         faults.stream()
                 .map(fault -> ", fault " + fault.replaceFirst("(?s):.*", ""))
                 .sorted()

@@ -12,6 +12,7 @@ import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.RunSettings.Containers;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.run.Seal;
+import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.shrink.Rerun;
@@ -19,6 +20,8 @@ import io.sunder.harness.shrink.ShrinkDirectory;
 import io.sunder.harness.shrink.ShrinkListener;
 import io.sunder.harness.shrink.ShrinkResult;
 import io.sunder.harness.shrink.Shrinker;
+import io.sunder.harness.signature.Signature;
+import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.harness.trial.Symptom;
 import io.sunder.harness.trial.TimeBudget;
 import io.sunder.harness.trial.Trial;
@@ -32,7 +35,6 @@ import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -131,16 +133,28 @@ final class Hunter implements TrialSource {
             try {
                 CheckedHistory checked = cluster.execute(trial.settings(), directory, this::prepareNext);
                 hunt.learn(episodes.element().plan, checked, cluster.nodes());
-                diagnosis = Optional.of(Diagnosis.of(checked.verdict(), settings.known()));
+                diagnosis = Optional.of(diagnose(trial, directory, checked));
             } catch (FailedStartException e) {
-                Verdict verdict = HistoryCheck.check(directory.history());
-                diagnosis = Optional.of(new Diagnosis(verdict, Optional.of(Diagnosis.NEVER_READY), false));
+                ScenarioRun.Result run = ScenarioRun.Result.of(directory, HistoryCheck.examine(directory.history()));
+                diagnosis = Optional.of(Diagnosis.ofFailedStart(trial.key(), run, settings.baseline()));
             } catch (ScenarioException e) {
                 unsupported = Optional.of(e);
                 throw e;
             }
-            return diagnosis.orElseThrow().result(trial.key(), directory);
+            return diagnosis.orElseThrow().result();
         };
+    }
+
+    /** The signatures of violations need the replicas' logs, which the next episode deletes. */
+    private Diagnosis diagnose(Trial trial, RunDirectory directory, CheckedHistory checked) {
+        if (!checked.verdict().violations().isEmpty()) {
+            try {
+                cluster.dumpViolated(directory);
+            } catch (IOException | SunderException e) {
+                hunt.note("the replicas of episode " + trial.key().seed() + " cannot be dumped: " + e.getMessage());
+            }
+        }
+        return Diagnosis.of(trial.key(), ScenarioRun.Result.of(directory, checked), settings.baseline());
     }
 
     private RunDirectory startRun(Consumer<RunDirectory> created) {
@@ -199,9 +213,9 @@ final class Hunter implements TrialSource {
     /** Reruns a finding on a fresh cluster, removes the faults that it does not need, and saves the rest. */
     private void shrink(EpisodePlan plan, TrialResult finding) throws InterruptedException {
         Path directory = Path.of(finding.runPath());
-        Optional<AnomalyKind> anomaly =
-                finding.violations().keySet().stream().findFirst().flatMap(AnomalyKind::named);
-        Symptom symptom = anomaly.map(Symptom::of).orElse(Symptom.NO_RECOVERY);
+        Optional<Signature> signature = finding.newFindings().stream().findFirst().map(ViolationGroup::signature);
+        Optional<AnomalyKind> anomaly = signature.map(Signature::anomaly);
+        Symptom symptom = signature.map(Symptom::of).orElse(Symptom.NO_RECOVERY);
         Scenario original = generator.scenario(
                 plan, EpisodeGenerator.DEFAULT_TOPIC, finding.key().seed());
         Scenario smallest = original;
@@ -229,7 +243,7 @@ final class Hunter implements TrialSource {
         } catch (SunderException e) {
             summary = "not shrunk: " + e.getMessage();
         }
-        String heading = (finding.message() + "\n" + summary).replaceAll("(?m)^", "# ");
+        String heading = (finding.headline() + "\n" + summary).replaceAll("(?m)^", "# ");
         Seal.ofThisUser().write(directory.resolve(Hunt.SHRUNK), heading + "\n" + ScenarioWriter.text(smallest));
         hunt.annotate(finding, summary);
     }
@@ -244,13 +258,12 @@ final class Hunter implements TrialSource {
         faults.removeIf(fault -> candidate.faults().stream().map(FaultSpec::id).noneMatch(fault.id()::equals));
         Optional<TrialResult> result = runner.sample(trial(full.withFaults(faults)), (trial, created) -> {
             RunDirectory directory = startRun(created);
-            Verdict verdict = cluster.execute(trial.settings(), directory, Optional::empty)
-                    .verdict();
-            diagnosis = Optional.of(Diagnosis.of(verdict, settings.known()));
-            return diagnosis.get().result(trial.key(), directory);
+            CheckedHistory checked = cluster.execute(trial.settings(), directory, Optional::empty);
+            diagnosis = Optional.of(diagnose(trial, directory, checked));
+            return diagnosis.get().result();
         });
-        Optional<TrialResult> other = result.filter(rerun -> rerun.category() == TrialResult.Category.FAILED
-                && !finding.violations().keySet().containsAll(rerun.violations().keySet()));
+        Optional<TrialResult> other = result.filter(rerun -> rerun.newFindings().stream()
+                .anyMatch(group -> !Symptom.of(group.signature()).isShownBy(finding)));
         other.ifPresent(rerun -> recordAsEpisode(rerun, finding));
         if (isClusterSuspect()) {
             cluster.close();

@@ -54,6 +54,15 @@ final class ReusedClusterExecutor implements EpisodeExecutor {
     }
 
     @Override
+    public void dumpViolated(RunDirectory directory) throws IOException {
+        if (Objects.requireNonNull(cluster).hasSmallDisks()) {
+            saveEvidence(directory, true);
+        } else {
+            cluster.dumpViolated(directory, checked.orElseThrow());
+        }
+    }
+
+    @Override
     public void saveEvidence(RunDirectory directory, boolean stopCluster) throws IOException {
         if (cluster == null || Files.exists(directory.nodes())) {
             return;

@@ -3,10 +3,14 @@ package io.sunder.harness.report;
 import static io.sunder.harness.report.ReportSeries.ms;
 import static io.sunder.histories.verdict.Extent.seconds;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.evidence.ReplicaDump;
 import io.sunder.harness.evidence.ServerLogs;
 import io.sunder.harness.evidence.ServerLogs.LogLine;
 import io.sunder.harness.report.HtmlTemplates.FileLink;
+import io.sunder.harness.signature.Fact;
+import io.sunder.harness.signature.Signatures;
+import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.Contract;
@@ -61,12 +65,14 @@ public final class RunReport {
     private final List<String> partitions;
     private final ReportRecords records;
     private final ReportSeries series;
+    private final List<ViolationGroup> signatures;
     private final List<String> omissions = new ArrayList<>();
 
     private RunReport(CheckedHistory checked, Path history, Optional<Path> run) {
         this.verdict = checked.verdict();
         this.index = checked.history();
         this.run = run;
+        this.signatures = Signatures.of(checked, run);
         findings = verdict.findings().stream()
                 .sorted(Comparator.comparing(Findings::anomalyClass).reversed())
                 .toList();
@@ -140,6 +146,7 @@ public final class RunReport {
         model.put("topicContracts", topicContracts.toList());
         model.put("lead", firstViolation.toList());
         model.put("findings", findingsWithExtents.toList());
+        model.put("mechanisms", mechanisms());
         model.put("operations", operations.toList());
         model.put("faults", verdict.faults().stream().map(this::fault).toList());
         model.put("outages", outages);
@@ -160,6 +167,19 @@ public final class RunReport {
                         + HtmlTemplates.chartLibrary("dist/uPlot.iife.min.js") + HtmlTemplates.resource("timeline.js")
                         + HtmlTemplates.resource("run.js"));
         return HtmlTemplates.render("run", verdict.outcome().json() + ": " + name, model);
+    }
+
+    /** A group of violations whose mechanism is known, and the bug of the shipped baseline that it matches. */
+    record MechanismView(String violations, List<String> tickets, List<String> facts) {}
+
+    private List<MechanismView> mechanisms() {
+        return Baseline.kafka().classify(signatures, "", verdict.provenance()).stream()
+                .filter(group -> !group.signature().mechanism().isEmpty())
+                .map(group -> new MechanismView(
+                        group.describe(),
+                        group.ticket().stream().toList(),
+                        group.signature().facts().stream().map(Fact::description).toList()))
+                .toList();
     }
 
     private String headline() {

@@ -159,6 +159,11 @@ public final class ReusableCluster implements AutoCloseable {
         run(settings).conclude(directory, checked);
     }
 
+    /** Dumps the partitions that have violations, without stopping the cluster. Not for {@linkplain #hasSmallDisks small disks}. */
+    public void dumpViolated(RunDirectory directory, CheckedHistory checked) throws IOException {
+        NodeData.dumpViolated(home.path(), directory.path(), checked.verdict().findings());
+    }
+
     private void moveNodes(RunDirectory directory) {
         RunException.wrapIo(
                 directory.nodes() + " cannot be written", () -> Files.move(home.nodes(), directory.nodes()));

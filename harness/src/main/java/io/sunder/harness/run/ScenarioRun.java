@@ -11,6 +11,8 @@ import io.sunder.harness.run.RunDirectory.RunLog;
 import io.sunder.harness.run.RunProvenance.RunningNodes;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.signature.Signatures;
+import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.KafkaDefinitions;
@@ -76,8 +78,13 @@ public final class ScenarioRun {
         return this;
     }
 
-    /** The directory of a finished run, and the verdict on its history. */
-    public record Result(RunDirectory directory, Verdict verdict) {}
+    /** The directory of a finished run, the verdict on its history, and its violations by signature. */
+    public record Result(RunDirectory directory, Verdict verdict, List<ViolationGroup> violations) {
+        /** Derives the signatures from the history and from the replica dumps in the directory. */
+        public static Result of(RunDirectory directory, CheckedHistory checked) {
+            return new Result(directory, checked.verdict(), Signatures.of(checked, Optional.of(directory.path())));
+        }
+    }
 
     /**
      * Executes the run.
@@ -280,7 +287,7 @@ public final class ScenarioRun {
     Result conclude(RunDirectory directory, CheckedHistory checked) {
         saveVerdict(directory, checked.verdict());
         report(directory, checked);
-        return new Result(directory, checked.verdict());
+        return Result.of(directory, checked);
     }
 
     private void report(RunDirectory directory, CheckedHistory checked) {
@@ -328,7 +335,7 @@ public final class ScenarioRun {
                 report(directory, checked);
                 if (verdict.outcome() == Outcome.INVALID) {
                     console.note("the run was aborted: " + problem.getMessage());
-                    return new Result(directory, verdict);
+                    return Result.of(directory, checked);
                 }
             } catch (HistoryException e) {
                 problem.addSuppressed(e);

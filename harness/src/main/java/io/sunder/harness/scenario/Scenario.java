@@ -27,7 +27,7 @@ import org.apache.kafka.common.config.types.Password;
  * @param claim contract fields to check even though the configuration does not guarantee them
  * @param faults the schedule
  * @param nemesis the generator of additional random faults, if any
- * @param expect the expected verdict: {@code valid}, {@code invalid} or {@code unknown}
+ * @param expected the result that a campaign accepts
  */
 public record Scenario(
         String name,
@@ -41,7 +41,7 @@ public record Scenario(
         Map<String, String> claim,
         List<FaultSpec> faults,
         Optional<NemesisSpec> nemesis,
-        String expect) {
+        ExpectedVerdict expected) {
     public Scenario {
         topics = List.copyOf(topics);
         claim = Map.copyOf(claim);
@@ -102,6 +102,11 @@ public record Scenario(
         public Limits withTime(Duration newTime) {
             return new Limits(newTime, afterLastHeal, recovery, minAcknowledged, unavailable, maxUnavailable);
         }
+    }
+
+    /** Returns the expected verdict: {@code valid}, {@code invalid} or {@code unknown}. */
+    public String expect() {
+        return expected.verdict();
     }
 
     /** Returns all partitions of the run, as {@code topic-number}. */
@@ -171,22 +176,22 @@ public record Scenario(
 
     public Scenario withTarget(String newTarget) {
         return new Scenario(
-                name, about, newTarget, cluster, topics, workload, limits, seed, claim, faults, nemesis, expect);
+                name, about, newTarget, cluster, topics, workload, limits, seed, claim, faults, nemesis, expected);
     }
 
     public Scenario withCluster(ClusterSettings newCluster) {
         return new Scenario(
-                name, about, target, newCluster, topics, workload, limits, seed, claim, faults, nemesis, expect);
+                name, about, target, newCluster, topics, workload, limits, seed, claim, faults, nemesis, expected);
     }
 
     public Scenario withWorkload(WorkloadSettings newWorkload) {
         return new Scenario(
-                name, about, target, cluster, topics, newWorkload, limits, seed, claim, faults, nemesis, expect);
+                name, about, target, cluster, topics, newWorkload, limits, seed, claim, faults, nemesis, expected);
     }
 
     public Scenario withLimits(Limits newLimits) {
         return new Scenario(
-                name, about, target, cluster, topics, workload, newLimits, seed, claim, faults, nemesis, expect);
+                name, about, target, cluster, topics, workload, newLimits, seed, claim, faults, nemesis, expected);
     }
 
     /** Returns a copy with another time limit, which also caps how long faults wait for their triggers. */
@@ -199,33 +204,33 @@ public record Scenario(
 
     public Scenario withFaults(List<FaultSpec> newFaults) {
         return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, claim, newFaults, nemesis, expect);
+                name, about, target, cluster, topics, workload, limits, seed, claim, newFaults, nemesis, expected);
     }
 
     public Scenario withTopics(List<TopicSpec> newTopics) {
         return new Scenario(
-                name, about, target, cluster, newTopics, workload, limits, seed, claim, faults, nemesis, expect);
+                name, about, target, cluster, newTopics, workload, limits, seed, claim, faults, nemesis, expected);
     }
 
     public Scenario withName(String newName) {
         return new Scenario(
-                newName, about, target, cluster, topics, workload, limits, seed, claim, faults, nemesis, expect);
+                newName, about, target, cluster, topics, workload, limits, seed, claim, faults, nemesis, expected);
     }
 
     public Scenario withSeed(long newSeed) {
         return new Scenario(
-                name, about, target, cluster, topics, workload, limits, newSeed, claim, faults, nemesis, expect);
+                name, about, target, cluster, topics, workload, limits, newSeed, claim, faults, nemesis, expected);
     }
 
     /** Returns a copy with a random nemesis in addition to the schedule. */
     public Scenario withNemesis(NemesisSpec newNemesis) {
         Optional<NemesisSpec> added = Optional.of(newNemesis);
-        return new Scenario(name, about, target, cluster, topics, workload, limits, seed, claim, faults, added, expect);
+        return new Scenario(name, about, target, cluster, topics, workload, limits, seed, claim, faults, added, expected);
     }
 
     /** Returns a copy without a random nemesis. */
     public Scenario withoutNemesis() {
         return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, claim, faults, Optional.empty(), expect);
+                name, about, target, cluster, topics, workload, limits, seed, claim, faults, Optional.empty(), expected);
     }
 }

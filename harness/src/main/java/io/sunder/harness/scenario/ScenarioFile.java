@@ -115,8 +115,8 @@ public final class ScenarioFile {
         var topics = cluster.flatMap(nodes -> errors.read(() -> TopicSpec.parse(root, file.find("topics"), nodes)));
         var limits = errors.read(() -> limits(file, cluster.map(ClusterSettings::defaults).orElse(Defaults.SUNDER)));
         var expect =
-                errors.read(() -> file.find("expect").map(ScenarioFile::expect).orElse("valid"));
-        var workload = errors.read(() -> workload(file, expect.orElse("invalid")));
+                errors.read(() -> file.find("expect").map(ExpectedVerdict::parse).orElse(ExpectedVerdict.VALID));
+        var workload = errors.read(() -> workload(file, expect.map(ExpectedVerdict::verdict).orElse("invalid")));
         var seed = file.find("seed").flatMap(one -> errors.read(() -> one.number(Long.MIN_VALUE, Long.MAX_VALUE)));
         var claim = file.find("claim").flatMap(one -> errors.read(() -> claim(one)));
         var names = topics.map(all -> names(all, workload, cluster.orElseThrow()));
@@ -178,12 +178,7 @@ public final class ScenarioFile {
         return "bootstrap:" + bootstrap.text();
     }
 
-    private static String expect(YamlValue expect) {
-        if (!Set.of("valid", "invalid", "unknown").contains(expect.text())) {
-            throw expect.error("'" + expect.text() + "' is not a verdict; valid, invalid or unknown was expected");
-        }
-        return expect.text();
-    }
+
 
     private static ClusterSettings cluster(Entries file) {
         int brokers = file.integer("brokers", 1, 99, 3);

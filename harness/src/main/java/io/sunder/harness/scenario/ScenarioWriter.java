@@ -74,7 +74,7 @@ public final class ScenarioWriter {
                 "claim", sorted(scenario.claim()),
                 "faults", faults,
                 "nemesis", scenario.nemesis().map(nemesis -> nemesis.yaml()),
-                "expect", scenario.expect());
+                "expect", scenario.expected().toYaml());
     }
 
     /** Sorts the entries so that equal scenarios are written identically. An empty map is omitted. */

@@ -37,6 +37,7 @@ public final class CampaignHtml {
                         + report.results().size() + " of " + plan.cases().size() + " cases run.");
         model.put("remarks", report.notes());
         model.put("rows", ScenarioResults.of(report.results()));
+        model.put("findings", report.findings().sections());
         model.put("grid", CampaignTrend.grid(trend.all()));
         model.put("unexpected", cases(report, result -> result.category() != Category.AS_EXPECTED));
         Predicate<TrialResult> isKept = result -> result.directory().isPresent();

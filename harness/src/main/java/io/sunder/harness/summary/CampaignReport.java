@@ -1,5 +1,6 @@
 package io.sunder.harness.summary;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.trial.ResultFile;
 import io.sunder.harness.trial.RunStore;
 import io.sunder.harness.trial.TrialKey;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  * @param remarks additional lines for every summary
  * @param shortfalls the reasons, other than cases that were not run, why the work cannot pass even if no result fails
  * @param comparison the comparison with an earlier campaign, if one was requested
+ * @param baseline the known findings that were applied to the results
  */
 public record CampaignReport(
         Instant at,
@@ -35,7 +37,8 @@ public record CampaignReport(
         Map<TrialKey, List<String>> files,
         List<String> remarks,
         List<String> shortfalls,
-        Optional<Comparison> comparison) {
+        Optional<Comparison> comparison,
+        Baseline baseline) {
 
     private static final int MAX_NAMED_CASES = 10;
 
@@ -56,20 +59,30 @@ public record CampaignReport(
                 results.stream().collect(Collectors.toMap(TrialResult::key, runs::files)),
                 notShown(file.latest(), Set.copyOf(plan.keys())),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                Baseline.NONE);
     }
 
     public CampaignReport withPlan(CampaignPlan plan) {
-        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison);
+        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline);
+    }
+
+    public CampaignReport withBaseline(Baseline baseline) {
+        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline);
+    }
+
+    /** Returns the findings as new, known and no longer seen. */
+    public FindingSummary findings() {
+        return FindingSummary.of(results, baseline);
     }
 
     public CampaignReport withRemarks(List<String> remarks) {
-        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison);
+        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline);
     }
 
     public CampaignReport withShortfalls(List<String> more) {
         List<String> all = Stream.concat(shortfalls.stream(), more.stream()).distinct().toList();
-        return new CampaignReport(at, plan, results, files, remarks, all, comparison);
+        return new CampaignReport(at, plan, results, files, remarks, all, comparison, baseline);
     }
 
     /** Returns the remarks, followed by the shortfalls. */
@@ -79,7 +92,7 @@ public record CampaignReport(
     }
 
     public CampaignReport withComparison(Comparison comparison) {
-        return new CampaignReport(at, plan, results, files, remarks, shortfalls, Optional.of(comparison));
+        return new CampaignReport(at, plan, results, files, remarks, shortfalls, Optional.of(comparison), baseline);
     }
 
     /**

@@ -47,6 +47,7 @@ public final class GitHubNotes {
 
     private static String markdown(CampaignReport report) {
         StringBuilder text = new StringBuilder("## Sunder campaign\n\n" + report.markdownTable() + "\n\n");
+        text.append(report.findings().markdown());
         List<TrialResult> unexpected = report.unexpected();
         // Markdown renders indented lines as code, so they need no escaping.
         unexpected.stream()

@@ -93,7 +93,8 @@ public final class JUnitXml {
         xml.writeAttribute("time", seconds(test.all.results()));
         if (!test.unexpected.isEmpty()) {
             TrialResult worst = test.unexpected.get(0);
-            String type = worst.violations().keySet().stream()
+            String type = Stream.concat(
+ worst.newFindings().stream().map(group -> group.signature().anomaly().json()), worst.violations().keySet().stream())
                     .findFirst()
                     .orElse(worst.status().json());
             xml.writeStartElement(test.element());
@@ -108,16 +109,19 @@ public final class JUnitXml {
             xml.writeEmptyElement(test.element());
             xml.writeAttribute("message", test.notRun + " of " + (test.notRun + run) + " seeds not run");
         }
-        writeTested(xml, TestedSummary.of(test.all.results()));
+        writeOutput(xml, FindingSummary.of(test.all.results(), report.baseline()), TestedSummary.of(test.all.results()));
         xml.writeEndElement();
     }
 
-    /** Writes what was tested as the test case's output, which CI servers show for passed cases too. */
-    private static void writeTested(XMLStreamWriter xml, TestedSummary tested) throws XMLStreamException {
-        if (tested.programs().isEmpty()) {
+    /** Writes the findings and what was tested as the test case's output, which CI servers show for passed cases too. */
+    private static void writeOutput(XMLStreamWriter xml, FindingSummary findings, TestedSummary tested) throws XMLStreamException {
+        if (tested.programs().isEmpty() && findings.sections().isEmpty()) {
             return;
         }
         xml.writeStartElement("system-out");
+        for (String line : findings.lines()) {
+            xml.writeCharacters(sanitize(line + "\n"));
+        }
         for (String line : tested.programs()) {
             xml.writeCharacters(sanitize("tested: " + line + "\n"));
         }

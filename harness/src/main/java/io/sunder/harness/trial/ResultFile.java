@@ -1,5 +1,6 @@
 package io.sunder.harness.trial;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.target.StateFile;
@@ -64,6 +65,15 @@ public final class ResultFile {
         RunDirectory.write(file, results.stream().map(ResultFile::line).collect(Collectors.joining()));
     }
 
+    /** Applies a baseline to all results. The file is written only if a ticket changes. */
+    public synchronized void classify(Baseline baseline) {
+        List<TrialResult> saved = read();
+        List<TrialResult> classified = saved.stream().map(result -> result.against(baseline)).toList();
+        if (!classified.equals(saved)) {
+            write(classified);
+        }
+    }
+
     /** Deletes the file. */
     public synchronized void clear() {
         RunException.wrapIo(file + " cannot be deleted", () -> Files.deleteIfExists(file));
@@ -121,7 +131,8 @@ public final class ResultFile {
                     node.path("seconds").asDouble(0),
                     node.path("folder").asString(""),
                     node.path("details").valueStream().map(JsonNode::asString).toList(),
-                    ProvenanceJson.read(node));
+                    ProvenanceJson.read(node),
+                    TrialFindings.read(node));
         } catch (StreamReadException e) {
             // Jackson's message may refer to a position in an unnamed source.
             throw corrupt(number, "not JSON", e);
@@ -151,6 +162,7 @@ public final class ResultFile {
                     .put("recovered", result.liveness().recovered())
                     .put("tested", result.liveness().tested());
         }
+        result.findings().write(node);
         result.details().forEach(detail -> node.withArrayProperty("details").add(detail));
         node.put("message", result.message())
                 .put("seconds", Math.round(result.seconds() * 10) / 10.0)

@@ -1,5 +1,7 @@
 package io.sunder.harness.trial;
 
+import io.sunder.harness.baseline.Baseline;
+import io.sunder.harness.signature.Signature;
 import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -33,6 +35,21 @@ public final class Symptom {
     /** Returns the symptom of a violation of one anomaly. */
     public static Symptom of(AnomalyKind anomaly) {
         return anyOf(List.of(anomaly.json()));
+    }
+
+    /** Returns the symptom of a new violation with the anomaly and the mechanism of a signature. */
+    public static Symptom of(Signature signature) {
+        return new Symptom(
+                signature.anomaly().json(),
+                result -> result.newFindings().stream().anyMatch(group -> group.signature().hasCauseOf(signature)));
+    }
+
+    /** Returns the symptom of a bug of the shipped baseline: a violation matches its ticket, and none is new. */
+    public static Symptom ofKafkaBug(String ticket) {
+        return new Symptom(ticket, result -> {
+            TrialResult classified = result.against(Baseline.kafka());
+            return classified.hasOnlyKnownFindings() && classified.tickets().contains(ticket);
+        });
     }
 
     /** Returns the symptom of a verdict, whatever its reason. */

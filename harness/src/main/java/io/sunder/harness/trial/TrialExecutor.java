@@ -21,7 +21,7 @@ public interface TrialExecutor {
     static TrialExecutor freshClusters(OngoingRuns runs) {
         return (trial, created) -> {
             ScenarioRun.Result run = runs.execute(trial.settings(), created);
-            return TrialResult.of(trial.key(), trial.expected(), run.verdict(), run.directory());
+            return TrialResult.of(trial.key(), trial.settings().scenario().expected(), run);
         };
     }
 }

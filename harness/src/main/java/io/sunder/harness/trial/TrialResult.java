@@ -1,9 +1,14 @@
 package io.sunder.harness.trial;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.ScenarioRun;
+import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.verdict.ClientSuspicion;
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
@@ -17,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of one trial.
@@ -30,6 +36,7 @@ import java.util.stream.Collectors;
  * @param runPath the path of the run directory; empty if it was deleted or never created
  * @param details sentences about the first violation: its truncations and elections, then the faults around it
  * @param provenance what was tested; empty if the trial has no verdict
+ * @param findings the violations by signature
  */
 public record TrialResult(
         TrialKey key,
@@ -41,7 +48,8 @@ public record TrialResult(
         double seconds,
         String runPath,
         List<String> details,
-        Optional<Provenance> provenance) {
+        Optional<Provenance> provenance,
+        TrialFindings findings) {
 
     public TrialResult {
         violations = Collections.unmodifiableMap(new LinkedHashMap<>(violations));
@@ -120,11 +128,12 @@ public record TrialResult(
     /** Returns a result without duration, run directory and details. */
     public static TrialResult of(
             TrialKey key, Status status, Status expected, Map<String, Long> violations, String message) {
-        return new TrialResult(key, status, expected, violations, Liveness.OK, message, 0, "", List.of(), Optional.empty());
+        return new TrialResult(key, status, expected, violations, Liveness.OK, message, 0, "", List.of(), Optional.empty(), TrialFindings.NONE);
     }
 
     /** Returns the result of a checked run, without a duration. */
-    public static TrialResult of(TrialKey key, Status expected, Verdict verdict, RunDirectory directory) {
+    public static TrialResult of(TrialKey key, ExpectedVerdict expected, ScenarioRun.Result run) {
+        Verdict verdict = run.verdict();
         List<Findings> findings = verdict.violations();
         Map<String, Long> violations = new LinkedHashMap<>();
         findings.forEach(found -> violations.merge(found.kind().json(), found.count(), Long::sum));
@@ -132,15 +141,16 @@ public record TrialResult(
         return new TrialResult(
                 key,
                 Status.of(verdict.outcome().json()),
-                expected,
+                Status.of(expected.verdict()),
                 violations,
                 Liveness.of(verdict),
                 worst.map(found -> found.extents().get(0).headline(found.kind()))
                         .orElseGet(() -> String.join("; ", verdict.unknownMessages())),
                 0,
-                directory.path().toString(),
+                run.directory().path().toString(),
                 worst.map(found -> detailsOf(found, verdict)).orElse(List.of()),
-                verdict.provenance());
+                verdict.provenance(),
+                worst.isEmpty() ? TrialFindings.NONE : new TrialFindings(run.violations(), verdict.unknownMessages(), expected.anomalies()));
     }
 
     private static List<String> detailsOf(Findings found, Verdict verdict) {
@@ -161,15 +171,63 @@ public record TrialResult(
         if (!hasVerdict()) {
             return Category.HARNESS_ERROR;
         }
-        if (status == expected) {
+        if (status == Status.INVALID && expected == Status.INVALID) {
+            boolean accepted = findings.expectedAnomalies().isEmpty()
+                    || (findings.groups().stream().anyMatch(findings::isExpected)
+                            && findings.cover(violations, group -> group.isKnown() || findings.isExpected(group)));
+            return accepted ? Category.AS_EXPECTED : Category.FAILED;
+        }
+        if (statusWithoutKnown() == expected) {
             return Category.AS_EXPECTED;
         }
-        return status == Status.UNKNOWN ? Category.UNKNOWN : Category.FAILED;
+        return statusWithoutKnown() == Status.UNKNOWN ? Category.UNKNOWN : Category.FAILED;
+    }
+
+    /** Returns this result with the tickets of a baseline, in place of any that it had. */
+    public TrialResult against(Baseline baseline) {
+        return withFindings(findings.withGroups(baseline.classify(findings.groups(), key.scenario(), provenance)));
+    }
+
+    /** Returns whether there are violations, and each of them matches the baseline. */
+    public boolean hasOnlyKnownFindings() {
+        return status == Status.INVALID && findings.cover(violations, ViolationGroup::isKnown);
+    }
+
+    /** Returns the status that the trial would have without its known violations. */
+    public Status statusWithoutKnown() {
+        if (!hasOnlyKnownFindings()) {
+            return status;
+        }
+        return findings.undecided().isEmpty() ? Status.VALID : Status.UNKNOWN;
+    }
+
+    /** Returns the violations that neither the baseline nor the scenario expects. */
+    public List<ViolationGroup> newFindings() {
+        return findings.groups().stream()
+                .filter(group -> category() == Category.FAILED && !group.isKnown() && !findings.isExpected(group))
+                .toList();
+    }
+
+    /** Returns the tickets of the known violations, sorted. */
+    public List<String> tickets() {
+        return findings.groups().stream().flatMap(group -> group.ticket().stream()).distinct().sorted().toList();
+    }
+
+    /** Returns the {@link #message}, unless that may describe a violation that is known or expected. */
+    public String headline() {
+        if (hasOnlyKnownFindings()) {
+            return String.join("; ", Stream.concat(Stream.of("matches " + String.join(", ", tickets())), findings.undecided().stream()).toList());
+        }
+        return newFindings().isEmpty() || newFindings().size() == findings.groups().size()
+                ? message
+                : newFindings().stream().map(ViolationGroup::describe).collect(Collectors.joining("; ", "new: ", ""));
     }
 
     /** Returns a text such as {@code invalid, expected valid: ...}. */
     public String reason() {
-        return status.json() + ", expected " + expected.json() + (message.isEmpty() ? "" : ": " + message);
+        List<String> anomalies = findings.expectedAnomalies().stream().map(AnomalyKind::json).toList();
+        return status.json() + ", expected " + (anomalies.isEmpty() ? expected.json() : String.join(" or ", anomalies))
+                + (headline().isEmpty() ? "" : ": " + headline());
     }
 
     /** Returns the violations as a text such as {@code lost-write 12, duplicate 1}. */
@@ -196,28 +254,32 @@ public record TrialResult(
     }
 
     public TrialResult withKey(TrialKey key) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance);
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
     }
 
     public TrialResult withStatus(Status status) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance);
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
     }
 
     /** Returns a copy that counts as a run without any symptom. */
     public TrialResult asMiss() {
         return new TrialResult(
-                key, Status.UNKNOWN, expected, violations, Liveness.OK, message, seconds, runPath, details, provenance);
+                key, Status.UNKNOWN, expected, violations, Liveness.OK, message, seconds, runPath, details, provenance, findings);
     }
 
     public TrialResult withSeconds(double seconds) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance);
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
     }
 
     public TrialResult withRunPath(String runPath) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance);
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
     }
 
     public TrialResult withDetails(List<String> details) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance);
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
+    }
+
+    public TrialResult withFindings(TrialFindings findings) {
+        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
     }
 }

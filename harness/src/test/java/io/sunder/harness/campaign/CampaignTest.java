@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.scenario.Scenario;
@@ -164,7 +165,7 @@ class CampaignTest {
                 {"scenario":"a","seed":1,"ending":"invalid","expected":"valid","violations":{"duplicate":2},"folder":""}
                 """);
 
-        CampaignReport report = new Merge(List.of(directory)).into(directory.resolve("all"), Optional.empty(), hunt -> {
+        CampaignReport report = new Merge(List.of(directory)).into(directory.resolve("all"), Optional.empty(), Baseline.NONE, hunt -> {
             throw new AssertionError("not a hunt");
         });
 

@@ -3,20 +3,18 @@ package io.sunder.harness.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.baseline.Baseline;
+import io.sunder.harness.run.ScenarioRun;
+import io.sunder.harness.signature.SyntheticRun;
 import io.sunder.harness.trial.TrialKey;
+import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Status;
-import io.sunder.histories.check.HistoryCheck;
-import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,43 +22,48 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class DiagnosisTest {
-    private static final Set<AnomalyKind> DUPLICATES = Set.of(AnomalyKind.DUPLICATE);
+
 
     @TempDir
     private Path folder;
 
-    /** Checks a history that has a duplicate, followed by these events. */
-    private Verdict duplicateAnd(String events) throws IOException {
-        String text = Files.readString(Path.of("../histories/examples/duplicate.jsonl")) + events;
-        return HistoryCheck.check(Files.writeString(folder.resolve("history.jsonl"), text));
+    private ScenarioRun.Result known() {
+        return new SyntheticRun(SyntheticRun.KAFKA_15591).result(folder);
+    }
+
+    /** Diagnoses a run under the shipped baseline, with these unknown reasons. */
+    private static Diagnosis diagnose(ScenarioRun.Result run, UnknownReason.Kind... kinds) {
+        ScenarioRun.Result changed = new ScenarioRun.Result(run.directory(), withUnknown(run.verdict(), kinds), run.violations());
+        return Diagnosis.of(new TrialKey("hunt", 1), changed, Baseline.kafka());
+    }
+
+    private ScenarioRun.Result withoutViolation() {
+        return new SyntheticRun("1:0:0").result(folder);
     }
 
     @Test
-    void anAnomalyIsKnownOnlyIfItWasNamed() throws IOException {
-        Verdict verdict = duplicateAnd("");
-        assertThat(Diagnosis.of(verdict, DUPLICATES).symptom()).contains("duplicate (known)");
-        assertThat(Diagnosis.of(verdict, DUPLICATES).verdict().outcome()).isEqualTo(Outcome.INVALID);
-        assertThat(Diagnosis.of(verdict, Set.of(AnomalyKind.PHANTOM)).symptom()).contains("duplicate");
+    void aKnownBugIsNamedByItsTicketEvenIfFaultsHadNoEffect() {
+        Diagnosis diagnosis = diagnose(known(), UnknownReason.Kind.NOTHING_ACKNOWLEDGED_BEFORE_HEAL);
+
+        assertThat(diagnosis.symptom()).contains("KAFKA-15591");
+        assertThat(diagnosis.known()).isTrue();
+        assertEquals(Status.INVALID, status(diagnosis));
     }
 
     @Test
-    void aKnownAnomalyHidesNoOther() throws IOException {
-        Verdict verdict = duplicateAnd("""
-                {"index":6,"time":6000000,"process":20,"type":"invoke","f":"poll","value":[["poll"]]}
-                {"index":7,"time":7000000,"process":20,"type":"ok","f":"poll","value":[["poll",{"orders-0":[[3,99]]}]]}
-                """);
-        assertThat(Diagnosis.of(verdict, Set.of()).symptom()).contains("duplicate");
-        assertThat(Diagnosis.of(verdict, DUPLICATES).symptom()).contains("phantom");
+    void aKnownBugHidesNoOtherCause() {
+        Diagnosis diagnosis = diagnose(new SyntheticRun(SyntheticRun.KNOWN_AND_NEW).result(folder));
+
+        assertThat(diagnosis.symptom()).contains("duplicate (facts: appended-with-same-sequence)");
+        assertThat(diagnosis.known()).isFalse();
     }
 
     @Test
-    void aKnownAnomalyDoesNotHideAClusterThatStaysBroken() throws IOException {
-        Verdict verdict = duplicateAnd("""
-                {"index":6,"time":6000000,"process":"nemesis","type":"info","f":"recovery",\
-                "value":{"id":"recovery","phase":"note","targets":[],"problems":["broker-2 ended by itself"]}}
-                """);
-        assertThat(Diagnosis.of(verdict, DUPLICATES).symptom()).contains("no-recovery");
-        assertThat(Diagnosis.of(verdict, DUPLICATES).verdict().outcome()).isEqualTo(Outcome.UNKNOWN);
+    void aKnownBugDoesNotHideAClusterThatStaysBroken() {
+        Diagnosis diagnosis = diagnose(known(), UnknownReason.Kind.NOT_RECOVERED);
+
+        assertThat(diagnosis.symptom()).contains("no-recovery");
+        assertEquals(TrialResult.Category.UNKNOWN, diagnosis.result().category());
     }
 
     /** Returns a copy of a verdict with one unknown reason of each given kind. */
@@ -82,19 +85,17 @@ class DiagnosisTest {
                 verdict.availability(),
                 verdict.unavailableLimitMs(),
                 verdict.warnings(),
-                Optional.empty());
+                verdict.provenance());
     }
 
-    private Status status(Diagnosis diagnosis) {
-        return diagnosis
-                .result(new TrialKey("hunt", 1), RunDirectory.of(folder))
-                .status();
+    private static Status status(Diagnosis diagnosis) {
+        return diagnosis.result().status();
     }
 
     @ParameterizedTest
     @EnumSource(UnknownReason.Kind.class)
-    void onlyAReasonAboutTheClusterIsBlamedOnTheBroker(UnknownReason.Kind kind) throws IOException {
-        Diagnosis diagnosis = Diagnosis.of(withUnknown(duplicateAnd("").without(DUPLICATES), kind), Set.of());
+    void onlyAReasonAboutTheClusterIsBlamedOnTheBroker(UnknownReason.Kind kind)  {
+        Diagnosis diagnosis = diagnose(withoutViolation(), kind);
         UnknownReason.Category category = diagnosis.verdict().unknown().get(0).category();
 
         assertEquals(
@@ -106,31 +107,29 @@ class DiagnosisTest {
     }
 
     @Test
-    void aClusterThatIsStillRecoveringIsNoFinding() throws IOException {
-        Verdict verdict = withUnknown(
-                duplicateAnd("").without(DUPLICATES),
+    void aClusterThatIsStillRecoveringIsNoFinding()  {
+        Diagnosis diagnosis = diagnose(withoutViolation(),
                 UnknownReason.Kind.STILL_RECOVERING,
                 UnknownReason.Kind.INCOMPLETE_FINAL_READ);
 
-        assertThat(Diagnosis.of(verdict, Set.of()).symptom()).isEmpty();
+        assertThat(diagnosis.symptom()).isEmpty();
     }
 
     @Test
-    void aClusterThatDoesNotRecoverFromAFailedFaultIsAHarnessError() throws IOException {
-        Verdict verdict =
-                withUnknown(duplicateAnd(""), UnknownReason.Kind.FAULT_FAILED, UnknownReason.Kind.NOT_RECOVERED);
+    void aClusterThatDoesNotRecoverFromAFailedFaultIsAHarnessError()  {
+        Diagnosis diagnosis = diagnose(known(), UnknownReason.Kind.FAULT_FAILED, UnknownReason.Kind.NOT_RECOVERED);
 
-        Diagnosis diagnosis = Diagnosis.of(verdict, DUPLICATES);
+        
 
         assertThat(diagnosis.symptom()).isEmpty();
         assertEquals(Status.HARNESS_ERROR, status(diagnosis));
     }
 
     @Test
-    void aCrashedCheckerDoesNotHideTheViolationOfAnother() throws IOException {
-        Diagnosis diagnosis = Diagnosis.of(withUnknown(duplicateAnd(""), UnknownReason.Kind.CHECKER_CRASHED), Set.of());
+    void aCrashedCheckerDoesNotHideTheViolationOfAnother()  {
+        Diagnosis diagnosis = diagnose(new SyntheticRun("1:0:0 1:0:0").result(folder), UnknownReason.Kind.CHECKER_CRASHED);
 
-        assertThat(diagnosis.symptom()).contains("duplicate");
+        assertThat(diagnosis.symptom().orElseThrow()).startsWith("duplicate");
         assertEquals(Status.INVALID, status(diagnosis));
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultKinds;
@@ -65,7 +66,7 @@ class EpisodeGeneratorTest {
                 1,
                 1,
                 true,
-                Set.of(),
+                Baseline.NONE,
                 false,
                 Path.of(""),
                 Optional.empty(),

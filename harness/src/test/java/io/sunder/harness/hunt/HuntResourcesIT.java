@@ -2,6 +2,7 @@ package io.sunder.harness.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.hunt.ResourceSamples.Resource;
 import io.sunder.harness.report.Console;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,7 +64,7 @@ class HuntResourcesIT {
                 1,
                 1,
                 true,
-                Set.of(),
+                Baseline.NONE,
                 false,
                 HUNT,
                 Optional.empty(),

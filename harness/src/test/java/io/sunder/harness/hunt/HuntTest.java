@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.ZstdOutputStream;
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.report.Console;
@@ -14,13 +15,13 @@ import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.signature.SyntheticRun;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
-import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import java.io.ByteArrayOutputStream;
@@ -35,7 +36,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,8 @@ class HuntTest {
             new Console(new PrintStream(output, true, StandardCharsets.UTF_8), false, false, 200);
     private final List<Scenario> executed = new ArrayList<>();
     private boolean firstOnly;
-    private Set<AnomalyKind> known = Set.of();
+    private Baseline baseline = Baseline.NONE;
+    private Map<String, String> properties = Map.of();
     private Optional<WorkShard> shard = Optional.empty();
 
     private static CheckedHistory example(String name) {
@@ -69,13 +70,13 @@ class HuntTest {
         return new HuntSettings(
                 "target-broker",
                 List.of(),
-                Map.of(),
-                List.of(),
-                budget,
+ properties,
+ List.of(),
+ budget,
                 1,
                 1,
                 false,
-                known,
+ baseline,
                 firstOnly,
                 folder,
                 Optional.empty(),
@@ -109,6 +110,15 @@ class HuntTest {
         @Override
         public Path nodes() {
             return Path.of("");
+        }
+
+        /** Like a real cluster, the fake provides the dumps only on request. */
+        @Override
+        public void dumpViolated(RunDirectory directory) throws IOException {
+            Path dumps = directory.path().resolve("../../../next/replicas");
+            if (Files.exists(dumps)) {
+                Files.move(dumps, directory.path().resolve("replicas"));
+            }
         }
 
         @Override
@@ -185,14 +195,30 @@ class HuntTest {
     }
 
     @Test
-    void aKnownAnomalyIsListedButNeitherFailsNorIsShrunk() throws IOException, InterruptedException {
-        known = Set.of(AnomalyKind.DUPLICATE);
+    void everyEpisodeIsMatchedButFewKnownOnesAreKeptAndNoneIsShrunk() throws IOException, InterruptedException {
+        baseline = Baseline.kafka();
 
-        List<TrialResult> results = hunt(2, scenario -> DUPLICATE);
+        List<TrialResult> results = hunt(7, scenario -> new SyntheticRun(SyntheticRun.KAFKA_15591).writeTo(folder.resolve("next")));
 
         assertThat(results).map(TrialResult::category).containsOnly(TrialResult.Category.AS_EXPECTED);
-        assertThat(results.get(1).details()).containsExactly("the same symptom as episode 1");
-        assertThat(executed).hasSize(2);
+        assertThat(results).map(TrialResult::status).containsOnly(Status.INVALID);
+        assertThat(results).filteredOn(result -> result.directory().isPresent()).hasSize(5);
+        assertThat(printed()).contains("matches KAFKA-15591");
+        assertThat(executed).hasSize(7);
+    }
+
+    @Test
+    void aKnownBugWithTheSameAnomalyDoesNotReproduceANewFinding() throws IOException, InterruptedException {
+        baseline = Baseline.kafka();
+
+        List<TrialResult> results = hunt(1, scenario -> {
+            boolean needed = scenario.faults().stream().anyMatch(fault -> fault.id().equals("f2"));
+            return new SyntheticRun(needed ? SyntheticRun.KNOWN_AND_NEW : SyntheticRun.KAFKA_15591).writeTo(folder.resolve("next"));
+        });
+
+        assertThat(results).map(TrialResult::category).containsExactly(TrialResult.Category.FAILED);
+        Scenario shrunk = ScenarioFile.parse("shrunk", Files.readString(Path.of(results.get(0).runPath(), "shrunk.yaml")));
+        assertThat(shrunk.faults()).map(FaultSpec::id).containsExactly("f2");
     }
 
     @Test
@@ -217,7 +243,7 @@ class HuntTest {
                     .isInstanceOf(UsageException.class);
             return VALID;
         });
-        known = Set.of(AnomalyKind.DUPLICATE);
+        properties = Map.of("num.io.threads", "3");
 
         assertThatThrownBy(() -> Hunt.open(settings(Duration.ZERO), runs, console))
                 .hasMessageContaining("other settings");

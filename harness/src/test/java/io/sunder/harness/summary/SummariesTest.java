@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.summary.CampaignPlan.CampaignCase;
 import io.sunder.harness.trial.Results;
 import io.sunder.harness.trial.TrialKey;
@@ -46,7 +47,7 @@ class SummariesTest {
                 Map.of(new TrialKey("quickstart", 2), List.of("runs/quickstart/x/verdict.json")),
                 List.of("not shown: 1 failed case"),
                 List.of(),
-                comparison);
+ comparison, Baseline.NONE);
     }
 
     @Test
@@ -93,9 +94,7 @@ class SummariesTest {
                 new CampaignPlan(cases, "", Map.of(), List.of()),
                 results,
                 base.files(),
-                List.of(),
-                List.of(),
-                Optional.empty());
+                List.of(), List.of(), Optional.empty(), Baseline.NONE);
     }
 
     private static void assertDescribesTheFailure(String text) {

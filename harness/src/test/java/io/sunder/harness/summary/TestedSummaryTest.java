@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.summary.CampaignPlan.CampaignCase;
 import io.sunder.harness.trial.ResultFile;
 import io.sunder.harness.trial.RunStore;
+import io.sunder.harness.trial.TrialFindings;
 import io.sunder.harness.trial.TrialKey;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Status;
@@ -42,7 +43,7 @@ class TestedSummaryTest {
                 1,
                 "",
                 List.of(),
-                Optional.of(provenance));
+                Optional.of(provenance), TrialFindings.NONE);
     }
 
     @Test

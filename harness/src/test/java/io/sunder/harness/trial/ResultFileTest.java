@@ -54,8 +54,7 @@ class ResultFileTest {
                 "",
                 1,
                 "",
-                List.of(),
-                Optional.empty());
+                List.of(), Optional.empty(), TrialFindings.NONE);
         file.add(stalled);
         assertEquals(List.of(stalled), file.read());
     }

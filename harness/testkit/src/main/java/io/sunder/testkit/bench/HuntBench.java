@@ -8,6 +8,7 @@ import static io.sunder.harness.nemesis.NemesisKind.LINK;
 import static io.sunder.harness.nemesis.NemesisKind.PARTITION;
 import static io.sunder.harness.nemesis.NemesisKind.PAUSE;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.campaign.Seeds;
 import io.sunder.harness.cli.ExitCode;
 import io.sunder.harness.cli.GracefulShutdown;
@@ -45,7 +46,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -256,7 +256,7 @@ public final class HuntBench implements Callable<Integer> {
                 jobs,
                 seed,
                 search == Search.GUIDED,
-                Set.of(),
+                Baseline.NONE,
                 true,
                 directory,
                 Optional.empty(),

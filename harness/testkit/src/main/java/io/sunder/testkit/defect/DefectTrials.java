@@ -90,7 +90,7 @@ public final class DefectTrials {
             Trial trial =
                     Trial.of(settings(bug.scenario(affected).withSeed(firstSeed + i), bug.scenarioText(), affected));
             runner.sample(trial, runner.executor()).ifPresent(result -> {
-                GradedTrial graded = grade(result, Symptom.anyOf(bug.anomalies()), affected);
+                GradedTrial graded = grade(result, Symptom.ofKafkaBug(bug.id()), affected);
                 console.print(String.format(Locale.ROOT, "%s %4.0f s  %s", name, graded.seconds(), graded.text()));
                 grades.add(graded.grade());
             });

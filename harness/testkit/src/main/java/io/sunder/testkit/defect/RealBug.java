@@ -16,29 +16,24 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A bug in a Kafka release. Its scenario in the library names an affected version.
  *
- * @param id the issue in Kafka's tracker, or else the name of the scenario
+ * @param id the issue in Kafka's tracker, or else the name of the scenario; its ticket in the shipped baseline
  * @param unaffected a target without the bug, or a client without it if the bug is in the client
- * @param anomalies a violation of any of these kinds reproduces the bug
  */
-public record RealBug(String id, String unaffected, List<String> anomalies) {
-    private static final List<String> WRONG_TXN_OUTCOME = List.of("G1a", "precommitted-read", "lost-write", "torn-txn");
-    private static final List<String> LOSS = List.of("lost-write", "vanished-read", "committed-truncation");
+public record RealBug(String id, String unaffected) {
 
     public static final List<RealBug> ALL = List.of(
-            new RealBug("KAFKA-20734", "kafka:4.2.1", WRONG_TXN_OUTCOME),
-            new RealBug("KAFKA-18991", "kafka:3.9.1", LOSS),
-            new RealBug("KAFKA-17754", "kafka:4.4.0", WRONG_TXN_OUTCOME),
-            new RealBug("KAFKA-19012", "java:4.1.2", List.of("phantom")),
-            new RealBug("kafka-rebootstrap", "java:3.9.1", List.of("duplicate", "end-offset-regression")),
+            new RealBug("KAFKA-20734", "kafka:4.2.1"),
+            new RealBug("KAFKA-18991", "kafka:3.9.1"),
+            new RealBug("KAFKA-17754", "kafka:4.4.0"),
+            new RealBug("KAFKA-19012", "java:4.1.2"),
+            new RealBug("kafka-rebootstrap", "java:3.9.1"),
             // No Kafka release has a fix for these yet, but the built-in broker does.
-            new RealBug("kafka-missed-epoch", "target-broker", LOSS),
-            new RealBug("KAFKA-15591", "target-broker", List.of("duplicate")),
-            new RealBug("KAFKA-12207", "target-broker", List.of("duplicate")),
-            new RealBug("KAFKA-9199", "target-broker", List.of("duplicate")));
+            new RealBug("kafka-missed-epoch", "target-broker"),
+            new RealBug("KAFKA-15591", "target-broker"),
+            new RealBug("KAFKA-12207", "target-broker"),
+            new RealBug("KAFKA-9199", "target-broker"));
 
-    public RealBug {
-        anomalies = List.copyOf(anomalies);
-    }
+
 
     /**
      * Returns the bug with this id, ignoring case.

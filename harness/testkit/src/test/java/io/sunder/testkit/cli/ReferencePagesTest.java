@@ -3,12 +3,14 @@ package io.sunder.testkit.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.cli.ListCommand;
 import io.sunder.harness.cli.Main;
 import io.sunder.harness.fault.FaultKinds;
 import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.signature.Fact;
 import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.yaml.DurationText;
@@ -49,6 +51,21 @@ class ReferencePagesTest {
                                         code(kind.name()),
                                         kind.description(),
                                         code(kind.name() + ": " + kind.example())))));
+    }
+
+    @Test
+    void baselinesAreUpToDate() throws IOException {
+        Stream<String> facts = Stream.of(Fact.values())
+                .map(fact -> row(code(fact.json()), fact.isCircumstance() ? "circumstance" : "mechanism", fact.description()));
+        Stream<String> entries = Baseline.kafka().entries().stream()
+                .map(entry -> row(
+                        entry.ticket(),
+                        entry.describeScope(),
+                        entry.about(),
+                        entry.facts().stream().map(fact -> code(fact.json())).collect(Collectors.joining(", "))));
+
+        assertSection("reference/baseline.md", "facts", table("Fact | Kind | Meaning", facts));
+        assertSection("reference/baseline.md", "shipped-baseline", table("Ticket | Versions | Bug | Facts", entries));
     }
 
     @Test

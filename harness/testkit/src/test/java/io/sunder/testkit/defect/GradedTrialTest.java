@@ -3,10 +3,11 @@ package io.sunder.testkit.defect;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.ScenarioRun;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.trial.TrialKey;
 import io.sunder.harness.trial.TrialResult;
-import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
@@ -51,7 +52,7 @@ class GradedTrialTest {
 
     private static GradedTrial graded(String anomaly, boolean affected, Verdict verdict) {
         TrialResult result =
-                TrialResult.of(new TrialKey("s", 1), Status.VALID, verdict, RunDirectory.of(Path.of("run")));
+                TrialResult.of(new TrialKey("s", 1), ExpectedVerdict.VALID, new ScenarioRun.Result(RunDirectory.of(Path.of("run")), verdict, List.of()));
         return GradedTrial.of(result, new PlantedDefect("id", "", anomaly, "", "").symptom(), affected);
     }
 

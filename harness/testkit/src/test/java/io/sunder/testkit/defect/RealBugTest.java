@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.target.Target;
-import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.defect.GradedTrial.Grade;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,12 +19,12 @@ class RealBugTest {
     }
 
     @Test
-    void eachHasAScenarioTwoVersionsAndAnomaliesThatExist() {
+    void eachHasAScenarioTwoVersionsAndAnEntryInTheShippedBaseline() {
         for (RealBug bug : RealBug.ALL) {
             assertNotEquals(bug.version(true), bug.version(false));
             assertEquals(bug.unaffected(), bug.version(false));
             assertDoesNotThrow(() -> Target.parse(bug.scenario(false).target()));
-            bug.anomalies().forEach(name -> assertTrue(AnomalyKind.named(name).isPresent(), name));
+            assertTrue(Baseline.kafka().entries().stream().anyMatch(entry -> entry.ticket().equals(bug.id())), bug.id());
         }
     }
 

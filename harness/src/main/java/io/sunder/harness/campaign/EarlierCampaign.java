@@ -1,5 +1,6 @@
 package io.sunder.harness.campaign;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.summary.CampaignPlan;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.summary.CampaignTrend;
@@ -16,23 +17,24 @@ import java.util.List;
  * @param results the results of the scenarios that the new campaign also has
  * @param differences one line for each difference in settings
  */
-record Baseline(Path directory, List<TrialResult> results, List<String> differences, CampaignTrend trend) {
-    static Baseline read(Path directory, CampaignPlan plan) {
+record EarlierCampaign(Path directory, List<TrialResult> results, List<String> differences, CampaignTrend trend) {
+    static EarlierCampaign read(Path directory, CampaignPlan plan, Baseline baseline) {
         ResultFile file = new ResultFile(directory);
         if (!file.exists()) {
             throw new UsageException("--compare: " + directory + " has no results of a campaign");
         }
-        return new Baseline(
+        return new EarlierCampaign(
                 directory,
                 file.latest().stream()
                         .filter(result ->
                                 plan.settings().containsKey(result.key().scenario()))
+.map(result -> result.against(baseline))
                         .toList(),
                 new SettingsFile(directory).differences(plan.settings()),
                 CampaignTrend.read(directory));
     }
 
-    /** Returns the report with a comparison to this baseline. */
+    /** Returns the report with a comparison to this campaign. */
     CampaignReport compare(CampaignReport report) {
         return report.withComparison(Comparison.of(directory.toString(), results, report.results(), differences));
     }

@@ -1,0 +1,64 @@
+package io.sunder.harness.baseline;
+
+import io.sunder.harness.signature.Signature;
+import io.sunder.harness.signature.ViolationGroup;
+import io.sunder.histories.history.Provenance;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The known findings of a job. A violation that matches an entry keeps its run {@code invalid}, but does not fail the
+ * job.
+ *
+ * @param entries the first entry that matches provides the ticket
+ */
+public record Baseline(List<BaselineEntry> entries) {
+    /** The baseline under which every finding is new. */
+    public static final Baseline NONE = new Baseline(List.of());
+
+    /** The name of the baseline that is shipped for the releases of Apache Kafka. */
+    public static final String KAFKA = BaselineFile.SHIPPED;
+
+    private static final Baseline SHIPPED = new Baseline(BaselineFile.shipped());
+
+    public Baseline {
+        entries = List.copyOf(entries);
+    }
+
+    /** Returns the known bugs of the releases of Apache Kafka. */
+    public static Baseline kafka() {
+        return SHIPPED;
+    }
+
+    /**
+     * Reads a baseline file.
+     *
+     * @throws ScenarioException if it is missing or invalid
+     */
+    public static Baseline read(Path file) {
+        return new Baseline(BaselineFile.read(file));
+    }
+
+    /** Returns the groups of a run with the tickets of this baseline, in place of any that they had. */
+    public List<ViolationGroup> classify(List<ViolationGroup> groups, String scenario, Optional<Provenance> tested) {
+        return groups.stream()
+                .map(group -> group.withTicket(entries.stream()
+                        .filter(entry -> entry.describes(group.signature()) && entry.appliesTo(scenario, tested))
+                        .map(BaselineEntry::ticket)
+                        .findFirst()))
+                .toList();
+    }
+
+    /** Returns the known bug, of this baseline or the shipped one, that has the signature of a new finding. */
+    public Optional<String> resemblance(Signature signature, String scenario, Optional<Provenance> tested) {
+        return Stream.concat(entries.stream(), SHIPPED.entries.stream())
+                .filter(entry -> entry.describes(signature))
+                .min(Comparator.comparing(entry -> !entry.appliesTo(scenario, tested)))
+                .map(entry -> entry.appliesTo(scenario, tested)
+                        ? "matches " + entry.ticket() + "; '--baseline " + KAFKA + "' accepts it"
+                        : "has the signature of " + entry.ticket() + ", which is known only for " + entry.describeScope());
+    }
+}

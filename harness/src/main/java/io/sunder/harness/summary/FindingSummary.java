@@ -1,0 +1,102 @@
+package io.sunder.harness.summary;
+
+import io.sunder.harness.baseline.Baseline;
+import io.sunder.harness.baseline.BaselineEntry;
+import io.sunder.harness.report.HtmlTemplates;
+import io.sunder.harness.signature.Signature;
+import io.sunder.harness.signature.ViolationGroup;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.histories.verdict.Printable;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The findings of some results in three sections: new, known and no longer seen. A section without lines is omitted.
+ *
+ * @param sections the template {@code campaign.html} reads them
+ */
+public record FindingSummary(List<FindingSection> sections) {
+    private static final int MAX_NAMED_CASES = 3;
+
+    /**
+     * One group of findings.
+     *
+     * @param label its name on the terminal
+     * @param title its heading in a document
+     */
+    public record FindingSection(String label, String title, List<String> lines) {}
+
+    /** A group of violations in one case. */
+    private record Sighting(TrialResult result, ViolationGroup group) {}
+
+    /** Groups results to which the baseline has been applied. */
+    public static FindingSummary of(List<TrialResult> results, Baseline baseline) {
+        Map<Signature, List<Sighting>> fresh = new LinkedHashMap<>();
+        Map<String, List<Sighting>> known = new TreeMap<>();
+        for (TrialResult result : results) {
+            result.newFindings().forEach(group -> fresh.computeIfAbsent(group.signature(), unused -> new ArrayList<>()).add(new Sighting(result, group)));
+            for (ViolationGroup group : result.findings().groups()) {
+                group.ticket().ifPresent(ticket -> known.computeIfAbsent(ticket, unused -> new ArrayList<>()).add(new Sighting(result, group)));
+            }
+        }
+        List<String> absent = baseline.entries().stream()
+                .filter(entry -> !known.containsKey(entry.ticket())
+                        && results.stream().anyMatch(result -> entry.appliesTo(result.key().scenario(), result.provenance())))
+                .map(BaselineEntry::ticket)
+                .distinct()
+                .toList();
+        return new FindingSummary(Stream.of(
+                        section("new", "New findings", fresh.values().stream().map(all -> describeNew(all, baseline))),
+                        section("known", "Known findings", known.entrySet().stream().map(all -> "matches " + all.getKey() + ": " + describe(all.getValue()))),
+                        section("no longer seen", "No longer seen", Stream.of(String.join(", ", absent)).filter(line -> !line.isEmpty())))
+                .filter(section -> !section.lines.isEmpty())
+                .toList());
+    }
+
+    private static FindingSection section(String label, String title, Stream<String> lines) {
+        return new FindingSection(label, title, lines.map(Printable::line).toList());
+    }
+
+    private static String describeNew(List<Sighting> sightings, Baseline baseline) {
+        TrialResult first = sightings.get(0).result;
+        Signature signature = sightings.get(0).group.signature();
+        Optional<String> advice = baseline.resemblance(signature, first.key().scenario(), first.provenance())
+                .or(() -> sightings.stream()
+                        .map(sighting -> sighting.result.runPath())
+                        .filter(path -> !path.isEmpty())
+                        .findFirst()
+                        .map(path -> "to accept it: sunder baseline add " + HtmlTemplates.shellQuote(path) + " --ticket ID"));
+        return describe(sightings) + "; " + signature.describeFacts() + advice.map(text -> "; " + text).orElse("");
+    }
+
+    /** Returns a text such as {@code duplicate 12, in 2 runs (hunt seed 4, hunt seed 9)}. */
+    private static String describe(List<Sighting> sightings) {
+        Map<String, Long> violations = new LinkedHashMap<>();
+        sightings.forEach(sighting -> violations.merge(sighting.group.signature().anomaly().json(), sighting.group.count(), Long::sum));
+        List<String> cases = sightings.stream().map(sighting -> sighting.result.key().toString()).distinct().toList();
+        return TrialResult.describe(violations) + ", in " + cases.size() + (cases.size() == 1 ? " run (" : " runs (")
+                + cases.stream().limit(MAX_NAMED_CASES).collect(Collectors.joining(", "))
+                + (cases.size() > MAX_NAMED_CASES ? ", ...)" : ")");
+    }
+
+    /** Returns the lines for the terminal, each with the label of its section. */
+    public List<String> lines() {
+        return sections.stream()
+                .flatMap(section -> section.lines.stream().map(line -> String.format(Locale.ROOT, "%-9s  %s", section.label, line)))
+                .toList();
+    }
+
+    /** Returns the sections as Markdown. Indented lines are code there, so they need no escaping. */
+    String markdown() {
+        return sections.stream()
+                .map(section -> "### " + section.title + "\n\n" + String.join("\n", section.lines).indent(4) + "\n")
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,78 @@
+# The known bugs of the releases of Apache Kafka; see docs/track-record.md. Select it with '--baseline kafka'.
+# Each range ends with the newest release that we have tested, so that a later one is examined again.
+findings:
+  - ticket: KAFKA-15591
+    about: A broker accepts any sequence number from an unknown producer, and then rejects the retry of the first batch.
+    versions: {kafka: ..4.4.0}
+    anomalies: [duplicate, nonmonotonic-send]
+    facts: [resent-in-new-producer-epoch, first-sequence-skipped]
+
+  - ticket: KAFKA-12207
+    about: A producer state snapshot has only the last batch of each producer, so the retry of an earlier one is rejected.
+    versions: {kafka: ..4.4.0}
+    anomalies: [duplicate, nonmonotonic-send]
+    facts: [resent-in-new-producer-epoch, retry-among-last-five-batches, producer-state-reloaded]
+
+  - ticket: KAFKA-9199
+    about: After an election, a producer has more batches in flight than the five that a broker recognizes.
+    versions: {kafka: ..4.4.0}
+    anomalies: [duplicate, nonmonotonic-send]
+    facts: [resent-in-new-producer-epoch, retry-older-than-five-batches]
+
+  - ticket: kafka-missed-epoch
+    about: A re-elected leader that missed a leader epoch commits records that a member of its ISR has truncated.
+    versions: {kafka: ..4.4.0}
+    anomalies: [lost-write, vanished-read, inconsistent-offsets, torn-txn, poll-skip, nonmonotonic-poll, end-offset-regression,
+                stale-end-offset, high-watermark-regression, committed-truncation, replica-divergence, incomplete-isr-member,
+                ack-below-min-isr, commit-below-min-isr]
+    facts: [leader-missed-epoch]
+
+  - ticket: kafka-end-offset-race
+    about: A new leader reads the high watermark for its response before the check of KIP-207 reads it again.
+    versions: {kafka: ..4.4.0}
+    anomalies: [end-offset-regression, stale-end-offset]
+    facts: [end-offset-below-epoch-start, high-watermark-caught-up]
+
+  - ticket: kafka-reorder-without-retries
+    about: A re-elected leader appends a produce request that was sent to it in an earlier epoch.
+    versions: {kafka: ..4.4.0}
+    anomalies: [nonmonotonic-send]
+    facts: [sent-without-retries, appended-by-reelected-leader]
+
+  - ticket: KAFKA-20734
+    about: The transaction coordinator skips the markers of a partition without a leader.
+    versions: {kafka: 4.3.0..4.4.0}
+    anomalies: [G1a, precommitted-read, lost-write, torn-txn, hanging-transaction]
+    facts: [marker-missing, partition-without-leader]
+
+  - ticket: KAFKA-17754
+    about: With transaction version 1, a delayed EndTxn request ends the producer's next transaction.
+    versions: {kafka: ..4.4.0}
+    anomalies: [G1a, precommitted-read, lost-write, torn-txn]
+    facts: [ended-by-repeated-marker, producer-epoch-shared]
+
+  - ticket: KAFKA-18991
+    about: A follower applies a fetch response of an earlier leader epoch, and truncates committed records.
+    versions: {kafka: [3.9.0, 4.0.0]}
+    anomalies: [lost-write, vanished-read, inconsistent-offsets, poll-skip, nonmonotonic-poll, end-offset-regression,
+                stale-end-offset, high-watermark-regression, committed-truncation, replica-divergence, incomplete-isr-member]
+    facts: [truncated-to-earlier-epoch]
+
+  - ticket: KAFKA-19012
+    about: The Java producer reuses the buffer of an expired batch while its request is still being sent.
+    versions: {kafka-clients: 2.8.0..4.1.1}
+    anomalies: [phantom]
+    facts: [sent-to-another-partition, send-expired]
+
+  - ticket: kafka-rebootstrap
+    about: A Java producer that rebootstraps returns to a deposed leader, which rejects its retry.
+    versions: {kafka-clients: 4.0.0..4.4.0}
+    anomalies: [duplicate, nonmonotonic-send]
+    facts: [resent-in-new-producer-epoch, retry-among-last-five-batches, producer-state-kept, deposed-leader-active,
+            client-may-rebootstrap]
+
+  - ticket: kafka-rebootstrap
+    about: A Java consumer that rebootstraps returns to a deposed leader, which has an older end offset.
+    versions: {kafka-clients: 4.0.0..4.4.0}
+    anomalies: [end-offset-regression, stale-end-offset]
+    facts: [deposed-leader-active, client-may-rebootstrap]

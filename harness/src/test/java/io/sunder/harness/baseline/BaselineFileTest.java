@@ -1,0 +1,92 @@
+package io.sunder.harness.baseline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.signature.Fact;
+import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class BaselineFileTest {
+    private static final BaselineEntry ENTRY = new BaselineEntry(
+            "OURS-1: \"#2\"",
+            "two\nlines",
+            Map.of("kafka", List.of(new VersionRange("3.9"), new VersionRange("4.1.."))),
+            Set.of(AnomalyKind.G1A),
+            Set.of(Fact.MARKER_MISSING),
+            Optional.of("hunt"));
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource({
+        "3.9.0..4.4.0, 4.4.0, true",
+        "3.9.0..4.4.0, 4.4.1, false",
+        "3.9.0..4.4.0, 4.10.0, false",
+        "3.9.1.., 3.9.0, false",
+        "..3.9, 3.9.7, true",
+        "4.4.0, 4.4.0-SNAPSHOT, true",
+        "25.1, v25.1.2, true",
+        "..4.4.0, trunk, false",
+        "..4.4.0, , false",
+        "any, , true"
+    })
+    void aRangeComparesNumbers(String range, @Nullable String version, boolean contains) {
+        assertEquals(contains, new VersionRange(range).contains(Optional.ofNullable(version)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            versions: {kafka: 4.4.0}, anomalies: [duplicate]                               | would hide other causes
+            versions: {kafka: 4.4.0}, anomalies: [duplicate], facts: [after-election]      | would hide other causes
+            versions: {kafka: 4.4.0}, anomalies: [duplicate], facts: [marker-misssing]     | marker-missing
+            versions: {kafka: 4.4.0}, anomalies: [], facts: [marker-missing]               | at least one
+            versions: {kafka: 4.4..3.9}, anomalies: [duplicate], facts: [marker-missing]   | is empty
+            versions: {kafka: latest}, anomalies: [duplicate], facts: [marker-missing]     | not a range
+            versions: {}, anomalies: [duplicate], facts: [marker-missing]                  | a program and its versions
+            anomalies: [duplicate], facts: [marker-missing]                                | key 'versions' is missing
+            """)
+    void anInvalidEntryIsRefusedWithItsPosition(String keys, String problem) {
+        assertThatThrownBy(() -> BaselineFile.parse("known.yaml", "findings:\n  - {ticket: A-1, " + keys + "}"))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContainingAll("known.yaml:2:", problem);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "# ours\nfindings:",
+                "# ours\nfindings: []",
+                "# ours\ninclude: kafka",
+                "# ours\nfindings:\n- {ticket: A-1, versions: {kafka: any}, anomalies: G1a, scenario: a}",
+                "findings:\n    - {ticket: A-1, versions: {kafka: any}, anomalies: G1a, scenario: a} # ours"
+            })
+    void anEntryIsAppendedAndCommentsStay(String old) throws IOException {
+        String text = BaselineFile.withEntries(Files.writeString(directory.resolve("a.yaml"), old), List.of(ENTRY));
+
+        assertThat(text).contains("# ours");
+        assertThat(BaselineFile.parse("a", text)).contains(ENTRY).containsAll(BaselineFile.parse("a", old));
+    }
+
+    @Test
+    void aFileThatDoesNotEndWithItsFindingsIsNotChanged() throws IOException {
+        Path file = Files.writeString(directory.resolve("a.yaml"), "findings: []\ninclude: kafka\n");
+
+        assertThatThrownBy(() -> BaselineFile.withEntries(file, List.of(ENTRY))).hasMessageContaining("add this manually");
+    }
+}

@@ -1,0 +1,105 @@
+package io.sunder.harness.signature;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.baseline.Baseline;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.ScenarioRun;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each known cause of duplicates has its smallest log, and near misses that must stay new. */
+class ProducerFactsTest {
+    private static final String THREE_RESENT = "1:0:0 2:0:1 3:0:2 1:1:0 2:1:1 3:1:2";
+
+    @TempDir
+    private Path directory;
+
+    private String tickets(ScenarioRun.Result run) {
+        assertThat(run.violations()).isNotEmpty();
+        return Baseline.kafka().classify(run.violations(), "synthetic", run.verdict().provenance()).stream()
+                .map(group -> group.ticket().orElse("new"))
+                .sorted()
+                .collect(Collectors.joining(" "));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            the first batch was skipped            | 2:0:1 1:1:0 2:1:1                                     | KAFKA-15591
+            the second was acknowledged            | 2:0:1 1:1:0                                           | KAFKA-15591
+            five later batches                     | 1:0:0 2:0:1 3:0:2 4:0:3 5:0:4 6:0:5 1:1:0             | KAFKA-9199
+            four later batches                     | 1:0:0 2:0:1 3:0:2 4:0:3 5:0:4 1:1:0                   | new
+            the retry was appended again           | 1:0:0 1:0:0                                           | new
+            a sequence was skipped later           | 1:0:0 3:0:2 2:1:0 3:1:1                               | new
+            an unrelated first batch is missing    | 1:0:4 2:0:5 2:1:0                                     | new
+            reordered within one producer epoch    | 2:0:1 1:0:0                                           | new
+            a known and a new cause in a partition | 2:0:1 1:1:0 2:1:1 3:1:2 3:1:2                         | KAFKA-15591 new
+            a third copy with a new cause          | 2:0:1 1:1:0 2:1:1 2:1:1                               | KAFKA-15591 new
+            a second bump with a new cause         | 2:0:1 1:1:0 2:1:1 3:1:2 3:2:0                         | KAFKA-15591 new
+            two known causes                       | 2:0:1 1:1:0 2:1:1 3:1:2 4:1:3 5:1:4 6:1:5 7:1:6 8:1:7 3:2:0 | KAFKA-15591 KAFKA-9199
+            """)
+    void theLogShowsTheCause(String name, String log, String expected) {
+        assertEquals(expected, tickets(new SyntheticRun(log).result(directory)), name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, KAFKA-12207", "2, new"})
+    void onlyARestartOfTheLeaderExplainsAForgottenBatch(int node, String expected) {
+        SyntheticRun run = new SyntheticRun(THREE_RESENT)
+                .observe("node", "{'node':" + node + ",'incarnation':1,'state':'exited','cause':'harness'}")
+                .observe("node", "{'node':" + node + ",'incarnation':2,'state':'started'}");
+
+        assertEquals(expected, tickets(run.result(directory)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 3, KAFKA-12207", "1, 0, new", "2, 3, new"})
+    void onlyATruncationOfTheLeaderBeyondTheBatchExplainsIt(int node, int offset, String expected) {
+        SyntheticRun run = new SyntheticRun(THREE_RESENT)
+                .observe("replica", "{'orders-0':{'replica':" + node + ",'truncated-to':" + offset + "}}");
+
+        assertEquals(expected, tickets(run.result(directory)));
+    }
+
+    @Test
+    void aGapInTheDumpMayHideTheProducersFirstBatch() {
+        String log = "1:0:0 3:0:2 2:1:0 3:1:1";
+
+        assertEquals("new", tickets(new SyntheticRun(log).omitFromDump(0).result(directory)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"missing", "damaged", "of another log"})
+    void withoutItsDumpAKnownBugIsNew(String problem, @TempDir Path other) throws IOException {
+        CheckedHistory checked = new SyntheticRun(SyntheticRun.KAFKA_15591).writeTo(directory);
+        Path dump = directory.resolve("replicas/broker-1/orders-0.json.gz");
+        Files.delete(dump);
+        if (problem.equals("damaged")) {
+            Files.writeString(dump, "damaged");
+        } else if (!problem.equals("missing")) {
+            new SyntheticRun("5:0:1 1:1:0 5:1:1").writeTo(other);
+            Files.copy(other.resolve(directory.relativize(dump)), dump);
+        }
+
+        assertEquals("new", tickets(ScenarioRun.Result.of(RunDirectory.of(directory), checked)));
+    }
+
+    @Test
+    void aNewCauseBeyondTheExamplesOfTheVerdictIsFound() {
+        StringBuilder log = new StringBuilder();
+        IntStream.rangeClosed(2, 1500).forEach(value -> log.append(value + ":0:" + (value - 1) + " "));
+        IntStream.rangeClosed(1, 1501).forEach(value -> log.append(value + ":1:" + (value - 1) + " "));
+
+        assertEquals("KAFKA-15591 new", tickets(new SyntheticRun(log + "1501:1:1500").result(directory)));
+    }
+}
