@@ -14,6 +14,8 @@ inputs:
     description: Number of seeds for each scenario of a campaign. The default is 10.
   budget:
     description: Time after which no new run starts. The default is 2h.
+  baseline:
+    description: File of known findings, or kafka, or none. The default is sunder-baseline.yaml if it exists, otherwise kafka.
   arguments:
     description: Additional arguments for the command, separated by spaces
   unknown:
@@ -21,11 +23,15 @@ inputs:
     default: fail
 outputs:
   exit-code:
-    description: 0 as expected, 1 an unexpected verdict, 2 unknown, 254 invalid input, 255 Sunder failed
+    description: 0 as expected, 1 a new finding or another unexpected verdict, 2 unknown, 254 invalid input, 255 Sunder failed
     value: ${{ steps.sunder.outputs.code }}
 runs:
   using: composite
   steps:
+    # Brokers of a target file need user namespaces, which Ubuntu 24.04 forbids by default. Only a disposable runner is changed.
+    - if: runner.environment == 'github-hosted'
+      shell: bash
+      run: unshare -rm true || sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || echo "::warning::User namespaces are not available"
     # Restored and saved in separate steps, because actions/cache saves nothing in a job that fails.
     - id: downloads
       uses: actions/cache/restore@v5
@@ -48,6 +54,7 @@ runs:
         SUNDER_SCENARIOS: ${{ inputs.scenarios }}
         SUNDER_SEEDS: ${{ inputs.seeds }}
         SUNDER_BUDGET: ${{ inputs.budget }}
+        SUNDER_BASELINE: ${{ inputs.baseline }}
       run: |
         code=0
         "$GITHUB_ACTION_PATH/nightly" "$COMMAND" $ARGUMENTS || code=$?
@@ -75,7 +82,7 @@ runs:
       run: |
         case $CODE in
           0) ;;
-          1) echo "::error title=Unexpected verdict::A run did not have the expected verdict. See summary.html in the artifact." ;;
+          1) echo "::error title=Unexpected verdict::A run has a new finding, or lacks an expected one. See summary.html in the artifact." ;;
           2) echo "::warning title=Unknown verdict::No run failed, but a verdict is unknown or the budget was too short."
              [ "$UNKNOWN" != warn ] || CODE=0 ;;
           *) echo "::error title=Sunder failed::Exit code $CODE is an error, not a verdict. See the log." ;;

@@ -1,4 +1,4 @@
-# A campaign and a hunt every night. Copy to .github/workflows/sunder.yml. The inputs are in action.yml.
+# A campaign and a hunt every night. Copy to .github/workflows/sunder.yml of your repository. The inputs are in action.yml.
 name: sunder
 on:
   schedule:
@@ -6,6 +6,10 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
+env:
+  # Set these two as variables of the repository, or write them here.
+  SUNDER_REPOSITORY: ${{ vars.SUNDER_REPOSITORY }} # OWNER/NAME of Sunder's repository, or of your copy of it
+  SUNDER_REF: ${{ vars.SUNDER_REF }} # a tag or a commit
 jobs:
   night:
     strategy:
@@ -17,12 +21,19 @@ jobs:
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5
+      - run: ': "${SUNDER_REPOSITORY:?set this variable}" "${SUNDER_REF:?set this variable}"'
+      - uses: actions/checkout@v5
+        with:
+          repository: ${{ env.SUNDER_REPOSITORY }}
+          ref: ${{ env.SUNDER_REF }}
+          path: sunder-source
+          persist-credentials: false
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
-      # For Sunder at the root of this repository. Otherwise use ./DIRECTORY/docs/ci, or OWNER/REPOSITORY/docs/ci@TAG.
-      - uses: ./docs/ci
+      # Known findings do not fail the job: those of your sunder-baseline.yaml or, without one, those of Kafka's releases.
+      - uses: ./sunder-source/docs/ci
         with:
           command: ${{ matrix.command }}
           # A release, such as kafka:4.3.1. For your own build, unpack it before this step and write kafka-home:DIR.

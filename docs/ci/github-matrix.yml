@@ -1,4 +1,4 @@
-# One campaign on ten machines. Copy to .github/workflows/sunder.yml of a repository that has Sunder checked out at its root.
+# One campaign on ten machines. Copy to .github/workflows/sunder.yml of your repository.
 name: sunder
 on:
   schedule:
@@ -6,6 +6,12 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
+env:
+  # Set these two as variables of the repository, or write them here.
+  SUNDER_REPOSITORY: ${{ vars.SUNDER_REPOSITORY }} # OWNER/NAME of Sunder's repository, or of your copy of it
+  SUNDER_REF: ${{ vars.SUNDER_REF }} # a tag or a commit
+  # Known findings do not fail the job. Write sunder-baseline.yaml once your repository has that file.
+  BASELINE: kafka
 jobs:
   shard:
     strategy:
@@ -15,19 +21,29 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 180
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v5
+      - run: ': "${SUNDER_REPOSITORY:?set this variable}" "${SUNDER_REF:?set this variable}"'
+      - uses: actions/checkout@v5
+        with:
+          repository: ${{ env.SUNDER_REPOSITORY }}
+          ref: ${{ env.SUNDER_REF }}
+          path: sunder-source
+          persist-credentials: false
+      - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 17, cache: maven}
+      # Brokers of a target file need user namespaces, which Ubuntu 24.04 forbids by default. Only a disposable runner is changed.
+      - if: runner.environment == 'github-hosted'
+        run: unshare -rm true || sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || echo "::warning::User namespaces are not available"
       # Seeds derive from the workflow run number, because shards that start around midnight could see different dates.
       # Exit codes 1 and 2 are reported by the merge job, so that this job succeeds and saves its cache.
       - run: >-
-          ./sunder campaign quickstart leader-restart network-partition isr-flapping
-          --seeds "${GITHUB_RUN_NUMBER}001..${GITHUB_RUN_NUMBER}100" --budget 2h
+          sunder-source/sunder campaign quickstart leader-restart network-partition isr-flapping
+          --seeds "${GITHUB_RUN_NUMBER}001..${GITHUB_RUN_NUMBER}100" --budget 2h --baseline "$BASELINE"
           --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" || [ $? -le 2 ]
         env:
           SHARD: ${{ matrix.shard }}
           SHARDS: ${{ strategy.job-total }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: always()
         with:
           name: shard-${{ matrix.shard }}
@@ -38,12 +54,19 @@ jobs:
     if: ${{ !cancelled() }}
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v5
+      - run: ': "${SUNDER_REPOSITORY:?set this variable}" "${SUNDER_REF:?set this variable}"'
+      - uses: actions/checkout@v5
+        with:
+          repository: ${{ env.SUNDER_REPOSITORY }}
+          ref: ${{ env.SUNDER_REF }}
+          path: sunder-source
+          persist-credentials: false
+      - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 17, cache: maven}
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with: {pattern: shard-*, path: shards, merge-multiple: true}
-      - run: ./sunder merge shards/* --folder campaign
-      - uses: actions/upload-artifact@v4
+      - run: sunder-source/sunder merge shards/* --folder campaign --baseline "$BASELINE"
+      - uses: actions/upload-artifact@v6
         if: always()
         with: {name: campaign, path: campaign, overwrite: true}

@@ -1,10 +1,11 @@
 # A campaign and a hunt every night. Include this from .gitlab-ci.yml, and add a schedule.
 variables:
-  # For Sunder at the root of this repository. With Sunder's own image, the directory is /opt/sunder and nothing is built.
+  # Set SUNDER_REPOSITORY, the Git URL of Sunder, and SUNDER_REF, a tag or a commit, as variables of the project.
+  # With Sunder's own image, set SUNDER_FOLDER to /opt/sunder instead; nothing is then fetched or built.
   SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-17
-  SUNDER_FOLDER: .
+  SUNDER_FOLDER: sunder-source
   # A release, such as kafka:4.3.1. For your own build, unpack it in before_script and write kafka-home:DIR.
-  # You can also set SUNDER_SCENARIOS, SUNDER_SEEDS, SUNDER_BUDGET and SUNDER_ARGUMENTS.
+  # You can also set SUNDER_SCENARIOS, SUNDER_SEEDS, SUNDER_BUDGET, SUNDER_BASELINE and SUNDER_ARGUMENTS.
   SUNDER_TARGET: kafka
 
 .sunder:
@@ -16,6 +17,15 @@ variables:
   # The two-hour budget, plus time to build, finish the last run, and shrink the findings of a hunt.
   timeout: 3h
   script:
+    - |
+      if [ ! -x "$SUNDER_FOLDER/sunder" ]; then
+        git init -q "$SUNDER_FOLDER"
+        git -C "$SUNDER_FOLDER" fetch -q --depth 1 "${SUNDER_REPOSITORY:?set this variable}" "${SUNDER_REF:?set this variable}"
+        git -C "$SUNDER_FOLDER" checkout -q FETCH_HEAD
+      fi
+    # Brokers of a target file need a mount or user namespace. A job in a container cannot allow them itself.
+    - unshare -m true 2>/dev/null || unshare -rm true 2>/dev/null ||
+      echo "This runner forbids namespaces. Kafka does not need them; for a target file, see docs/how-to/nightly-ci.md."
     # GitLab caches only paths inside the project directory.
     - export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"
     - export SUNDER_JAVA_OPTIONS="${SUNDER_JAVA_OPTIONS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"

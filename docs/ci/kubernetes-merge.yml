@@ -13,7 +13,7 @@ spec:
       containers:
         - name: sunder
           image: sunder/sunder:local # replace with the name in your registry
-          command: [sh, -c, exec sunder merge /results/shards/* --folder /results/merged]
+          command: [sh, -c, exec sunder merge /results/shards/* --baseline kafka --folder /results/merged]
           volumeMounts: [{name: results, mountPath: /results}]
       volumes:
         - name: results
