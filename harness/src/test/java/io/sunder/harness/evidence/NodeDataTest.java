@@ -72,19 +72,33 @@ class NodeDataTest {
         };
     }
 
-    private ReplicaDump condensed(boolean keep) throws IOException {
+    private static List<Findings> loss(AnomalyClass anomalyClass) {
         Extent extent = new Extent("orders-0", 1, List.of(new OffsetRange(1000, 1000)), 0, 0, 0, List.of());
-        NodeData.condense(
-                run,
-                List.of(new Findings(
-                        AnomalyKind.G1A, AnomalyClass.VIOLATION, 1, Map.of(), Map.of(), 1, List.of(), List.of(extent))),
-                keep);
+        return List.of(new Findings(AnomalyKind.VANISHED_READ, anomalyClass, 1, Map.of(), Map.of(), 1, List.of(), List.of(extent)));
+    }
+
+    private ReplicaDump condensed(boolean keep) throws IOException {
+        return condensed(keep, AnomalyClass.VIOLATION);
+    }
+
+    private ReplicaDump condensed(boolean keep, AnomalyClass anomalyClass) throws IOException {
+        NodeData.condense(run, loss(anomalyClass), keep);
         return ReplicaDump.read(ReplicaDump.files(run).get("orders-0").get(2));
     }
 
     @Test
+    void aLargeLogWithAViolationIsDumpedInFullAlsoWhileItsNodeRuns(@TempDir Path episode) throws IOException {
+        NodeData.dumpViolated(run, episode, loss(AnomalyClass.VIOLATION));
+
+        assertTrue(Files.exists(segment));
+        ReplicaDump dump = ReplicaDump.read(ReplicaDump.files(episode).get("orders-0").get(2));
+        assertEquals(BATCHES, dump.batches().size());
+        assertEquals(dump, condensed(false));
+    }
+
+    @Test
     void aLargeLogKeepsRelevantBatchesAndTheirTransactionOutcomes() throws IOException {
-        ReplicaDump dump = condensed(false);
+        ReplicaDump dump = condensed(false, AnomalyClass.ALLOWED);
         assertFalse(Files.exists(partition));
         assertEquals("[0 from 0, 1 from 3000]", dump.epochs().toString());
         assertEquals(
