@@ -4,6 +4,7 @@ import io.sunder.harness.nemesis.RandomDraws;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.trial.JsonFile;
+import io.sunder.harness.trial.UsageException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -56,9 +58,14 @@ final class Corpus {
      */
     Corpus(Path directory, Console console) {
         file = directory.resolve("corpus.json");
-        if (JsonFile.read(file, JsonNode.class)
-                .filter(json -> json.path("version").asInt(1) != VERSION)
-                .isPresent()) {
+        Optional<JsonNode> other = JsonFile.read(file, JsonNode.class)
+                .filter(json -> json.path("version").asInt(1) != VERSION);
+        if (other.isPresent()) {
+            // It would not be run, but it suggests that the cache or a shard has been tampered with.
+            if (other.get().findValuesAsString("fault").stream().anyMatch(fault -> fault.startsWith("run:"))) {
+                throw new UsageException(
+                        file + " contains a shell command, which a corpus must not; find out who wrote it, and delete it");
+            }
             console.print("warning    ignoring " + file + ": another version of Sunder wrote it in a different format");
             return;
         }

@@ -118,6 +118,14 @@ class EpisodeGeneratorTest {
     }
 
     @Test
+    void anOldCorpusWithACommandIsReported(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("corpus.json"), """
+                {"counts":{},"plans":[{"plan":{"strikes":[{"pattern":"stop: $A","fault":"run: {command: evil}"}]}}]}
+                """);
+        assertThatThrownBy(() -> new Corpus(folder, OngoingRuns.silent())).hasMessageContaining("shell command");
+    }
+
+    @Test
     void aCorpusWithAnEmptyPlanIsRefusedByName(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("corpus.json"), """
                 {"version":2,"counts":{},"plans":[
