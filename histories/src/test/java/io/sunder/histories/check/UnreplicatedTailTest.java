@@ -43,4 +43,30 @@ class UnreplicatedTailTest extends HistoryCases {
 
         assertEquals(lostWrites, HistoryCheck.check(file).count(AnomalyKind.LOST_WRITE));
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'a 1 epoch=0 isr=1,2,3', 1",
+        "'a 2 epoch=1 isr=1,2,3', 0" // the election may have removed the record after the final read
+    })
+    void pollsAfterTheFinalReadCount(String laterState, long lostWrites) throws IOException {
+        List<String> lines = new ArrayList<>(HistoryText.lines("""
+                header acks=1 idempotence=false
+                observer: a 1 epoch=0 isr=1,2,3
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                9: assign-beginning a
+                9: end a=1
+                9: read a 0=10
+                observer: a 1 epoch=0 isr=1,2,3
+                observer: %s
+                observer: a 1 follower
+                observer: a 2 follower
+                observer: a 3 follower
+                """.formatted(laterState)));
+        lines.replaceAll(line -> line.replace("\"role\":\"follower\"", "\"leo\":1,\"hw\":1,\"as-of\":13"));
+        Path file = Files.write(directory.resolve("history.jsonl"), lines);
+
+        assertEquals(lostWrites, HistoryCheck.check(file).count(AnomalyKind.LOST_WRITE));
+    }
 }

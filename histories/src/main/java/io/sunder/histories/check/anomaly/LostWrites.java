@@ -7,6 +7,7 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex.CompleteRead;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -213,14 +214,14 @@ public final class LostWrites {
 
     /** Rules on an acks=1 record that was never committed, and that nothing can have removed: it may still be replicated. */
     private Ruling notReplicatedYet(int row, PartitionFinalRead read) {
+        long missingEvent = partition.rules().copies().missingFromAllBy(row);
+        boolean lostByAllReplicas = missingEvent != EventIndex.NEVER
+                && partition.losses().ofRecord(row, missingEvent).isForbidden();
         return Ruling.permittedIf(
                 partition.evidence().acks(row) == Acks.LEADER
                         && !partition.losses().wasCommitted(row, read.requestEvent())
-                        && !partition.rules().copies().noReplicaHas(row, read.responseEvent())
-                        && partition
-                                .losses()
-                                .ofRecord(row, read.responseEvent())
-                                .isForbidden(),
+                        && !lostByAllReplicas
+                        && partition.losses().ofRecord(row, read.responseEvent()).isForbidden(),
                 "acks=1: a record is acknowledged before it is replicated, but is visible only afterwards");
     }
 

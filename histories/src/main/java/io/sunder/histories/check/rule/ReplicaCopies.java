@@ -1,5 +1,6 @@
 package io.sunder.histories.check.rule;
 
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.check.timeline.Precision;
@@ -49,14 +50,24 @@ public final class ReplicaCopies {
                                 - timeline.replicas().size());
     }
 
-    /** Returns whether the log of every replica was polled without a record, between its acknowledgement and an event. */
-    public boolean noReplicaHas(int row, long event) {
+    /**
+     * Returns the first event by which the log of every replica had been polled without an acknowledged record, or
+     * {@link EventIndex#NEVER}.
+     */
+    public long missingFromAllBy(int row) {
+        if (timeline.replicas().size() < partition.contract().replicationFactor()) {
+            return EventIndex.NEVER;
+        }
         long offset = partition.records().offset(row);
         long acknowledgedEvent = partition.records().completed(row);
-        return timeline.replicas().size() >= partition.contract().replicationFactor()
-                && timeline.replicas().stream()
-                        .allMatch(node -> pollsOf(node).tailMap(acknowledgedEvent, false).values().stream()
-                                .anyMatch(poll -> poll.event() < event && poll.logEnd() <= offset));
+        return timeline.replicas().stream()
+                .mapToLong(node -> pollsOf(node).tailMap(acknowledgedEvent, false).values().stream()
+                        .filter(poll -> poll.logEnd() <= offset)
+                        .mapToLong(ReplicaReport::event)
+                        .findFirst()
+                        .orElse(EventIndex.NEVER))
+                .max()
+                .orElse(EventIndex.NEVER);
     }
 
     /** Returns the observer's polls of a replica, by the event before which they were sent. */
