@@ -7,7 +7,6 @@ import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults;
 import io.sunder.histories.history.Contract;
-import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
@@ -16,13 +15,10 @@ import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.HistoryReader.ReadSummary;
 import io.sunder.histories.history.HistorySource;
-import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.PartitionIds;
-import io.sunder.histories.history.ReplicaLogs;
 import io.sunder.histories.history.ValueIds;
-import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +34,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private final PartitionIds partitionIds = new PartitionIds();
     private final ValueIds values = new ValueIds();
     private final List<PartitionIndex> byPartition = new ArrayList<>();
-    private final Long2ObjectOpenHashMap<Reader> readers = new Long2ObjectOpenHashMap<>();
+
 
     private final EventTimes times = new EventTimes();
     private final ClusterTimeline cluster = new ClusterTimeline();
@@ -49,14 +45,16 @@ public final class HistoryIndex implements HistoryVisitor {
     private Optional<HistoryHeader> header = Optional.empty();
     private final Transactions transactions = new Transactions();
     private final Groups groups = new Groups(this::partition, faults);
+    private final SendIndexer sends = new SendIndexer(this::partition, partitionIds, values, transactions);
+    private final ReadIndexer reads = new ReadIndexer(this::partition, transactions, groups, finalReads);
     private final ProgressTracker progress = new ProgressTracker(partitionIds);
     private Map<Integer, List<StalledService>> stalls = Map.of();
-    private boolean inGroups;
-    private boolean acksClaimed;
-    private boolean idempotenceClaimed;
-    private boolean hasSends;
-    private long acknowledged;
-    private long okPolls;
+
+
+
+
+
+
 
     private ReadSummary summary = new ReadSummary(0, Optional.empty(), List.of());
 
@@ -101,9 +99,8 @@ public final class HistoryIndex implements HistoryVisitor {
         header = Optional.of(found);
         progress.header(found);
         cluster.onHeader(found);
-        acksClaimed = found.judgedBy().acks() != found.contract().acks();
-        idempotenceClaimed = found.judgedBy().idempotence() != found.contract().idempotence();
-        inGroups = found.judgedBy().assignment() != Assignment.ASSIGN;
+        sends.header(found);
+        reads.header(found);
         groups.contract(found.judgedBy().assignment());
     }
 
@@ -111,38 +108,15 @@ public final class HistoryIndex implements HistoryVisitor {
     public void invoked(Event event, OpenOperation operation) {
         times.add(event.index(), event.time());
         if (event.kind().sends()) {
-            // Treat a send of several records as a transaction; otherwise each record would be a separate operation.
-            boolean txn = event.kind() == OperationKind.TXN || event.sends() > 1;
-            int transaction = txn ? transactions.invoked(event.process(), event.index()) : Records.NONE;
-            for (int i = 0; i < event.sends(); i++) {
-                invokedSend(event, i, transaction, operation);
-            }
+            sends.invoked(event, operation);
         } else if (event.kind() == OperationKind.END_OFFSETS) {
-            for (int i = 0; i < event.partitionCount(); i++) {
-                operation.note(
-                        event.partition(i),
-                        Records.NONE,
-                        partition(event.partition(i)).knownEndOffset());
-            }
+            reads.invokedEndOffsets(event, operation);
         } else if (event.kind() == OperationKind.COMMIT) {
             groups.commitInvoked(event, operation);
         }
     }
 
-    private void invokedSend(Event event, int i, int transaction, OpenOperation operation) {
-        hasSends = true;
-        PartitionIndex partition = partition(event.sendPartition(i));
-        if (event.sendValue(i) == Event.OMITTED) {
-            operation.note(event.sendPartition(i), Records.NONE, Records.NONE);
-            return;
-        }
-        int row = partition.invoked(event, i, transaction, !acksClaimed, !idempotenceClaimed);
-        if (row == Records.NONE) {
-            throw new MalformedEventException("value " + values.text(event.sendValue(i)) + " was sent to "
-                    + partition.name() + " before; values must be unique per partition");
-        }
-        operation.note(event.sendPartition(i), row, partition.knownEndOffset());
-    }
+
 
     @Override
     public void completed(Event event, OpenOperation operation) {
@@ -152,13 +126,13 @@ public final class HistoryIndex implements HistoryVisitor {
             case SEND, POLL, TXN -> {
                 int transaction =
                         transactions.isOpen(event.process()) ? transactions.completed(event, operation) : Records.NONE;
-                completedSends(event, operation);
-                completedPolls(event, operation, transaction);
+                sends.completed(event, operation);
+                reads.completedPolls(event, operation, transaction);
             }
-            case ASSIGN, SUBSCRIBE -> assigned(event, operation);
-            case END_OFFSETS -> completedEndOffsets(event, operation);
-            case READ_COMPLETE -> readComplete(event, operation);
-            case REPLICA_READ -> replicaRead(event, operation);
+            case ASSIGN, SUBSCRIBE -> reads.assigned(event, operation);
+            case END_OFFSETS -> reads.completedEndOffsets(event, operation);
+            case READ_COMPLETE -> reads.readComplete(event, operation);
+            case REPLICA_READ -> reads.replicaRead(event, operation);
             case COMMIT -> groups.commitCompleted(event, operation);
             case ACKNOWLEDGE -> groups.acknowledged(event);
             case COMMITTED_OFFSETS -> groups.offsetsFetched(event, operation);
@@ -170,196 +144,33 @@ public final class HistoryIndex implements HistoryVisitor {
         }
     }
 
-    private void completedSends(Event event, OpenOperation operation) {
-        acknowledged += event.type() == EventType.OK ? operation.notes() : 0;
-        for (int note = 0; note < operation.notes(); note++) {
-            PartitionIndex partition = partition(operation.partition(note));
-            int row = operation.row(note);
-            if (row == Records.NONE) {
-                continue; // another pass checks this partition
-            }
-            if (event.type() == EventType.OK) {
-                long offset = offsetOf(event, note, partition.records().value(row), operation.partition(note));
-                partition.acknowledged(row, offset, operation.mark(note), event);
-            } else {
-                partition.notAcknowledged(row, event);
-                partition.mayBeWritten(row, operation.mark(note));
-                claimed(partition.records(), row, event, note, operation);
-            }
-        }
-    }
 
-    /** Stores the offset that an aborted transaction, or one with an unknown outcome, reports for a record. */
-    private static void claimed(Records records, int row, Event event, int note, OpenOperation operation) {
-        boolean hasOffset = records.inTransaction(row)
-                && note < event.sends()
-                && event.sendOffset(note) != Event.UNKNOWN_OFFSET
-                && event.sendPartition(note) == operation.partition(note)
-                && event.sendValue(note) == records.value(row);
-        if (hasOffset) {
-            records.claim(row, event.sendOffset(note));
-        }
-    }
 
-    /**
-     * Returns the offset of a send in a completion. Tries the same position first, then searches by partition and
-     * value.
-     */
-    private long offsetOf(Event event, int note, long value, int partition) {
-        if (note < event.sends() && event.sendPartition(note) == partition && event.sendValue(note) == value) {
-            return event.sendOffset(note);
-        }
-        for (int i = 0; i < event.sends(); i++) {
-            if (event.sendPartition(i) == partition && event.sendValue(i) == value) {
-                return event.sendOffset(i);
-            }
-        }
-        throw new MalformedEventException("the completion does not list value " + values.text(value) + " of partition "
-                + partitionIds.name(partition) + ", which was sent");
-    }
 
-    /** Indexes the records that a poll returned. They count as read even if the reader's own transaction aborts. */
-    private void completedPolls(Event event, OpenOperation operation, int transaction) {
-        if ((groups.any() || event.ranges() > 0) && operation.polls()) {
-            groups.polled(event, operation, transaction);
-        }
-        boolean ok = event.type() == EventType.OK;
-        if (event.groups() > 0) {
-            okPolls++;
-            indexPolledRecords(event, ok ? transaction : Records.NONE, ok);
-            indexEpochStarts(event);
-        } else if (ok && event.kind() == OperationKind.POLL) {
-            okPolls++;
-            reader(event.process()).onEmptyPoll(event.index());
-        } else if (!ok && operation.polls() && mayHaveMoved(event, operation)) {
-            Reader reader = readers.get(event.process());
-            if (reader != null) {
-                reader.onUnknownPosition(event.index());
-            }
-        }
-    }
 
-    private void indexPolledRecords(Event event, int transaction, boolean kept) {
-        if (groups.shares(event.process())) {
-            readInAnyOrder(event);
-            return;
-        }
-        Reader reader = reader(event.process());
-        for (int group = 0; group < event.groups(); group++) {
-            int partition = event.groupPartition(group);
-            reader.polled(partition(partition), partition, event, group, transactions, transaction, kept);
-        }
-    }
 
-    private void indexEpochStarts(Event event) {
-        for (int i = 0; i < event.leaderEpochs(); i++) {
-            partition(event.leaderEpochPartition(i))
-                    .epochStarts()
-                    .add(new PartitionIndex.EpochStart(
-                            event.process(), event.index(), event.leaderEpoch(i), event.leaderEpochOffset(i)));
-        }
-    }
 
-    /** Indexes the records of a share group member, without order or gap tracking. */
-    private void readInAnyOrder(Event event) {
-        for (int group = 0; group < event.groups(); group++) {
-            Records records = partition(event.groupPartition(group)).records();
-            for (int i = event.groupStart(group); i < event.groupEnd(group); i++) {
-                if (event.recordOffset(i) == Event.UNKNOWN_OFFSET) {
-                    records.readWithoutOffset(event.recordValue(i), event.index());
-                } else {
-                    records.read(event.recordOffset(i), event.recordValue(i), event.index(), 0);
-                    partition(event.groupPartition(group)).sawEndOffset(event.recordOffset(i) + 1);
-                }
-            }
-        }
-    }
 
-    /**
-     * Returns whether an unsuccessful operation may have moved the reader. A failed poll reads nothing, but an aborted
-     * transaction that does not list its polls may have read records.
-     */
-    private static boolean mayHaveMoved(Event event, OpenOperation operation) {
-        return event.type() == EventType.INFO || (operation.kind() == OperationKind.TXN && !event.hasPollResults());
-    }
 
-    private void assigned(Event event, OpenOperation operation) {
-        groups.assigned(event, operation);
-        Reader reader = reader(event.process());
-        if (event.type() == EventType.FAIL) {
-            return;
-        }
-        if (event.type() == EventType.INFO) {
-            reader.onUnknownPosition(event.index());
-            return;
-        }
-        reader.assigned(event, operation.kind() == OperationKind.SUBSCRIBE);
-        if (event.seekToBeginning()) {
-            finalReads.onSeekToBeginning(event.process(), reader.highestOffset());
-        }
-    }
 
-    private void completedEndOffsets(Event event, OpenOperation operation) {
-        if (event.type() != EventType.OK) {
-            return;
-        }
-        for (int i = 0; i < event.partitionCount(); i++) {
-            int partition = event.partition(i);
-            if (event.endOffset(i) == Event.UNKNOWN_OFFSET) {
-                throw new MalformedEventException(
-                        "the end offsets in a response must be a map from partition to offset");
-            }
-            EndOffsets.Response response = new EndOffsets.Response(
-                    event.process(),
-                    operation.invokeIndex(),
-                    event.index(),
-                    event.endOffset(i),
-                    leaderEpoch(event, partition));
-            partition(partition).endOffsets().add(response, knownEndAtRequest(operation, partition));
-            partition(partition).sawEndOffset(response.endOffset());
-            finalReads.onEndOffset(
-                    event.process(), partition, event.endOffset(i), operation.invokeIndex(), event.index());
-        }
-    }
 
-    private static int leaderEpoch(Event response, int partition) {
-        for (int i = 0; i < response.leaderEpochs(); i++) {
-            if (response.leaderEpochPartition(i) == partition) {
-                return response.leaderEpoch(i);
-            }
-        }
-        return EndOffsets.UNKNOWN_EPOCH;
-    }
 
-    private static long knownEndAtRequest(OpenOperation request, int partition) {
-        for (int note = 0; note < request.notes(); note++) {
-            if (request.partition(note) == partition) {
-                return request.mark(note);
-            }
-        }
-        return 0;
-    }
 
-    private void readComplete(Event event, OpenOperation operation) {
-        for (int i = 0; event.type() == EventType.OK && i < event.partitionCount(); i++) {
-            partition(event.partition(i))
-                    .completeRead(new PartitionIndex.CompleteRead(operation.invokeIndex(), event.index()));
-        }
-    }
 
-    private void replicaRead(Event event, OpenOperation operation) {
-        ReplicaLogs logs = event.replicaLogs();
-        if (event.type() != EventType.OK || logs.logs() == 0) {
-            return;
-        }
-        if (logs.replica() < 0) {
-            throw new MalformedEventException("a replica read lists logs but does not identify the replica");
-        }
-        for (int log = 0; log < logs.logs(); log++) {
-            partition(logs.partition(log)).replicas().read(event, log, operation.invokeIndex());
-            partition(logs.partition(log)).sawEndOffset(logs.highWatermark(log));
-        }
-    }
+
+
+
+
+
+
+
+
+
+
+
+
+
+
 
     @Override
     public void crashed(Event event) {
@@ -394,10 +205,8 @@ public final class HistoryIndex implements HistoryVisitor {
     @Override
     public void neverCompleted(OpenOperation operation) {
         tally.neverCompleted(operation.kind(), operation.f());
-        for (int note = 0; operation.kind().sends() && note < operation.notes(); note++) {
-            if (operation.row(note) != Records.NONE) {
-                partition(operation.partition(note)).mayBeWritten(operation.row(note), operation.mark(note));
-            }
+        if (operation.kind().sends()) {
+            sends.neverCompleted(operation);
         }
     }
 
@@ -409,14 +218,7 @@ public final class HistoryIndex implements HistoryVisitor {
         return byPartition.get(id);
     }
 
-    private Reader reader(long process) {
-        Reader reader = readers.get(process);
-        if (reader == null) {
-            reader = new Reader(process, inGroups);
-            readers.put(process, reader);
-        }
-        return reader;
-    }
+
 
     /** Returns the summary of reading the file. */
     public ReadSummary summary() {
@@ -444,7 +246,7 @@ public final class HistoryIndex implements HistoryVisitor {
 
     /** Returns whether all sends are recorded. If not, a value without a send is not a phantom, and a gap proves nothing. */
     public boolean recordsSends() {
-        return hasSends && expectations().sends();
+        return sends.any() && expectations().sends();
     }
 
     /** Returns the length in milliseconds from which a period without acknowledgements is reported. */
@@ -481,9 +283,7 @@ public final class HistoryIndex implements HistoryVisitor {
 
     /** Returns the reads that started at the beginning and continued until polls were empty. */
     public List<FinalReads.Reread> rereads() {
-        return readers.values().stream()
-                .flatMap(reader -> reader.reread().stream())
-                .toList();
+        return reads.rereads();
     }
 
     public FinalReads finalReads() {
@@ -541,11 +341,11 @@ public final class HistoryIndex implements HistoryVisitor {
 
     /** Returns the number of acknowledged sends. */
     public long acknowledged() {
-        return acknowledged;
+        return sends.acknowledged();
     }
 
     /** Returns the number of successful polls. */
     public long okPolls() {
-        return okPolls;
+        return reads.okPolls();
     }
 }
