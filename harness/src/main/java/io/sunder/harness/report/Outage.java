@@ -59,7 +59,7 @@ record Outage(String key, double from, double to, String length, String span, St
                 reasons.add("the ISR shrank");
             }
             if (!state.isr().isEmpty()
-                    && state.isr().size() < verdict.contract(partition).minInsyncReplicas()) {
+                    && state.isr().size() < verdict.contract(partition).effectiveMinIsr()) {
                 reasons.add("ISR below min.insync.replicas");
             }
         }

@@ -124,6 +124,11 @@ public record Contract(
         return ContractJson.read(ContractJson.write(this).put("eligible-leader-replicas", value), this);
     }
 
+    /** Returns {@code min.insync.replicas} as a leader applies it: at most the replication factor. */
+    public int effectiveMinIsr() {
+        return Math.min(minInsyncReplicas, replicationFactor);
+    }
+
     /** Returns the contract of a run that switches between this one and another: the weaker of each topic setting. */
     public Contract orWeaker(Contract other) {
         return new Contract(

@@ -24,7 +24,7 @@ public final class MinIsrCommits {
 
     public static PartitionFindings check(PartitionCheck partition) {
         PartitionFindings found = new PartitionFindings(partition);
-        int minimum = partition.evidence().minInsyncReplicas();
+        int minimum = partition.contract().effectiveMinIsr();
         List<Phase> phases = partition.timeline().phases();
         // An ISR that is too small only selects the records. The proof is the number of replicas that can have had
         // them, or the ISRs that a leader can have used.

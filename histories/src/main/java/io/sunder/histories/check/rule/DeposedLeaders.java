@@ -6,7 +6,6 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -48,13 +47,7 @@ final class DeposedLeaders {
 
     private long knewBy(int node, Election election) {
         return knewEvents.computeIfAbsent(
-                new Key(node, election),
-                unused -> LongStream.of(
-                                timeline.reportedBy(node, election),
-                                fetchedBy(node, election),
-                                partition.nodes().deadUntilAfter(node, election.observedEvent()))
-                        .min()
-                        .orElseThrow());
+                new Key(node, election), unused -> Math.min(timeline.learnedBy(node, election), fetchedBy(node, election)));
     }
 
     private Stream<Integer> deposed(Election election) {

@@ -50,14 +50,9 @@ final class InternalTopic {
                 .flatMap(election -> elections.of(election).stream());
     }
 
-    private long steppedDownBy(PartitionTimeline timeline, Election election) {
-        if (!election.wasObserved() || election.from() == election.to()) {
-            return election.observedEvent();
-        }
-        long dead = partition.nodes().deadUntilAfter(election.from(), election.observedEvent());
-        long knew = Math.min(
-                timeline.reportedBy(election.from(), election),
-                timeline.rejoinedAfter(election.from(), election.observedEvent()));
-        return Math.max(election.observedEvent(), Math.min(dead, knew));
+    private static long steppedDownBy(PartitionTimeline timeline, Election election) {
+        return election.wasObserved() && election.from() != election.to()
+                ? Math.max(election.observedEvent(), timeline.learnedBy(election.from(), election))
+                : election.observedEvent();
     }
 }

@@ -151,8 +151,8 @@ final class LossyElections {
         String data =
                 "the data on " + lost.stream().map(node -> "broker-" + node).collect(Collectors.joining(", "))
                         + " was deleted or corrupted";
-        if (lost.size() >= minInsyncReplicas()) {
-            return Ruling.permitted("min-insync-replicas=" + minInsyncReplicas() + ": " + data);
+        if (lost.size() >= contract.effectiveMinIsr()) {
+            return Ruling.permitted("min-insync-replicas=" + contract.effectiveMinIsr() + ": " + data);
         }
         return Ruling.permitted((contract.eligibleLeaderReplicas()
                         ? "all eligible replicas crashed, so the last known leader was elected (KIP-966): "
@@ -196,12 +196,10 @@ final class LossyElections {
                 .collect(Collectors.toSet());
     }
 
-    private int minInsyncReplicas() {
-        return Math.min(contract.minInsyncReplicas(), contract.replicationFactor());
-    }
+
 
     private int failuresNeeded() {
-        return contract.eligibleLeaderReplicas() ? minInsyncReplicas() : 1;
+        return contract.eligibleLeaderReplicas() ? contract.effectiveMinIsr() : 1;
     }
 
     /** Returns the last fault that removed data from a node, unless the node had recovered from it before the election. */

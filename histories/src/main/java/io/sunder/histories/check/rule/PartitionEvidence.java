@@ -83,10 +83,7 @@ public record PartitionEvidence(
         return index.hasTransactions() || !history.recordsSends();
     }
 
-    /** Returns {@code min.insync.replicas} as the leader applies it ({@code Partition.effectiveMinIsr}). */
-    public int minInsyncReplicas() {
-        return Math.min(contract.minInsyncReplicas(), contract.replicationFactor());
-    }
+
 
     /** Returns a record's value for a message. */
     public RecordValue value(int row) {

@@ -245,6 +245,16 @@ public final class PartitionTimeline {
         return EventIndex.NEVER;
     }
 
+    /**
+     * Returns the first event at which a node had certainly learned of an election, or {@link EventIndex#NEVER}: it
+     * reported the new epoch, rejoined the ISR, or was not running.
+     */
+    public long learnedBy(int node, Election election) {
+        return Math.min(
+                Math.min(reportedBy(node, election), rejoinedAfter(node, election.observedEvent() - 1)),
+                nodes.deadUntilAfter(node, election.observedEvent()));
+    }
+
     /** Returns the first event at which a node reported the epoch of an election or a later one, or {@link EventIndex#NEVER}. */
     public long reportedBy(int node, Election election) {
         return epochs.enteredBy(
