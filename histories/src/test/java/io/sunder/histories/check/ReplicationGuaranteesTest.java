@@ -139,4 +139,53 @@ class ReplicationGuaranteesTest extends HistoryCases {
         return Stream.of(historyCase(
                 "it has gaps, and no phantoms", "unknown int-poll-skip/note*1", "2: assign a\n2: read a 5=40 7=41"));
     }
+
+    @TestFactory
+    Stream<DynamicTest> sendsWithoutAnAcknowledgement() {
+        String history = """
+                header acks=%s idempotence=false
+                1: send a 40 @ ?
+                3: send a 41 @ ?
+                2: read a 0=41 1=40
+                """;
+        return Stream.of(
+                historyCase("with acks=0, a later send may be written first", "unknown", history.formatted("0")),
+                historyCase(
+                        "with acks=all, it may not", "invalid realtime-reorder/violation*1", history.formatted("all")));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> acknowledgementsWithoutOffsets() {
+        String history = """
+                observer: a 3 epoch=7 isr=1,2,3
+                1: send a 40 @ ?
+                5: end a=%s
+                2: read a 0=40
+                """;
+        return Stream.of(
+                historyCase(
+                        "a later read shows that the end offset was stale",
+                        "invalid stale-end-offset/violation*1",
+                        history.formatted("0")),
+                historyCase("the end offset includes the record", "valid", history.formatted("1")));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> anIsrMemberThatLacksALostRecord() {
+        String history = """
+                observer: a 3 epoch=7 isr=1,2,3
+                1: send a 40 @ 0
+                5: replica 1 a start=0 hw=0 end=0
+                observer: a 3 epoch=7 isr=1,2,3
+                8: end a=%s
+                8: assign-beginning a
+                8: read %s
+                """;
+        return Stream.of(
+                historyCase("only the loss is reported", "invalid lost-write/violation*1", history.formatted("0", "")),
+                historyCase(
+                        "the member is reported if the record survives",
+                        "invalid incomplete-isr-member/violation*1",
+                        history.formatted("1", "a 0=40")));
+    }
 }

@@ -133,4 +133,28 @@ class TruncationsTest extends HistoryCases {
                         "invalid stale-end-offset/violation*1",
                         history.formatted("2: read a 0=40")));
     }
+
+    @TestFactory
+    Stream<DynamicTest> whatTheElectedReplicaHad() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1
+                observer: a 3 epoch=7 isr=3
+                1: send a 40 @ 0
+                5: replica %s
+                observer: a 3 epoch=7 isr=3
+                observer: a 1 epoch=8 isr=1
+                8: end a=0
+                8: assign-beginning a
+                8: read
+                """;
+        return Stream.of(
+                historyCase(
+                        "its election does not remove that",
+                        "invalid lost-write/violation*1",
+                        history.formatted("1 a start=0 hw=1 0=40")),
+                historyCase(
+                        "it may lack what another replica had",
+                        "valid legal-loss/allowed*1",
+                        history.formatted("2 a start=0 hw=1 0=40")));
+    }
 }

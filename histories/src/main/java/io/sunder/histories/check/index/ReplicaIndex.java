@@ -25,6 +25,7 @@ public final class ReplicaIndex {
     private final List<EpochDrop> epochDrops = new ArrayList<>();
     private final Set<EpochStart> droppedAt = new HashSet<>();
     private final RisingOffsets highWatermarks = new RisingOffsets();
+    private final Map<Integer, RisingOffsets> highWatermarksByReplica = new HashMap<>(0);
     private final List<LogEnd> logEnds = new ArrayList<>(0);
     private final Map<Integer, LongList> fullReadEvents = new HashMap<>(0);
 
@@ -82,7 +83,11 @@ public final class ReplicaIndex {
 
     void read(Event event, int log, long invoked) {
         int replica = event.replicaLogs().replica();
-        highWatermarks.addLater(event.replicaLogs().highWatermark(log), event.index());
+        long highWatermark = event.replicaLogs().highWatermark(log);
+        highWatermarks.addLater(highWatermark, event.index());
+        highWatermarksByReplica
+                .computeIfAbsent(replica, unused -> new RisingOffsets())
+                .addLater(highWatermark, event.index());
         if (event.replicaLogs().start(log) == 0) {
             fullReadEvents
                     .computeIfAbsent(replica, unused -> new LongArrayList())
@@ -182,6 +187,11 @@ public final class ReplicaIndex {
     /** Returns the rising high watermarks of all replicas. */
     public RisingOffsets highWatermarks() {
         return highWatermarks;
+    }
+
+    /** Returns the highest high watermark that reads of one replica returned before an event, or 0. */
+    public long highWatermarkBefore(int replica, long event) {
+        return highWatermarksByReplica.getOrDefault(replica, new RisingOffsets()).highestBefore(event);
     }
 
     /** Returns whether a replica's log was read from offset 0 between two events. */

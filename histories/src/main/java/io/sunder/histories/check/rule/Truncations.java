@@ -72,6 +72,9 @@ final class Truncations {
         if (!reversible && !restores && followedPreviousLeader(position)) {
             fromOffset = Math.max(fromOffset, endOfEarlierEpochs(election));
         }
+        if (!reversible && IntStream.range(0, position).noneMatch(this::isLossy)) {
+            fromOffset = Math.max(fromOffset, highWatermarkOfElected(election));
+        }
         return new Truncation(
                 election,
                 deposed.steppedDownBy(election),
@@ -115,6 +118,15 @@ final class Truncations {
                 && (position == 0
                         || deposed.fetchedBy(election.to(), timeline.elections().get(position - 1))
                                 < election.earliestEvent());
+    }
+
+    /** Returns a high watermark that the elected replica had before, and below which it has kept its log; or 0. */
+    private long highWatermarkOfElected(Election election) {
+        if (election.afterMissedEpochs()
+                || timeline.mayHaveLostLog(election.to(), EventIndex.NONE, election.observedEvent())) {
+            return 0;
+        }
+        return partition.index().replicas().highWatermarkBefore(election.to(), election.earliestEvent());
     }
 
     /** Returns the end of the records of earlier epochs in the final read, or 0 if it records no epochs. */
