@@ -62,7 +62,7 @@ class ContractTest extends LossCases {
                 loss(
                         "an unclean election was requested only after the election",
                         "acks=all",
-                        UNCLEAN + "\n" + REQUEST_UNCLEAN_ELECTION,
+                        UNCLEAN + "\n" + REQUEST_UNCLEAN_ELECTION + "observer: a 1 epoch=5 isr=1",
                         LOST),
                 loss(
                         "an unclean election was requested, but the claim forbids it",

@@ -7,6 +7,7 @@ import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +35,12 @@ abstract class HistoryCases {
     void expect(String expected, String history) {
         Verdict verdict = verdict(history);
         assertEquals(expected, summary(verdict), verdict::toPrettyJson);
+    }
+
+    /** Asserts only the outcome of the verdict. */
+    void expectOutcome(Outcome expected, String history) {
+        Verdict verdict = verdict(history);
+        assertEquals(expected, verdict.outcome(), verdict::toPrettyJson);
     }
 
     /** Returns {@link #expect} as a named test. */

@@ -88,7 +88,7 @@ class ReplicaChecksTest extends HistoryCases {
                 historyCase("after a restart of that node", "valid", SENT + before + kill + after),
                 historyCase(
                         "after a restart of another node", back, SENT + before + kill.replace(" 2\n", " 3\n") + after),
-                historyCase("restarted long before", back, SENT + kill + "@60s\n" + before + after),
+                historyCase("restarted long before", back, SENT + ISR + kill + "@60s\n" + before + after),
                 historyCase(
                         "a pause is no restart",
                         back,

@@ -25,9 +25,9 @@ class RulesOnReadsTest extends RuleTest {
     @Test
     void rule13EndOffsetsAreMonotonicOnlyPerClient() {
         expect("valid", THREE + "5: end a=3\n6: end a=3\n2: poll\n2: ok\n" + ALL);
-        expect("invalid end-offset-regression/violation*1", "5: end a=3\n5: end a=2\n" + THREE + ALL);
+        expect("invalid end-offset-regression/violation*1", THREE + "5: end a=3\n5: end a=2\n" + ALL);
         String deposed = "observer: a 1 epoch=0 isr=1,2,3\nobserver: a 2 epoch=1 isr=2,3\n";
-        expect("valid stale-end-offset/allowed*1", deposed + "5: end a=3\n6: end a=2\n" + THREE + ALL);
+        expect("valid stale-end-offset/allowed*1", deposed + THREE + "5: end a=3\n6: end a=0\n" + ALL);
     }
 
     @Test

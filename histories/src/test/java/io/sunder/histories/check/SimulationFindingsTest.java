@@ -3,7 +3,6 @@ package io.sunder.histories.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.histories.notation.HistoryText;
-import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -272,8 +271,64 @@ class SimulationFindingsTest extends HistoryCases {
         expectOutcome(Outcome.INVALID, history.formatted("5: read a 0=11"));
     }
 
-    private void expectOutcome(Outcome expected, String history) {
-        Verdict verdict = verdict(history);
-        assertEquals(expected, verdict.outcome(), verdict::toPrettyJson);
+
+
+    @Test
+    void reelectingALeaderThatLostDataIsUnclean() {
+        String history = """
+                header unclean-leader-election=%s min-insync-replicas=2 replication-factor=2
+                observer: a 1 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                observer: a 1 epoch=0 isr=1
+                nemesis: wipe f1 begin 1
+                nemesis: wipe f1 witness gone
+                observer: a -1 epoch=1 isr=
+                nemesis: wipe f1 end 1
+                observer: a 1 epoch=2 isr=1
+                3: end a=0
+                4: assign-beginning a
+                4: read
+                """;
+        expectOutcome(Outcome.VALID, history.formatted(true));
+        expectOutcome(Outcome.INVALID, history.formatted(false));
+    }
+
+    @Test
+    void anEligibleReplicaMayCrashAfterTheWipedLeaderHasReturned() {
+        String history = """
+                header min-insync-replicas=2 replication-factor=2
+                observer: a 1 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                observer: a 1 epoch=0 isr=1
+                nemesis: wipe f1 begin 1
+                nemesis: wipe f1 witness gone
+                nemesis: wipe f1 end 1
+                observer: a -1 epoch=1 isr= reported-by=[1]
+                nemesis: %1$s f2 begin 2
+                nemesis: %1$s f2 witness gone
+                nemesis: %1$s f2 end 2
+                observer: a -1 epoch=1 isr= reported-by=[1]
+                observer: a 1 epoch=2 isr=1
+                3: end a=0
+                4: assign-beginning a
+                4: read
+                """;
+        expectOutcome(Outcome.VALID, history.formatted("kill"));
+        expectOutcome(Outcome.INVALID, history.formatted("stop"));
+    }
+
+    @Test
+    void aSendWithoutAResponseMayBeOvertaken() {
+        String history = """
+                header acks=%s idempotence=false retries=false
+                1: send a 10 by 7
+                2: send a 11 by 7 @ ?
+                1: ok ?
+                3: end a=2
+                4: assign-beginning a
+                4: read a 0=11 1=10
+                """;
+        expectOutcome(Outcome.VALID, history.formatted("0"));
+        expectOutcome(Outcome.INVALID, history.formatted("1"));
     }
 }

@@ -78,7 +78,7 @@ final class CommittedContent {
     /** Returns the first difference among logs that were read after the last heal. */
     static Optional<Difference> firstDifference(PartitionCheck partition, List<ObservedLog> logs) {
         CommittedContent content = new CommittedContent(partition, logs);
-        return content.inTransactions().or(content::inLatestValues);
+        return content.inTransactions().or(content::inVisibleRecords).or(content::inLatestValues);
     }
 
     private Optional<Difference> inTransactions() {
@@ -133,6 +133,32 @@ final class CommittedContent {
                 offset,
                 "offset " + offset + " of " + partition.name() + " holds " + log.describe(offset) + " and "
                         + other.describe(offset) + detail));
+    }
+
+    /** Finds a replica that has aborted a record of the final read. */
+    private Optional<Difference> inVisibleRecords() {
+        for (Log log : partition.contract().isolation() == Contract.Isolation.READ_COMMITTED ? logs : List.<Log>of()) {
+            for (TransactionEntry entry : log.observed.transactions()) {
+                TransactionEntry marker = log.markers.get(entry.offset());
+                int row = rowAt(log, entry.offset());
+                if (marker != null
+                        && marker.type() == TransactionEntry.Type.ABORT
+                        && log.covers(marker.offset())
+                        && row != Records.NONE
+                        && partition.isConsistent(row)
+                        && partition.evidence().survived(row)
+                        && records.offset(row) == entry.offset()) {
+                    return Optional.of(new Difference(
+                            log.observed,
+                            records.lastRead(row),
+                            marker.offset(),
+                            "offset " + marker.offset() + " of " + partition.name() + " holds " + log.describe(marker.offset())
+                                    + ", but consumers read value " + partition.value(row) + " of that transaction ("
+                                    + partition.at(records.lastRead(row)) + ")"));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private int rowAt(Log log, long offset) {

@@ -105,7 +105,7 @@ public final class DirtyReads {
         boolean txn = records.inTransaction(row);
         Ruling ruling = txn
                 ? Visibility.abortedRead(partition.contract())
-                        .or(() -> partition.losses().ofMarker(row, records.firstRead(row)))
+                        .or(() -> partition.losses().ofAbortMarker(row, records.firstRead(row)))
                 : Ruling.FORBIDDEN;
         found.reportedRecords().add(row, ruling.anomalyClass());
         found.addAnomaly(

@@ -6,7 +6,6 @@ import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
-import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.HashSet;
 import java.util.List;
@@ -48,9 +47,7 @@ public final class IsrMembers {
         PartitionTimeline timeline = partition.timeline();
         return timeline.wasInIsr(log.replica(), log.requestEvent(), log.event())
                 && !timeline.mayHaveBeenRecreated(commitment.event(), log.event())
-                && partition.evidence().nodes().faultsOn(log.replica(), Effect.DATA_LOSS, Effect.CORRUPTION).stream()
-                        .noneMatch(fault -> fault.beginIndex() < log.event()
-                                && timeline.rejoinedAfter(log.replica(), fault) > log.requestEvent());
+                && !timeline.mayBeRecovering(log.replica(), log.requestEvent(), log.event());
     }
 
     /** Returns whether the first record that a log lacks is lost for all consumers, which is a violation of its own. */

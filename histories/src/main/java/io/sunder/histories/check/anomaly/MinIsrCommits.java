@@ -4,6 +4,8 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.NodeTimeline;
+import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
@@ -11,6 +13,7 @@ import io.sunder.histories.verdict.AnomalyKind;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -25,26 +28,44 @@ public final class MinIsrCommits {
     public static PartitionFindings check(PartitionCheck partition) {
         PartitionFindings found = new PartitionFindings(partition);
         int minimum = partition.contract().effectiveMinIsr();
-        List<Phase> phases = partition.timeline().phases();
-        // An ISR that is too small only selects the records. The proof is the number of replicas that can have had
-        // them, or the ISRs that a leader can have used.
-        NavigableMap<Long, Boolean> tooSmallFrom = new TreeMap<>(Map.of(EventIndex.NONE, false));
-        phases.forEach(phase -> tooSmallFrom.put(
-                phase.observedEvent(),
-                phase.state().hasLeader()
-                        && !phase.state().isr().isEmpty()
-                        && phase.state().isr().size() < minimum));
-        if (!tooSmallFrom.containsValue(true)) {
+        // Too few replicas at the time of a send only select its record. The proof is the number of replicas that can
+        // have had the record, or the ISRs that a leader can have used.
+        NavigableMap<Long, Boolean> smallIsr = smallIsrFrom(partition.timeline(), minimum);
+        NavigableMap<Long, Boolean> fewRunning = fewRunningFrom(partition, minimum);
+        if (!smallIsr.containsValue(true) && !fewRunning.containsValue(true)) {
             return found;
         }
         Records records = partition.records();
         for (int row = 0; row < records.size(); row++) {
             if (records.offset(row) != Event.UNKNOWN_OFFSET
-                    && tooSmallFrom.floorEntry(records.invoked(row)).getValue()) {
+                    && (smallIsr.floorEntry(records.invoked(row)).getValue()
+                            || fewRunning.floorEntry(records.invoked(row)).getValue())) {
                 check(found, row, minimum);
             }
         }
         return found;
+    }
+
+    /** Returns, by the event from which on it holds, whether the ISR was observed below the minimum. */
+    private static NavigableMap<Long, Boolean> smallIsrFrom(PartitionTimeline timeline, int minimum) {
+        NavigableMap<Long, Boolean> small = new TreeMap<>(Map.of(EventIndex.NONE, false));
+        for (Phase phase : timeline.phases()) {
+            int size = phase.state().isr().size();
+            small.put(phase.observedEvent(), phase.state().hasLeader() && size > 0 && size < minimum);
+        }
+        return small;
+    }
+
+    /** Returns, by the event from which on it holds, whether fewer replicas than the minimum were running. */
+    private static NavigableMap<Long, Boolean> fewRunningFrom(PartitionCheck partition, int minimum) {
+        NodeTimeline nodes = partition.evidence().nodes();
+        Set<Integer> replicas = partition.timeline().replicas();
+        NavigableMap<Long, Boolean> few = new TreeMap<>(Map.of(EventIndex.NONE, false));
+        replicas.stream()
+                .flatMapToLong(nodes::stopAndResumeEvents)
+                .forEach(event -> few.put(
+                        event, replicas.stream().filter(node -> !nodes.wasStopped(node, event, event)).count() < minimum));
+        return few;
     }
 
     private static void check(PartitionFindings found, int row, int minimum) {

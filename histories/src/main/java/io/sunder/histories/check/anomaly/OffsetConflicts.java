@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Detects {@code inconsistent-offsets}: two values were read or acknowledged at one offset. There is one finding per
@@ -114,16 +115,11 @@ public final class OffsetConflicts {
         long first = records.firstSeen(row);
         long detectedEvent = copies.get(copies.size() - 1).event();
         IntList rows = records.occurrences(row);
-        // All copies but one must have been removed.
         Ruling ruling = partition
                 .rules()
                 .retries()
                 .duplicate(row, second.event())
-                .or(() -> rows.intStream()
-                        .mapToObj(copy -> partition.losses().ofRecord(copy, detectedEvent))
-                        .sorted(Comparator.comparing(Ruling::answer))
-                        .toList()
-                        .get(rows.size() - 2));
+                .or(() -> removalOfCopies(rows, detectedEvent));
         ReportedRecords conflicts = found.reportedRecords();
         if (rows.intStream()
                 .anyMatch(copy -> conflicts.hasViolation(copy)
@@ -150,6 +146,16 @@ public final class OffsetConflicts {
                         .withContext(
                                 records.invoked(row) == Records.NONE ? first : records.invoked(row),
                                 records.completed(row) == Records.NONE ? second.event() : records.completed(row)));
+    }
+
+    /** Of any two copies, one must have been removed. */
+    private Ruling removalOfCopies(IntList rows, long detectedEvent) {
+        return IntStream.range(1, rows.size())
+                .boxed()
+                .flatMap(i -> rows.subList(0, i).intStream()
+                        .mapToObj(earlier -> partition.losses().ofEither(earlier, rows.getInt(i), detectedEvent)))
+                .reduce((strictest, next) -> next.isStricterThan(strictest) ? next : strictest)
+                .orElseThrow();
     }
 
     private void readTwice(PartitionIndex.ReadTwice twice) {

@@ -14,7 +14,6 @@ import io.sunder.histories.check.rule.Losses;
 import io.sunder.histories.check.rule.PartitionEvidence;
 import io.sunder.histories.check.rule.PartitionRules;
 import io.sunder.histories.check.rule.Ruling;
-import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
@@ -160,18 +159,19 @@ public final class PartitionCheck {
         return Optional.of(strictest.get(0)).filter(found -> found.count > 0);
     }
 
-    /** Rules on a reader that went from a position to a later offset without receiving a record in between. */
-    Ruling skip(int row, long position, long positionEvent, long toOffset, Gaps.Kind kind, long detectedEvent) {
+    /**
+     * Rules on a reader that went on to a later offset without receiving a record in between.
+     *
+     * @param lostPosition the ruling on the reader's loss of its previous position
+     */
+    Ruling skip(int row, Supplier<Ruling> lostPosition, long toOffset, Gaps.Kind kind, long detectedEvent) {
         return rules.cleanup()
                 .deletion(row, kind, detectedEvent)
                 // A consumer resets its position only between polls.
-                .or(() -> kind == Gaps.Kind.WITHIN_POLL
-                        ? Ruling.FORBIDDEN
-                        : losses().ofPosition(position, positionEvent, detectedEvent))
+                .or(() -> kind == Gaps.Kind.WITHIN_POLL ? Ruling.FORBIDDEN : lostPosition.get())
                 // One of the two records may belong to a log that had a marker at the other's offset.
                 .or(() -> evidence.mayHaveInvisibleOffsets()
-                        ? losses().ofVisibleRecord(row, detectedEvent)
-                                .or(() -> losses().ofPosition(toOffset + 1, detectedEvent, EventIndex.NEVER))
+                        ? losses().ofVisibleRecord(row, detectedEvent).or(() -> losses().ofRecordAt(toOffset))
                         : Ruling.FORBIDDEN);
     }
 

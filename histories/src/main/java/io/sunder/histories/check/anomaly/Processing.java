@@ -219,10 +219,7 @@ public final class Processing {
                                             && !partition.reportedRecords().skipped(progress, records.offset(r))
                                             && !consumedBy(uncertain, records.offset(r)),
                                     r -> partition.skip(
-                                            r,
-                                            position,
-                                            detectedEvent,
-                                            consumption.from(),
+                                            r, () -> partition.losses().ofPosition(position, detectedEvent, detectedEvent), consumption.from(),
                                             Gaps.Kind.BETWEEN_POLLS,
                                             detectedEvent))
                             .ifPresent(record -> lost(found, progress, consumption, record));

@@ -5,15 +5,20 @@ import io.sunder.histories.check.index.ReplicaIndex.LostRecords;
 import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.RecordRetention;
+import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Detects {@code replica-divergence}, where two replicas differ at an offset below both high watermarks, or a replica
@@ -39,7 +44,7 @@ public final class ReplicaAgreement {
 
     public static PartitionFindings check(PartitionCheck partition) {
         PartitionFindings found = new PartitionFindings(partition);
-        long healedEvent = partition.history().faults().lastHealEvent();
+        long healedEvent = lastHealEvent(partition);
         ReplicaAgreement agreement = new ReplicaAgreement(found);
         List<ObservedLog> distinctLogs = new ArrayList<>();
         List<ObservedLog> healedLogs = partition.index().replicas().logs().stream()
@@ -55,6 +60,17 @@ public final class ReplicaAgreement {
                 .filter(log -> !agreement.hasViolation)
                 .forEach(agreement::compareWithClients);
         return found;
+    }
+
+    /** Returns the end of the last fault that affected the partition or a replica that was read. */
+    private static long lastHealEvent(PartitionCheck partition) {
+        Set<Integer> nodes = new HashSet<>(partition.timeline().replicas());
+        partition.index().replicas().logs().forEach(log -> nodes.add(log.replica()));
+        return partition.history().faults().all().stream()
+                .filter(fault -> partition.timeline().affects(fault.effects(), nodes))
+                .mapToLong(RecordedFault::endEventOrNever)
+                .max()
+                .orElse(EventIndex.NONE);
     }
 
     private void compare(ObservedLog log, List<ObservedLog> distinctLogs) {
@@ -237,7 +253,7 @@ public final class ReplicaAgreement {
         long committedEvent = partition.evidence().committedEvent(row);
         boolean removed = position == Records.NONE
                 && (partition.rules().cleanup().mayCompact(row)
-                        || partition.timeline().mayHaveLostLog(log.replica(), EventIndex.NONE, log.event()));
+                        || mayHaveHoles(log));
         long detectedEvent = Math.max(committedEvent, log.event());
         return committedEvent != EventIndex.NEVER
                 && !removed
@@ -246,6 +262,15 @@ public final class ReplicaAgreement {
                 && outdated(log, offset, detectedEvent)
                         .or(() -> partition.losses().ofRecord(row, detectedEvent))
                         .isForbidden();
+    }
+
+    /** A replica that has rejoined the ISR has replicated what it lost, but it may not have noticed a corruption. */
+    private boolean mayHaveHoles(ObservedLog log) {
+        PartitionTimeline timeline = partition.timeline();
+        return timeline.mayBeRecovering(log.replica(), log.invoked(), log.event())
+                || timeline.mayHaveBeenRecreated(EventIndex.NONE, log.event())
+                || partition.evidence().nodes().faultsOn(log.replica(), Effect.CORRUPTION).stream()
+                        .anyMatch(fault -> fault.beginIndex() < log.event());
     }
 
     private static int position(ObservedLog log, long offset) {

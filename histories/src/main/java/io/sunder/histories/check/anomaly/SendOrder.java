@@ -2,6 +2,7 @@ package io.sunder.histories.check.anomaly;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
@@ -97,7 +98,28 @@ public final class SendOrder {
         int before = partition.firstSeenAtOrBeyond(records.offset(row) + 1);
         if (before != Records.NONE && partition.seenEvent(before) < records.invoked(row)) {
             reordered(AnomalyKind.REALTIME_REORDER, before, row, "");
+        } else if (isReportable(row) && !records.conflicting(row)) {
+            partition.rules().endOffsets()
+                    .committedBefore(records.offset(row), records.invoked(row), partition.seenEvent(row))
+                    .filter(commitment -> EndOffsetOrder.committedRow(partition, commitment, records.offset(row)) == Records.NONE)
+                    .ifPresent(commitment -> belowCommittedOffset(row, commitment));
         }
+    }
+
+    private void belowCommittedOffset(int row, Commitment commitment) {
+        misplaced(
+                row,
+                AnomalyKind.REALTIME_REORDER,
+                Ruling.FORBIDDEN,
+                () -> found.evidence(
+                        records.offset(row),
+                        row,
+                        "in " + partition.name() + ", " + EndOffsetOrder.describe(partition, commitment, Records.NONE)
+                                + ", and value " + partition.value(row) + ", sent after that ("
+                                + partition.at(records.invoked(row)) + "), received offset " + records.offset(row),
+                        commitment.event(),
+                        records.invoked(row),
+                        partition.seenEvent(row)));
     }
 
     private void reordered(AnomalyKind kind, int before, int row, String subject) {
@@ -131,13 +153,10 @@ public final class SendOrder {
         }
     }
 
-    /** Two records that are out of order cannot be in one log, so a truncation must have removed one of them. */
+    /** Two records that are out of order cannot be in one log. */
     private Ruling offsetReuse(int before, int row) {
         long detectedEvent = Math.max(partition.seenEvent(before), partition.seenEvent(row));
-        return partition
-                .losses()
-                .ofRecord(before, detectedEvent)
-                .or(() -> partition.losses().ofRecord(row, detectedEvent));
+        return partition.losses().ofEither(before, row, detectedEvent);
     }
 
     /** A send overlaps a later one unless it was acknowledged first; one with an unknown outcome may be in flight. */

@@ -5,6 +5,7 @@ import io.sunder.histories.check.index.RisingOffsets;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.Isolation;
+import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.Optional;
@@ -28,7 +29,9 @@ public final class UnstableEndOffsets {
         RisingOffsets endOffsets = partition.index().endOffsets().requestedSince(EventIndex.NONE);
         LongOpenHashSet reportedEvents = new LongOpenHashSet();
         for (int row = 0; row < records.size(); row++) {
-            if (records.inTransaction(row) && records.ackedWithOffset(row)) {
+            boolean committed = records.ackedWithOffset(row)
+ || (records.wasRead(row) && !records.failed(row) && records.offset(row) != Event.UNKNOWN_OFFSET);
+            if (records.inTransaction(row) && committed) {
                 long commitEvent = partition.transactions().commitInvoked(records.operation(row));
                 Optional<RisingOffsets.Entry> early =
                         endOffsets.firstAbove(records.offset(row)).filter(entry -> entry.event() < commitEvent);

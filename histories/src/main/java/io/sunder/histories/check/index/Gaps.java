@@ -2,6 +2,7 @@ package io.sunder.histories.check.index;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The offset ranges that readers of one partition skipped: within a poll, between two polls, or before their first
@@ -52,6 +53,11 @@ public final class Gaps {
                 return;
             }
         }
+    }
+
+    /** Returns whether a reader ever skipped an offset. */
+    public boolean wasSkipped(long reader, long offset) {
+        return IntStream.range(0, size()).anyMatch(gap -> process(gap) == reader && from(gap) < offset && offset < to(gap));
     }
 
     public int size() {

@@ -109,6 +109,7 @@ public final class HistoryIndex implements HistoryVisitor {
         times.add(event.index(), event.time());
         if (event.kind().sends()) {
             sends.invoked(event, operation);
+            
         } else if (event.kind() == OperationKind.END_OFFSETS) {
             reads.invokedEndOffsets(event, operation);
         } else if (event.kind() == OperationKind.COMMIT) {
@@ -284,6 +285,11 @@ public final class HistoryIndex implements HistoryVisitor {
     /** Returns the reads that started at the beginning and continued until polls were empty. */
     public List<FinalReads.Reread> rereads() {
         return reads.rereads();
+    }
+
+    /** Returns the index of an event before which a process fetched nothing, or {@link Records#NONE}. */
+    public long firstAssignmentEvent(long process) {
+        return reads.firstAssignmentEvent(process);
     }
 
     public FinalReads finalReads() {

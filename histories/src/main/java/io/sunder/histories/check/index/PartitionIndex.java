@@ -7,6 +7,7 @@ import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** The data that one pass over a history collects for one partition. */
 public final class PartitionIndex {
@@ -54,8 +55,13 @@ public final class PartitionIndex {
     /** The polls between two events are declared to have returned all records. */
     public record CompleteRead(long startEvent, long endEvent) {}
 
-    /** The first offset that a reader received after a seek to the beginning. */
-    private record Beginning(long assignedAt, long firstOffset) {}
+    /**
+     * A read that started with a seek to the beginning.
+     *
+     * @param pollEvent index of the poll that returned {@code firstOffset}
+     * @param highestOffset the highest offset that the read reached
+     */
+    public record Beginning(long process, long seekEvent, long pollEvent, long firstOffset, LongSupplier highestOffset) {}
 
     PartitionIndex(String name) {
         this.name = name;
@@ -109,14 +115,11 @@ public final class PartitionIndex {
         return hasTransactions;
     }
 
-    /** Records the first offset that a reader received after a seek to the beginning. */
-    void logStartObserved(long assignedAt, long firstOffset) {
-        beginnings.add(new Beginning(assignedAt, firstOffset));
-    }
 
-    /** Returns whether a reader that moved to the beginning after an event found a record below the offset. */
-    public boolean logStartedBelow(long offset, long after) {
-        return beginnings.stream().anyMatch(found -> found.assignedAt > after && found.firstOffset < offset);
+
+    /** Returns the reads from the beginning that received a record, in event order. */
+    public List<Beginning> beginnings() {
+        return beginnings;
     }
 
     /** Returns the progress of each group in this partition. */

@@ -195,6 +195,11 @@ final class ReadIndexer {
         return readers.values().stream().flatMap(reader -> reader.reread().stream()).toList();
     }
 
+    long firstAssignmentEvent(long process) {
+        Reader reader = readers.get(process);
+        return reader == null ? Records.NONE : reader.firstAssignmentEvent();
+    }
+
     long okPolls() {
         return okPolls;
     }

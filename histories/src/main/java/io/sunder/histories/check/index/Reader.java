@@ -28,6 +28,8 @@ final class Reader {
     private Start start = Start.UNASSIGNED;
     private boolean inGroup;
     private long startedAt = Records.NONE;
+    private long firstAssignmentEvent = Records.NONE;
+    private boolean used;
     private int lastPartition = Records.NONE;
     private Position lastPosition = new Position(Start.UNASSIGNED, Records.NONE);
     private long emptySince = Records.NONE;
@@ -64,12 +66,19 @@ final class Reader {
         start = event.seekToBeginning() ? Start.BEGINNING : Start.ANYWHERE;
         inGroup = group;
         startedAt = event.index();
+        firstAssignmentEvent = used ? firstAssignmentEvent : event.index();
+        used = true;
         Int2ObjectOpenHashMap<Position> before = positions;
         reset();
         for (int i = 0; i < event.partitionCount() && !group; i++) {
             Position kept = event.seekToBeginning() ? null : before.get(event.partition(i));
             positions.put(event.partition(i), kept == null ? new Position(start, startedAt) : kept);
         }
+    }
+
+    /** Returns the index of an event before which the reader fetched nothing, or {@link Records#NONE}. */
+    long firstAssignmentEvent() {
+        return firstAssignmentEvent;
     }
 
     /** Marks the reader's position as unknown. */
@@ -125,6 +134,7 @@ final class Reader {
             int transaction,
             boolean kept) {
         emptySince = Records.NONE;
+        used = true;
         Position position = position(partition);
         long before = Math.min(position.rewindOffset, position.last);
         int first = event.groupStart(group);
@@ -185,7 +195,7 @@ final class Reader {
         long highestOffset = inGroup && withinPoll ? at.highestInPoll : at.highestOffset;
         boolean fromBeginning = at.start == Start.BEGINNING;
         if (fresh && fromBeginning) {
-            index.logStartObserved(at.startedAt, offset);
+            index.beginnings().add(new PartitionIndex.Beginning(process, at.startedAt, event.index(), offset, () -> at.highestOffset));
         }
         if (!fresh && offset <= at.last) {
             if (offset > at.rewindOffset && !withinPoll) {

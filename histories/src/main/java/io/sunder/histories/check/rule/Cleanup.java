@@ -1,6 +1,7 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 
@@ -26,7 +27,7 @@ public final class Cleanup {
      * @param detectedEvent index of the event that reveals the gap
      */
     public Ruling deletion(int row, Gaps.Kind kind, long detectedEvent) {
-        if (mayCompact(row)) {
+        if (contract.cleanupPolicy() == CleanupPolicy.COMPACT && compaction.mayRemove(row, detectedEvent)) {
             return COMPACTED;
         }
         return kind == Gaps.Kind.WITHIN_POLL ? Ruling.FORBIDDEN : retention.ofRecord(row, detectedEvent);
@@ -34,7 +35,7 @@ public final class Cleanup {
 
     /** Returns whether compaction may have removed a record. */
     public boolean mayCompact(int row) {
-        return contract.cleanupPolicy() == CleanupPolicy.COMPACT && compaction.mayRemove(row);
+        return contract.cleanupPolicy() == CleanupPolicy.COMPACT && compaction.mayRemove(row, EventIndex.NEVER);
     }
 
     /** Rules on a log that no longer has an offset at the given event, whether that of a record or of a marker. */

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,8 @@ public final class CommittedPrefix {
     private final Records records;
     private final Map<Scope, List<RisingOffsets>> sources = new HashMap<>();
     private @Nullable RowsByOffset committedRows;
-    private @Nullable RisingOffsets survivors;
+    private @Nullable RisingOffsets committedSurvivors;
+    private @Nullable RisingOffsets writtenSurvivors;
     private long @Nullable [] firstCommitFromRow;
 
     CommittedPrefix(PartitionEvidence partition) {
@@ -99,19 +101,31 @@ public final class CommittedPrefix {
 
     /** Returns the end of the records that were committed before an event and survived until the final read. */
     long survivingEndOffset(long beforeEvent) {
-        if (survivors == null) {
-            survivors = new RisingOffsets();
-            RowsByOffset rows = committedRows();
-            for (int i = 0; i < rows.size(); i++) {
-                int row = rows.row(i);
-                if (partition.survived(row)) {
-                    // Until its send completes, a retry can write a truncated record to the same offset again.
-                    survivors.addHigher(
-                            records.offset(row) + 1, Math.max(partition.committedEvent(row), records.completed(row)));
-                }
+        if (committedSurvivors == null) {
+            committedSurvivors = survivors(partition::committedEvent);
+        }
+        return committedSurvivors.highestBefore(beforeEvent);
+    }
+
+    /** Returns the end of the records that were acknowledged or read before an event and survived until the final read. */
+    long writtenSurvivingEndOffset(long beforeEvent) {
+        if (writtenSurvivors == null) {
+            writtenSurvivors = survivors(row -> records.ackedWithOffset(row) ? records.firstSeen(row) : records.firstRead(row));
+        }
+        return writtenSurvivors.highestBefore(beforeEvent);
+    }
+
+    private RisingOffsets survivors(IntToLongFunction evidenceEvent) {
+        RisingOffsets survivors = new RisingOffsets();
+        RowsByOffset rows = committedRows();
+        for (int i = 0; i < rows.size(); i++) {
+            int row = rows.row(i);
+            if (partition.survived(row)) {
+                // Until its send completes, a retry can write a truncated record to the same offset again.
+                survivors.addHigher(records.offset(row) + 1, Math.max(evidenceEvent.applyAsLong(row), records.completed(row)));
             }
         }
-        return survivors.highestBefore(beforeEvent);
+        return survivors;
     }
 
     /** Returns the first event that shows a record committed whose send was invoked after the given event. */

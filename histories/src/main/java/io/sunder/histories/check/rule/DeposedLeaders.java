@@ -40,9 +40,12 @@ final class DeposedLeaders {
         long rejoined = timeline.rejoinedAfter(node, election.observedEvent() - 1);
         // A record that was sent once the new leader was in office is committed only after the whole ISR has fetched
         // it.
-        long committed = prefix.firstCommitOfSendAfter(
-                Math.max(election.observedEvent(), timeline.reportedBy(election.to(), election)));
+        long committed = prefix.firstCommitOfSendAfter(inOfficeBy(election));
         return committed < rejoined && !timeline.mayHaveLeftIsr(node, election, committed) ? committed : rejoined;
+    }
+
+    private long inOfficeBy(Election election) {
+        return Math.max(election.observedEvent(), timeline.reportedBy(election.to(), election));
     }
 
     private long knewBy(int node, Election election) {
@@ -61,10 +64,15 @@ final class DeposedLeaders {
      * known.
      *
      * @param committedEvent index of the first event that shows the record committed
+     * @param writtenAfterEvent index of an event that preceded the write of the last record that the response includes.
+     *     A deposed leader cannot commit what was written after its successor had stopped fetching from it
      */
-    Ruling staleEndOffset(long committedEvent, EndOffsets.Response response) {
+    Ruling staleEndOffset(long committedEvent, long writtenAfterEvent, EndOffsets.Response response) {
         return Ruling.anyOf(timeline.elections().stream()
                 .filter(election -> election.changesLeader() && election.earliestEvent() <= committedEvent)
+                .filter(election -> election.wasObserved()
+                        ? writtenAfterEvent < inOfficeBy(election)
+                        : response.requestEvent() < election.observedEvent())
                 .map(election ->
                         election.wasObserved() ? staleEndOffset(election, committedEvent, response) : unobserved()));
     }

@@ -57,10 +57,14 @@ public final class EndOffsetBounds {
         Optional<Commitment> binding =
                 revoked.isForbidden() ? first : before(response, losses.scope(level, removedOffset, response.event()));
         return Optional.of(binding.map(
-                        commitment -> new Shortfall(commitment, deposed.staleEndOffset(commitment.event(), response)))
+                        commitment -> new Shortfall(commitment, ofDeposedLeader(commitment.event(), response)))
                 .orElseGet(() -> new Shortfall(
                         first.get(),
-                        revoked.or(() -> deposed.staleEndOffset(first.get().event(), response)))));
+                        revoked.or(() -> ofDeposedLeader(first.get().event(), response)))));
+    }
+
+    private Ruling ofDeposedLeader(long committedEvent, EndOffsets.Response response) {
+        return deposed.staleEndOffset(committedEvent, losses.writtenAfter(response.endOffset()), response);
     }
 
     private Optional<Commitment> before(EndOffsets.Response response, Scope scope) {
@@ -79,7 +83,7 @@ public final class EndOffsetBounds {
         boolean unfenced =
                 response.leaderEpoch() != EndOffsets.UNKNOWN_EPOCH && response.leaderEpoch() < previous.leaderEpoch();
         return losses.ofEndOffset(held ? Event.UNKNOWN_OFFSET : response.endOffset(), previous, response.event())
-                .or(() -> unfenced ? deposed.staleEndOffset(previous.event(), response) : Ruling.FORBIDDEN);
+                .or(() -> unfenced ? ofDeposedLeader(previous.event(), response) : Ruling.FORBIDDEN);
     }
 
     /** Rules on a final read that ended before an acknowledged record: an open transaction may have held it back. */

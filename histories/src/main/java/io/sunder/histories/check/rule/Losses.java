@@ -5,12 +5,14 @@ import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.CommittedPrefix.Level;
 import io.sunder.histories.check.rule.CommittedPrefix.Scope;
+import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Event;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -43,15 +45,33 @@ public final class Losses {
         boolean committed = partition.committedEvent(row) != EventIndex.NEVER || records.inTransaction(row);
         return Ruling.anyOf((committed ? truncations.lossy() : truncations.all())
                         .stream()
-                                .filter(truncation ->
-                                        truncation.covers(offset(row), records.invoked(row), detectedEvent))
-                                .filter(truncation -> truncation.reversible() || !partition.survived(row))
+                                .filter(truncation -> mayRemove(truncation, row, detectedEvent))
                                 .map(truncation -> truncation.removalOf(committedEvent(
                                         row, truncation.election().earliestEvent()))))
                 .or(() -> committed && !truncations.lossy().isEmpty()
                         ? beforeRestoration(
                                 row, detectedEvent, truncations.all().stream().filter(Truncation::reversible))
                         : Ruling.FORBIDDEN);
+    }
+
+    /** Returns whether the log that a truncation cut can have had a record, and the new log can have lacked it. */
+    private boolean mayRemove(Truncation truncation, int row, long detectedEvent) {
+        Election election = truncation.election();
+        boolean writtenBySuccessor = records.ackedWithOffset(row)
+                && records.invoked(row) > election.observedEvent()
+                && !election.afterMissedEpochs()
+                && partition.nodes().wasStopped(election.from(), records.invoked(row), records.completed(row));
+        return truncation.covers(offset(row), records.invoked(row), detectedEvent)
+                && !writtenBySuccessor
+                && (truncation.reversible()
+                        || !(partition.survived(row) || partition.wasFetchedAfter(row, truncation.servedUntilEvent())));
+    }
+
+    /** Rules on two records that cannot be in one log, so that a truncation must have removed one of them. */
+    public Ruling ofEither(int row, int other, long detectedEvent) {
+        return partition.inOneLog(row, other)
+                ? Ruling.FORBIDDEN
+                : ofRecord(row, detectedEvent).or(() -> ofRecord(other, detectedEvent));
     }
 
     /**
@@ -82,8 +102,7 @@ public final class Losses {
     /** Rules on a record that a replica had below its high watermark at {@code observedEvent}, and has lost since. */
     public Ruling ofReplicaRecord(int row, long observedEvent, long detectedEvent) {
         return Ruling.anyOf(truncations.lossy().stream()
-                .filter(truncation -> truncation.covers(offset(row), records.invoked(row), detectedEvent))
-                .filter(truncation -> truncation.reversible() || !partition.survived(row))
+                .filter(truncation -> mayRemove(truncation, row, detectedEvent))
                 .map(truncation -> truncation.removalOf(Math.min(observedEvent, partition.committedEvent(row)))));
     }
 
@@ -107,9 +126,9 @@ public final class Losses {
                 && !partition.mayHaveInvisibleOffsets()
                 && contract.cleanupPolicy() == CleanupPolicy.DELETE
                 && (gaps.kind(gap) == Gaps.Kind.WITHIN_POLL
-                        || retention.ofRecord(row, gaps.completed(gap)).isForbidden())
-                && ofPosition(gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap))
-                        .isForbidden();
+                        || retention.ofRecord(row, gaps.completed(gap))
+                                .or(() -> ofPolledPosition(gaps.process(gap), gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap)))
+                                .isForbidden());
         return hole ? Ruling.FORBIDDEN : ofVisibleRecord(row, gaps.completed(gap));
     }
 
@@ -128,6 +147,17 @@ public final class Losses {
                 .map(truncation -> truncation.removalOf(closedEvent)));
     }
 
+    /** Rules on an aborted record that became visible. That takes the loss of its marker, and a later commit in the partition. */
+    public Ruling ofAbortMarker(int row, long readEvent) {
+        Ruling loss = ofMarker(row, readEvent);
+        return loss.isForbidden()
+                        || !partition.history().expectations().complete()
+                        || IntStream.range(row + 1, records.size())
+                                .anyMatch(later -> records.inTransaction(later) && !records.failed(later) && records.invoked(later) < readEvent)
+                ? loss
+                : Ruling.FORBIDDEN;
+    }
+
     /** Rules on the loss of the coordinator's state of a transaction, which then never gets its markers. */
     public Ruling ofTransactionState(long invokedEvent, long detectedEvent) {
         return InternalTopic.transactionState(partition).loss(invokedEvent, detectedEvent, detectedEvent);
@@ -142,12 +172,23 @@ public final class Losses {
      * @param detectedEvent index of the event that shows the consumer elsewhere
      */
     public Ruling ofPosition(long position, long positionEvent, long detectedEvent) {
+        return ofPosition(position, positionEvent, EventIndex.NONE, detectedEvent);
+    }
+
+    /** Rules on the position at which the poll {@code pollEvent} left a consumer; see {@link #ofPosition}. */
+    public Ruling ofPolledPosition(long process, long position, long pollEvent, long detectedEvent) {
+        boolean startedInNewLog = truncations.lossy().stream()
+                .allMatch(truncation -> partition.fetchedOnlyAfter(process, truncation.servedUntilEvent()));
+        return startedInNewLog ? Ruling.FORBIDDEN : ofPosition(position, pollEvent, pollEvent, detectedEvent);
+    }
+
+    private Ruling ofPosition(long position, long positionEvent, long readSinceEvent, long detectedEvent) {
         if (position <= 0 || truncations.lossy().isEmpty()) {
             return Ruling.FORBIDDEN;
         }
         int[] rows = records.rowsAt(position - 1)
                 .intStream()
-                .filter(row -> records.wasRead(row) && records.firstRead(row) <= positionEvent)
+                .filter(row -> records.wasRead(row) && records.firstRead(row) <= positionEvent && records.lastRead(row) >= readSinceEvent)
                 .toArray();
         Ruling ofRecords = Ruling.anyOf(Arrays.stream(rows).mapToObj(row -> ofRecord(row, detectedEvent)));
         // The consumer may also have passed markers and aborted records.
@@ -158,6 +199,14 @@ public final class Losses {
                         positionEvent,
                         detectedEvent)
                 : Ruling.FORBIDDEN);
+    }
+
+    /** Rules on the removal, at any time, of a record that a reader found at an offset. */
+    public Ruling ofRecordAt(long offset) {
+        int[] rows = records.rowsAt(offset).intStream().filter(records::wasRead).toArray();
+        return rows.length == 0
+                ? ofOffset(offset, EventIndex.NEVER - 1, EventIndex.NEVER)
+                : Ruling.anyOf(Arrays.stream(rows).mapToObj(row -> ofRecord(row, EventIndex.NEVER)));
     }
 
     /** Returns a bound for the position of a consumer that passed invisible offsets from the given one on. */
@@ -272,6 +321,17 @@ public final class Losses {
                 .mapToLong(records::invoked)
                 .min()
                 .orElse(EventIndex.NONE);
+    }
+
+    /** Returns an event that preceded the write of the offset before an end offset, if all logs agree on that offset. */
+    long writtenAfter(long endOffset) {
+        return truncations.lossy().isEmpty()
+                ? records.rowsAt(endOffset - 1).intStream()
+                        .filter(row -> partition.committedEvent(row) != EventIndex.NEVER)
+                        .mapToLong(records::invoked)
+                        .min()
+                        .orElse(EventIndex.NONE)
+                : EventIndex.NONE;
     }
 
     /** Returns the evidence for an offset that no truncation before an event can have revoked. */

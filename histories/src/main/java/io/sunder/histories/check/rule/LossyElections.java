@@ -50,7 +50,7 @@ final class LossyElections {
     /** Returns what an election may lose, or empty if the new leader has all committed records. */
     Optional<Loss> of(Election election) {
         if (!election.wasObserved()) {
-            return Optional.of(new Loss(unobserved(election), election.earliestEvent()))
+            return Optional.of(new Loss(unobserved(election), allInSyncUntil(election)))
                     .filter(loss -> !loss.ruling.isForbidden());
         }
         if (lostData(election.to(), election).isPresent()) {
@@ -66,27 +66,44 @@ final class LossyElections {
                 : Optional.empty();
     }
 
+    /** The winner of an election after the last report was in sync until then, if every candidate was in that ISR. */
+    private long allInSyncUntil(Election unobserved) {
+        List<Integer> isr = timeline.phases().stream()
+                .filter(phase -> phase.observedEvent() < unobserved.observedEvent())
+                .reduce((earlier, later) -> later)
+                .filter(phase -> phase.state().hasLeader())
+                .map(phase -> phase.state().isr())
+                .orElse(List.of());
+        boolean inSync = !affectedNodes(unobserved, Effect.DATA_LOSS, Effect.CORRUPTION).containsAll(isr)
+                && (!mayElectUncleanly() || isr.size() >= contract.replicationFactor());
+        return inSync ? unobserved.earliestEvent() : EventIndex.NONE;
+    }
+
+    private boolean mayElectUncleanly() {
+        return contract.replicationFactor() > 1 && (contract.uncleanLeaderElection() || requests().findAny().isPresent());
+    }
+
     private long inSyncUntil(Election election) {
         return (election.afterMissedEpochs() ? timeline.replicas().stream() : Stream.of(election.to()))
                 .mapToLong(node ->
-                        lostDataSinceJoining(node, election) ? EventIndex.NONE : timeline.inSyncUntil(node, election))
+                        timeline.mayBeRecovering(node, election.observedEvent(), election.observedEvent()) ? EventIndex.NONE : timeline.inSyncUntil(node, election))
                 .min()
                 .orElse(EventIndex.NONE);
     }
 
-    private boolean lostDataSinceJoining(int node, Election election) {
-        return nodes.faultsOn(node, Effect.DATA_LOSS, Effect.CORRUPTION).stream()
-                .anyMatch(fault -> fault.beginIndex() < election.observedEvent()
-                        && timeline.rejoinedAfter(node, fault) > election.observedEvent());
+
+
+    /** A leader that lost data has left the ISR if the partition went offline, and is not eligible either (KIP-966). */
+    private boolean isUnclean(Election election) {
+        return election.unclean() || (election.afterOffline() && lostData(election.to(), election).isPresent());
     }
 
     /** An unclean leader starts with an ISR of its own. The observer may have missed that it had left the old ISR. */
     private boolean mayBeUnclean(Election election) {
-        return election.unclean()
-                || election.afterMissedEpochs()
+        return isUnclean(election) || election.afterMissedEpochs()
                 || (!timeline.isComplete()
                         && election.changesLeader()
-                        && (!timeline.isCurrent() || election.after().isr().size() <= 1));
+ && (!timeline.isCurrent() || election.after().isr().size() <= 1 || timeline.mayHaveFallenBehind(election)));
     }
 
     private Ruling unclean(Election election) {
@@ -97,8 +114,7 @@ final class LossyElections {
         String clause = contract.uncleanLeaderElection()
                 ? "unclean-leader-election=true: "
                 : "an unclean election was requested: ";
-        return election.unclean()
-                ? Ruling.permitted(clause + election.describe())
+        return isUnclean(election) ? Ruling.permitted(clause + election.describe())
                 : Ruling.undecided(
                         clause + election.describe() + ", and the history does not show the ISR at that moment");
     }
@@ -110,18 +126,22 @@ final class LossyElections {
                 .filter(fault -> !claimed && fault.effects().on(timeline.name(), Effect.UNCLEAN_ELECTION));
     }
 
-    /** A request is not a setting: after its fault has ended, it accounts only for the first unclean election. */
+    /** A request is not a setting: after its fault has ended, it accounts only for the first election since it began. */
     private boolean isResultOf(RecordedFault request, Election election) {
         return request.beginIndex() < election.observedEvent()
                 && (election.observedEvent() < request.endEventOrNever()
                         || timeline.elections().stream()
-                                .noneMatch(earlier -> earlier.unclean()
-                                        && earlier.observedEvent() > request.beginIndex()
+                                .filter(earlier -> earlier.unclean() || election.earliestEvent() > request.endEventOrNever())
+                                // That election may be the result of an earlier request instead.
+                                .filter(earlier -> earlier.earliestEvent() > request.beginIndex()
+                                        || requests().noneMatch(other -> other.beginIndex() < request.beginIndex()))
+                                .noneMatch(earlier -> earlier.observedEvent() > request.beginIndex()
                                         && earlier.observedEvent() < election.observedEvent()));
     }
 
     private Ruling allCopiesLost(int leader, Election election) {
-        long returnedEvent = lostData(leader, election).orElseThrow().endEventOrNever();
+        // An offline partition waits for an eligible replica, which may fail at any time before the election.
+        long returnedEvent = election.afterOffline() ? EventIndex.NEVER : lostData(leader, election).orElseThrow().endEventOrNever();
         Set<Integer> lost = new TreeSet<>();
         Set<Integer> failed = new TreeSet<>();
         for (int node : timeline.replicas()) {
@@ -175,8 +195,7 @@ final class LossyElections {
     }
 
     private Ruling unobserved(Election election) {
-        boolean unclean = contract.replicationFactor() > 1
-                && (contract.uncleanLeaderElection() || requests().findAny().isPresent());
+        boolean unclean = mayElectUncleanly();
         Set<Integer> lost = affectedNodes(election, Effect.DATA_LOSS, Effect.CORRUPTION);
         Set<Integer> failed = affectedNodes(election, Effect.DATA_LOSS, Effect.CORRUPTION, Effect.CRASH);
         boolean disks = !lost.isEmpty() && failed.size() >= failuresNeeded();
@@ -189,6 +208,7 @@ final class LossyElections {
 
     private Set<Integer> affectedNodes(Election unobserved, Effect... effects) {
         return nodes.faults().stream()
+                .filter(fault -> fault.beginIndex() < unobserved.observedEvent())
                 .flatMap(fault -> Arrays.stream(effects)
                         .flatMap(effect -> fault.effects().nodes(effect).stream())
                         .filter(node -> timeline.replicas().isEmpty()

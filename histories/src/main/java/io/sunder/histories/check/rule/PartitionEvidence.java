@@ -78,6 +78,40 @@ public record PartitionEvidence(
                                 .allMatch(other -> other == row || records.lastRead(other) < startEvent));
     }
 
+    /**
+     * Returns the event by which a record that an event shows missing was deleted. The end offsets only start a final
+     * read: a record may be deleted until the reader reaches it.
+     */
+    long deletedBy(long detectedEvent) {
+        return finalRead.filter(read -> read.responseEvent() == detectedEvent).isPresent() ? EventIndex.NEVER : detectedEvent;
+    }
+
+    /** Returns whether one log certainly held both records: a poll or the final read returned both. */
+    public boolean inOneLog(int row, int other) {
+        Records records = records();
+        return (survived(row) && survived(other))
+                || (records.wasRead(row)
+                        && (records.firstRead(row) == records.firstRead(other) || records.lastRead(row) == records.lastRead(other)));
+    }
+
+    /** Returns whether a consumer fetched only from leaders, and only after an event. */
+    boolean fetchedOnlyAfter(long process, long event) {
+        return !contract.followerReads() && history.firstAssignmentEvent(process) > event;
+    }
+
+    /** Returns whether a leader returned the record to a fetch that was sent after an event. */
+    boolean wasFetchedAfter(int row, long event) {
+        Records records = records();
+        long offset = records.offset(row);
+        return offset != Event.UNKNOWN_OFFSET
+                && records.lastRead(row) > event
+                && records.rowsAt(offset).intStream().allMatch(other -> other == row || records.lastRead(other) < event)
+                && index.beginnings().stream()
+                        .anyMatch(read -> fetchedOnlyAfter(read.process(), event)
+                                && offset <= read.highestOffset().getAsLong()
+                                && !index.gaps().wasSkipped(read.process(), offset));
+    }
+
     /** Returns whether the log can have offsets that no consumer sees, or that belong to unrecorded sends. */
     public boolean mayHaveInvisibleOffsets() {
         return index.hasTransactions() || !history.recordsSends();

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.rule;
 
+import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.EventTimes;
@@ -10,6 +11,7 @@ import io.sunder.histories.history.Event;
 import io.sunder.histories.history.FaultEffects.Effect;
 import it.unimi.dsi.fastutil.longs.LongList;
 import java.util.Collections;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,20 +58,28 @@ final class Retention {
         if (partition.contract().retention() == RecordRetention.UNLIMITED) {
             return Ruling.FORBIDDEN;
         }
-        // The end offsets only start a final read: a record may be deleted until the reader reaches it.
-        boolean ofFinalRead = partition
-                .finalRead()
-                .filter(read -> read.responseEvent() == detectedEvent)
-                .isPresent();
-        long deadlineEvent = ofFinalRead ? EventIndex.NEVER : detectedEvent;
-        if (partition.index().logStartedBelow(offset + 1, detectedEvent)) {
-            return Ruling.FORBIDDEN;
-        }
-        return partition
-                .contract()
+        long deadlineEvent = partition.deletedBy(detectedEvent);
+        Ruling keptElsewhere = keptByAnotherReplica(offset, sendEvent, detectedEvent);
+        Ruling byLimits = partition.contract()
                 .retentionLimits()
                 .map(limits -> bySize(limits, offset, deadlineEvent).or(() -> byTime(limits, sendEvent, deadlineEvent)))
                 .orElse(Ruling.permitted("retention=limited: the oldest records may have been deleted"));
+        return keptElsewhere.isStricterThan(byLimits) ? keptElsewhere : byLimits;
+    }
+
+    /** Each replica applies retention by itself, so a later reader can find a deleted offset only on another replica. */
+    private Ruling keptByAnotherReplica(long offset, long sendEvent, long detectedEvent) {
+        OptionalLong foundEvent = partition.index().beginnings().stream()
+                .filter(read -> read.seekEvent() > detectedEvent && read.firstOffset() <= offset)
+                .mapToLong(PartitionIndex.Beginning::pollEvent)
+                .findFirst();
+        return Ruling.permittedIf(
+                foundEvent.isEmpty()
+                        || partition.contract().followerReads()
+                        || partition.timeline().leaderChanges().stream()
+                                .anyMatch(election -> election.observedEvent() > sendEvent
+                                        && election.earliestEvent() <= foundEvent.getAsLong()),
+                "each replica applies retention by itself");
     }
 
     private Ruling bySize(RetentionLimits limits, long offset, long deadlineEvent) {

@@ -1,6 +1,7 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
 import java.util.Collections;
 import java.util.HashMap;
@@ -42,8 +43,8 @@ public final class Retries {
     public Ruling overtaken(int row) {
         return retried(row, "a retry may be written after later sends")
                 .or(() -> Ruling.permittedIf(
-                        !records.acked(row) && !isIdempotent(row),
-                        "idempotence=false: a request that timed out may arrive after later ones"));
+                        (!records.acked(row) || partition.acks(row) == Acks.NONE) && !isIdempotent(row),
+ "idempotence=false: a request without a response may arrive after later ones"));
     }
 
     private Ruling retried(int row, String effect) {

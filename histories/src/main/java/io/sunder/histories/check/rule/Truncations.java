@@ -69,6 +69,9 @@ final class Truncations {
                 .anyMatch(later -> mayRestore(later, position));
         boolean restores = IntStream.range(0, position).anyMatch(earlier -> mayRestore(position, earlier));
         long fromOffset = reversible || restores ? 0 : prefix.survivingEndOffset(election.earliestEvent());
+        if (isLinear(position)) {
+            fromOffset = Math.max(fromOffset, prefix.writtenSurvivingEndOffset(election.earliestEvent()));
+        }
         if (!reversible && !restores && followedPreviousLeader(position)) {
             fromOffset = Math.max(fromOffset, endOfEarlierEpochs(election));
         }
@@ -95,6 +98,13 @@ final class Truncations {
         return IntStream.range(0, count)
                 .filter(position -> IntStream.range(position + 1, count).anyMatch(later -> mayEscape(later, position)))
                 .mapToObj(all()::get);
+    }
+
+    /** Returns whether an election continues the log of all earlier ones, and all later ones continue its log. */
+    private boolean isLinear(int position) {
+        return !timeline.elections().get(position).afterMissedEpochs()
+                && IntStream.range(0, timeline.elections().size())
+                        .noneMatch(other -> other != position && mayEscape(Math.max(other, position), Math.min(other, position)));
     }
 
     private boolean mayRestore(int position, int earlierPosition) {

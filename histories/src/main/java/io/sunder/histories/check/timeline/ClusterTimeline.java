@@ -38,12 +38,15 @@ public final class ClusterTimeline {
     private final Map<String, PartitionTimeline> partitions = new ConcurrentHashMap<>();
     private final ArrayDeque<Long> recentRows = new ArrayDeque<>();
     private Precision precision = Precision.EXACT;
+
     private Optional<Recovery> recovery = Optional.empty();
     private @Nullable NodeTimeline nodes;
 
     public void onHeader(HistoryHeader header) {
         precision = Precision.of(header);
     }
+
+
 
     /** Adds an event of the observer. */
     public void onObserved(Event event) {
@@ -64,7 +67,7 @@ public final class ClusterTimeline {
                 observedPartition(field.getKey()).deleted(event.index());
             } else if (entry.has("leader")) {
                 Observation observation = observation(entry, event, ofController);
-                observedPartition(field.getKey()).add(observation, ofController);
+                observedPartition(field.getKey()).add(observation, ofController, precision);
                 if (field.getKey().startsWith(OFFSETS_TOPIC + "-")) {
                     faults.addPossibleCoordinators(observation.state());
                 }
@@ -153,8 +156,7 @@ public final class ClusterTimeline {
                         name,
                         observed.getOrDefault(name, new ObservedPartition()),
                         replicas.inEventOrder(name),
-                        nodes(),
-                        precision));
+                        nodes(), precision));
     }
 
     /** Returns the observed partitions of a topic, sorted by name. */

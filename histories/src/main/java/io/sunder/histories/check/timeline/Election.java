@@ -8,8 +8,8 @@ import java.util.List;
  * @param from the previous leader, or {@link ObservedState#NO_LEADER} if it is unknown
  * @param to the new leader, which may be the previous one, or {@link ObservedState#NO_LEADER} if it is unknown
  * @param earliestEvent all events below this index preceded the new leader's first action
- * @param observedEvent index of the event that reported the election, or {@link EventIndex#NEVER} if the history
- *     only leaves room for one
+ * @param observedEvent index of the event that reported the election. If the history only leaves room for one, it is
+ *     the index of the next report, or {@link EventIndex#NEVER}
  * @param observedNanos time of that event
  * @param isrBefore the last ISR before the election that was not empty
  * @param elrBefore the eligible leader replicas before the election, if they were observed
@@ -28,16 +28,15 @@ public record Election(
         ObservedState after,
         boolean afterOffline,
         boolean afterMissedEpochs) {
-    /** Returns any number of elections that may have taken place from an event on, without being observed. */
-    static Election unobserved(long earliestEvent) {
+    /** Returns any number of elections that may have taken place between two events, without being observed. */
+    static Election unobserved(long earliestEvent, long latestEvent) {
         int unknown = ObservedState.NO_LEADER;
         ObservedState after = new ObservedState(unknown, -1, List.of(), List.of());
-        return new Election(
-                unknown, unknown, earliestEvent, EventIndex.NEVER, 0, List.of(), List.of(), after, false, true);
+        return new Election(unknown, unknown, earliestEvent, latestEvent, 0, List.of(), List.of(), after, false, true);
     }
 
     public boolean wasObserved() {
-        return observedEvent != EventIndex.NEVER;
+        return to != ObservedState.NO_LEADER;
     }
 
     /** Returns whether another replica than the previous leader may have led. */

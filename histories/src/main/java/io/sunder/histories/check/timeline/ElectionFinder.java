@@ -11,24 +11,48 @@ import java.util.stream.Stream;
 
 /** Finds the elections of a partition: those in its phases, and those that faults imply although no phase shows them. */
 final class ElectionFinder {
+    /** The effects on a node that can end its leadership. */
+    private static final List<Effect> DEPOSING =
+            List.of(Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE, Effect.CONTROLLER_PARTITION);
+
     private ElectionFinder() {}
 
     static List<Election> of(String partition, ObservedPartition observed, List<Phase> phases, NodeTimeline nodes) {
         if (phases.isEmpty()) {
-            return List.of(Election.unobserved(EventIndex.NONE));
+            return List.of(Election.unobserved(EventIndex.NONE, EventIndex.NEVER));
         }
         List<Election> elections = inPhases(phases, observed);
         for (RecordedFault fault : nodes.faults()) {
             leaderRestart(fault, phases, elections).ifPresent(elections::add);
         }
+        beforeFirstReport(partition, phases.get(0), nodes).ifPresent(elections::add);
+        afterLastReport(partition, phases.get(phases.size() - 1), observed.lastEvent(), nodes).ifPresent(elections::add);
         elections.sort(Comparator.comparingLong(Election::observedEvent));
-        ObservedState last = phases.get(phases.size() - 1).state();
-        nodes.faults().stream()
-                .filter(fault -> fault.beginIndex() > observed.lastEvent())
-                .filter(fault -> !last.hasLeader() || canDepose(fault.effects(), last.leader(), partition))
-                .findFirst()
-                .ifPresent(fault -> elections.add(Election.unobserved(fault.beginIndex())));
         return elections;
+    }
+
+
+
+    /** A fault before the first report may have deposed an earlier leader, unless that report shows epoch 0. */
+    private static Optional<Election> beforeFirstReport(String partition, Phase first, NodeTimeline nodes) {
+        return nodes.faults().stream()
+                .filter(fault -> first.state().epoch() != 0 && fault.beginIndex() < first.observedEvent())
+                .filter(fault -> DEPOSING.stream().anyMatch(fault.effects()::any) || elects(fault.effects(), partition))
+                .findFirst()
+                .map(fault -> Election.unobserved(fault.beginIndex(), first.observedEvent()));
+    }
+
+    /** A fault that outlasts the last report can still depose the leader, unless it has caused its election. */
+    private static Optional<Election> afterLastReport(String partition, Phase last, long lastEvent, NodeTimeline nodes) {
+        ObservedState state = last.state();
+        return nodes.faults().stream()
+                .filter(fault -> fault.endEventOrNever() > lastEvent)
+                .filter(fault -> !state.hasLeader()
+                        || (fault.beginIndex() > last.observedEvent() && elects(fault.effects(), partition))
+                        || (fault.beginIndex() > last.earliestEvent()
+                                && DEPOSING.stream().anyMatch(effect -> fault.effects().on(state.leader(), effect))))
+                .findFirst()
+                .map(fault -> Election.unobserved(Math.max(fault.beginIndex(), last.earliestEvent()), EventIndex.NEVER));
     }
 
     private static List<Election> inPhases(List<Phase> phases, ObservedPartition observed) {
@@ -80,8 +104,13 @@ final class ElectionFinder {
         boolean elected = elections.stream()
                 .anyMatch(election ->
                         election.observedEvent() > fault.beginIndex() && election.earliestEvent() <= endEvent);
+        boolean stayedOffline = phases.stream()
+                .filter(phase -> phase.observedEvent() > endEvent || phase.confirmedEvent() > endEvent)
+                .findFirst()
+                .filter(phase -> !phase.state().hasLeader() && phase.state().epoch() >= 0 && !phase.afterMissedEpochs())
+                .isPresent();
         return phases.stream()
-                .filter(phase -> !elected && fault.endIndex().isPresent() && phase.observedEvent() < endEvent)
+                .filter(phase -> !elected && !stayedOffline && fault.endIndex().isPresent() && phase.observedEvent() < endEvent)
                 .reduce((earlier, later) -> later)
                 .map(Phase::state)
                 .filter(state -> fault.effects().on(state.leader(), Effect.DATA_LOSS, Effect.CORRUPTION))
@@ -98,9 +127,8 @@ final class ElectionFinder {
                         false));
     }
 
-    private static boolean canDepose(FaultEffects effects, int leader, String partition) {
-        return effects.on(leader, Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE, Effect.CONTROLLER_PARTITION)
-                || Stream.of(Effect.ELECTION, Effect.UNCLEAN_ELECTION, Effect.REASSIGNMENT)
-                        .anyMatch(effect -> effects.on(partition, effect));
+    private static boolean elects(FaultEffects effects, String partition) {
+        return Stream.of(Effect.ELECTION, Effect.UNCLEAN_ELECTION, Effect.REASSIGNMENT)
+                .anyMatch(effect -> effects.on(partition, effect));
     }
 }

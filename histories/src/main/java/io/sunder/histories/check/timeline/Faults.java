@@ -370,10 +370,7 @@ public final class Faults {
         return stopsCoordinator || fault.effects().partitionsClients();
     }
 
-    /** Returns the index of the last heal: {@link EventIndex#NONE} without faults, {@link EventIndex#NEVER} if one is active. */
-    public long lastHealEvent() {
-        return all().stream().mapToLong(RecordedFault::endEventOrNever).max().orElse(EventIndex.NONE);
-    }
+
 
     /** Returns all faults in order of injection. */
     public List<RecordedFault> all() {

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** When each node was not running, and when it lost data, according to the fault effects and the node's incarnations. */
@@ -116,6 +117,13 @@ public final class NodeTimeline {
     public boolean wasStopped(int node, long fromEvent, long toEvent) {
         return outages(node)
                 .anyMatch(outage -> outage.certainFromEvent < fromEvent && toEvent < outage.certainUntilEvent);
+    }
+
+    /** Returns the events at which the result of {@link #wasStopped} for a node can change. */
+    public LongStream stopAndResumeEvents(int node) {
+        return outages(node)
+                .filter(outage -> outage.certainFromEvent < outage.certainUntilEvent)
+                .flatMapToLong(outage -> LongStream.of(outage.certainFromEvent + 1, outage.certainUntilEvent));
     }
 
     /**

@@ -20,7 +20,8 @@ final class ObservedPartition {
     private long deletedEvent = EventIndex.NONE;
     private long lastEvent = EventIndex.NONE;
 
-    void add(Observation observation, boolean ofController) {
+    /** Adds a report. In an exact history, a fault between two equal reports of the brokers matters, so both are kept. */
+    void add(Observation observation, boolean ofController, Precision precision) {
         if (!observation.topicId().isEmpty() && !observation.topicId().equals(topicId)) {
             if (!topicId.isEmpty()) {
                 recreatedEvents.add(observation.event());
@@ -34,7 +35,7 @@ final class ObservedPartition {
         }
         List<Observation> source = ofController ? fromController : fromBrokers;
         int last = source.size() - 1;
-        if (last >= 0 && source.get(last).isRepeatedBy(observation)) {
+        if (last >= 0 && (ofController || precision == Precision.LAGGING) && source.get(last).isRepeatedBy(observation)) {
             source.set(last, source.get(last).confirmedAsOf(observation.asOfEvent()));
         } else {
             source.add(observation);

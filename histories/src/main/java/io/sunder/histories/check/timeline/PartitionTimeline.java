@@ -6,8 +6,10 @@ import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -27,8 +29,7 @@ public final class PartitionTimeline {
             String name,
             ObservedPartition observed,
             List<ReplicaReport> reports,
-            NodeTimeline nodes,
-            Precision precision) {
+            NodeTimeline nodes, Precision precision) {
         this.name = name;
         this.observed = observed;
         this.reports = reports;
@@ -40,7 +41,12 @@ public final class PartitionTimeline {
                 .filter(node -> node >= 0)
                 .forEach(replicas::add);
         this.epochs = new ReplicaEpochs(observed, reports);
-        this.phases = List.copyOf(Phases.of(observed, epochs, replicas, precision));
+        // The controller misses no change, and the brokers' reports in a recorded history never bound an ISR.
+        NavigableMap<Long, FaultEffects> heals = new TreeMap<>();
+        nodes.faults().stream()
+                .filter(fault -> precision == Precision.EXACT && !isComplete() && canChangeIsr(fault.effects()))
+                .forEach(fault -> heals.put(fault.endEventOrNever(), fault.effects()));
+        this.phases = List.copyOf(Phases.of(observed, epochs, replicas, precision, heals));
         this.elections = List.copyOf(ElectionFinder.of(name, observed, phases, nodes));
     }
 
@@ -52,7 +58,7 @@ public final class PartitionTimeline {
         return phases;
     }
 
-    /** Returns the elections in order. The last one may be unobserved. */
+    /** Returns the elections in order. The first and the last may be unobserved. */
     public List<Election> elections() {
         return elections;
     }
@@ -111,6 +117,12 @@ public final class PartitionTimeline {
                                 fault.effects().on(name, Effect.REASSIGNMENT) && fault.overlaps(fromEvent, toEvent));
     }
 
+    /** Returns whether a replica may have lost data to a fault, and had not rejoined the ISR, between two events. */
+    public boolean mayBeRecovering(int node, long fromEvent, long toEvent) {
+        return nodes.faultsOn(node, Effect.DATA_LOSS, Effect.CORRUPTION).stream()
+                .anyMatch(fault -> fault.beginIndex() < toEvent && rejoinedAfter(node, fault) > fromEvent);
+    }
+
     /** Returns whether a node was certainly in the ISR from one event through another. */
     public boolean wasInIsr(int node, long fromEvent, long toEvent) {
         if (phases.isEmpty() || !isCurrent() || phases.get(0).observedEvent() > fromEvent) {
@@ -120,7 +132,10 @@ public final class PartitionTimeline {
             Phase phase = phases.get(i);
             boolean last = i + 1 == phases.size();
             if (last || phases.get(i + 1).observedEvent() > fromEvent) {
-                if (!phase.hasInIsr(node) || (phase.afterMissedEpochs() && phase.observedEvent() > fromEvent)) {
+                boolean known = phase.observedEvent() > fromEvent
+                        ? !phase.afterMissedEpochs() && !mayHaveRejoinedIn(phase, node)
+                        : phase.currentEvent() <= fromEvent;
+                if (!phase.hasInIsr(node) || !known) {
                     return false;
                 }
                 if (toEvent < phase.confirmedEvent() || (last && isUndisturbedSinceLastReport(toEvent))) {
@@ -169,13 +184,36 @@ public final class PartitionTimeline {
                                 fault -> canChangeIsr(fault.effects()) && fault.overlaps(observed.lastEvent(), event));
     }
 
-    /** Returns whether a fault affects this partition, one of its replicas, or a link between two of them. */
     private boolean canChangeIsr(FaultEffects effects) {
+        return affects(effects, replicas);
+    }
+
+    /** Returns whether a fault affects this partition, one of the nodes, or a link between one of them and a replica. */
+    public boolean affects(FaultEffects effects, Set<Integer> affected) {
         return Stream.of(Effect.values()).anyMatch(effect -> effects.on(name, effect))
-                || replicas.stream()
-                        .anyMatch(node -> effects.on(node, Effect.values())
-                                || replicas.stream()
-                                        .anyMatch(other -> effects.on(node + ">" + other, Effect.PARTITION)));
+                || affected.stream().anyMatch(node -> effects.on(node, Effect.values()) || cutsOff(effects, node));
+    }
+
+    /** Returns whether a node may have left the ISR and rejoined it between a phase's first report and the one before. */
+    private boolean mayHaveRejoinedIn(Phase phase, int node) {
+        Set<Integer> ends = Set.copyOf(List.of(node, phase.state().leader()));
+        return phase.healed().stream().anyMatch(effects -> affects(effects, ends));
+    }
+
+    private boolean cutsOff(FaultEffects effects, int node) {
+        return replicas.stream().anyMatch(other -> effects.on(node + ">" + other, Effect.PARTITION));
+    }
+
+    /** Returns whether a fault may have removed the elected replica from the ISR after the last report before its election. */
+    public boolean mayHaveFallenBehind(Election election) {
+        long reportEvent = phases.stream()
+                .filter(phase -> phase.observedEvent() < election.observedEvent())
+                .mapToLong(phase -> Math.max(phase.observedEvent(), phase.confirmedEvent()))
+                .max()
+                .orElse(EventIndex.NONE);
+        return nodes.faults().stream()
+                .filter(fault -> fault.overlaps(reportEvent, election.observedEvent()))
+                .anyMatch(fault -> fault.effects().on(election.to(), Effect.values()) || cutsOff(fault.effects(), election.to()));
     }
 
     /** Returns whether a leader may have committed records without a node, between an election and an event. */
@@ -188,6 +226,7 @@ public final class PartitionTimeline {
         return since(election)
                 .filter(phase -> phase.earliestEvent() <= untilEvent)
                 .anyMatch(phase -> (phase.state().hasLeader() && !phase.hasInIsr(node))
+                        || (mayHaveRejoinedIn(phase, node) && phase.observedEvent() > untilEvent)
                         || (phase.afterMissedEpochs() && phase.observedEvent() > election.observedEvent()));
     }
 
@@ -221,16 +260,16 @@ public final class PartitionTimeline {
      * {@link EventIndex#NEVER}. The node has then fetched all committed records from that leader.
      */
     public long rejoinedAfter(int node, long event) {
-        return rejoinedAfter(node, event, EventIndex.NONE);
+        return rejoinedAfter(node, event, EventIndex.NONE, false);
     }
 
     /** Returns the first event that shows a node rejoining the ISR after a fault, or {@link EventIndex#NEVER}. */
     public long rejoinedAfter(int node, RecordedFault fault) {
         // A late report may describe a rejoin that preceded the fault. Only the controller's reports can rule that out.
-        return rejoinedAfter(node, fault.endEventOrNever(), isComplete() ? fault.beginIndex() : EventIndex.NONE);
+        return rejoinedAfter(node, fault.endEventOrNever(), isComplete() ? fault.beginIndex() : EventIndex.NONE, true);
     }
 
-    private long rejoinedAfter(int node, long observedAfterEvent, long notBeforeEvent) {
+    private long rejoinedAfter(int node, long observedAfterEvent, long notBeforeEvent, boolean afterRestart) {
         for (int i = 1; i < phases.size(); i++) {
             Phase phase = phases.get(i);
             boolean follows = phase.state().hasLeader() && phase.state().leader() != node;
@@ -238,11 +277,17 @@ public final class PartitionTimeline {
                     && phase.earliestEvent() >= notBeforeEvent
                     && follows
                     && phase.hasInIsr(node)
-                    && !phases.get(i - 1).hasInIsr(node)) {
+                    && (!phases.get(i - 1).hasInIsr(node) || (afterRestart && isElectedAfterHeal(i, node)))) {
                 return phase.observedEvent();
             }
         }
         return EventIndex.NEVER;
+    }
+
+    /** The controller removes a restarted broker from the ISR when it fences it, which is also when it elects a leader. */
+    private boolean isElectedAfterHeal(int position, int node) {
+        Phase phase = phases.get(position);
+        return mayHaveRejoinedIn(phase, node) && phase.state().leader() != phases.get(position - 1).state().leader();
     }
 
     /**

@@ -1,5 +1,8 @@
 package io.sunder.histories.check.timeline;
 
+import io.sunder.histories.history.FaultEffects;
+import java.util.List;
+
 /**
  * A period in which a partition had one state. It began between {@code earliestEvent} and {@code observedEvent}.
  *
@@ -10,6 +13,8 @@ package io.sunder.histories.check.timeline;
  *     {@link EventIndex#NEVER}
  * @param confirmedEvent the phase lasted beyond all events below this index
  * @param afterMissedEpochs whether leader epochs before this phase were not observed
+ * @param healed the effects of the faults that ended since the previous report. A replica that they affect may have
+ *     left the ISR and rejoined it unobserved
  */
 public record Phase(
         ObservedState state,
@@ -18,7 +23,8 @@ public record Phase(
         long observedNanos,
         long currentEvent,
         long confirmedEvent,
-        boolean afterMissedEpochs) {
+        boolean afterMissedEpochs,
+        List<FaultEffects> healed) {
     public boolean hasInIsr(int node) {
         return state.isr().contains(node);
     }
@@ -30,7 +36,6 @@ public record Phase(
                 observedEvent,
                 observedNanos,
                 Math.min(currentEvent, reportEvent),
-                Math.max(confirmedEvent, untilEvent),
-                afterMissedEpochs);
+                Math.max(confirmedEvent, untilEvent), afterMissedEpochs, healed);
     }
 }

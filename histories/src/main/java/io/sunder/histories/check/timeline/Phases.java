@@ -1,7 +1,9 @@
 package io.sunder.histories.check.timeline;
 
+import io.sunder.histories.history.FaultEffects;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -17,17 +19,21 @@ final class Phases {
     private final ReplicaEpochs epochs;
     private final Set<Integer> replicas;
     private final List<Phase> phases = new ArrayList<>();
+    private final NavigableMap<Long, FaultEffects> heals;
+    private long previousEvent = EventIndex.NONE;
     private int generation;
 
-    private Phases(ObservedPartition observed, ReplicaEpochs epochs, Set<Integer> replicas) {
+    private Phases(ObservedPartition observed, ReplicaEpochs epochs, Set<Integer> replicas, NavigableMap<Long, FaultEffects> heals) {
+        this.heals = heals;
         this.observed = observed;
         this.epochs = epochs;
         this.replicas = replicas;
     }
 
+    /** Returns the phases; {@code heals} has the faults whose effects the reports can miss, by their end events. */
     static List<Phase> of(
-            ObservedPartition observed, ReplicaEpochs epochs, Set<Integer> replicas, Precision precision) {
-        Phases builder = new Phases(observed, epochs, replicas);
+            ObservedPartition observed, ReplicaEpochs epochs, Set<Integer> replicas, Precision precision, NavigableMap<Long, FaultEffects> heals) {
+        Phases builder = new Phases(observed, epochs, replicas, heals);
         List<Observation> controller = observed.fromController();
         int firstEpoch = controller.isEmpty()
                 ? Integer.MAX_VALUE
@@ -53,6 +59,8 @@ final class Phases {
         ObservedState state = observation.state();
         long confirmedEvent = current ? observation.asOfEvent() : EventIndex.NONE;
         long currentEvent = current ? observation.event() : EventIndex.NEVER;
+        List<FaultEffects> healed = List.copyOf(heals.subMap(Math.min(previousEvent, observation.event()), observation.event()).values());
+        previousEvent = observation.event();
         int previousGeneration = generation;
         generation = observed.generation(observation.event());
         if (phases.isEmpty()) {
@@ -62,13 +70,12 @@ final class Phases {
                     observation.event(),
                     observation.timeNanos(),
                     currentEvent,
-                    confirmedEvent,
-                    false));
+                    confirmedEvent, false, List.of()));
             return;
         }
         Phase last = phases.get(phases.size() - 1);
         boolean sameTopic = generation == previousGeneration;
-        if (sameTopic && !observation.afterGap() && state.equals(last.state())) {
+        if (sameTopic && !observation.afterGap() && healed.isEmpty() && state.equals(last.state())) {
             phases.set(phases.size() - 1, last.confirmed(currentEvent, confirmedEvent));
         } else if (!sameTopic
                 || state.epoch() < 0
@@ -91,8 +98,7 @@ final class Phases {
                     observation.event(),
                     observation.timeNanos(),
                     currentEvent,
-                    confirmedEvent,
-                    missed));
+                    confirmedEvent, missed, healed));
         }
     }
 
