@@ -266,4 +266,25 @@ class SurvivalEvidenceTest extends HistoryCases {
         Files.writeString(file, Files.readString(file).replace(text, replacement));
         return HistoryCheck.check(file).outcome();
     }
+
+    @Test
+    void anEpochAndAnOffsetIdentifyARecord() throws IOException {
+        String history = """
+                header acks=1 idempotence=false
+                observer: a 1 epoch=0 isr=1,2,3
+                observer: a 2 epoch=1 isr=1,2,3 reported-by=[1,2]
+                1: send a 40 @ 0
+                2: send a 41
+                2: info
+                observer: a 2 epoch=1 isr=1,2,3 reported-by=[2,3]
+                observer: a 3 epoch=2 isr=1,2,3
+                8: end a=1
+                8: assign-beginning a
+                8: read a 0=41
+                """;
+        String poll = "[[0,41]]}]]";
+        String withEpoch = poll + ",\"leader-epochs\":{\"a\":[[%d,0]]}";
+        assertEquals(Outcome.VALID, edited(history, poll, withEpoch.formatted(2)));
+        assertEquals(Outcome.INVALID, edited(history, poll, withEpoch.formatted(1)));
+    }
 }

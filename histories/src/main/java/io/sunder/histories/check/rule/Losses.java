@@ -63,8 +63,22 @@ public final class Losses {
                 && partition.nodes().wasStopped(election.from(), records.invoked(row), records.completed(row));
         return truncation.covers(offset(row), records.invoked(row), detectedEvent)
                 && !writtenBySuccessor
+ && !isReplacedBefore(election, row)
                 && (truncation.reversible()
                         || !(partition.survived(row) || partition.wasFetchedAfter(row, truncation.servedUntilEvent())));
+    }
+
+    /**
+     * Returns whether a record's offset was taken in an epoch that preceded an election, and that is not older than the
+     * record's own. An epoch and an offset identify a record (KIP-101), so that election did not remove it.
+     */
+    private boolean isReplacedBefore(Election election, int row) {
+        return records.ackedWithOffset(row)
+                && !partition.survived(row)
+                && partition.finalEpochAt(records.offset(row)).stream()
+                        .anyMatch(epoch -> epoch < election.after().epoch()
+                                && !election.afterMissedEpochs()
+                                && records.completed(row) < partition.timeline().laterEpochsNotBefore(epoch));
     }
 
     /** Rules on two records that cannot be in one log, so that a truncation must have removed one of them. */

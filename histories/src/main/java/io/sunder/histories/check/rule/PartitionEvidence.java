@@ -11,7 +11,9 @@ import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.Findings.RecordValue;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Everything that a history shows about one partition.
@@ -84,6 +86,24 @@ public record PartitionEvidence(
      */
     long deletedBy(long detectedEvent) {
         return finalRead.filter(read -> read.responseEvent() == detectedEvent).isPresent() ? EventIndex.NEVER : detectedEvent;
+    }
+
+    /** Returns the first record of each leader epoch in the final read, in order. */
+    List<PartitionIndex.EpochStart> finalEpochStarts() {
+        return finalRead.stream()
+                .flatMap(read -> index.epochStarts().stream()
+                        .filter(start -> start.process() == read.process() && start.event() > read.requestEvent()))
+                .toList();
+    }
+
+    /** Returns the leader epoch of the record that the final read returned at an offset, if it recorded one. */
+    OptionalInt finalEpochAt(long offset) {
+        return records().rowsAt(offset).intStream().anyMatch(this::survived)
+                ? finalEpochStarts().stream()
+                        .filter(start -> start.offset() <= offset)
+                        .mapToInt(PartitionIndex.EpochStart::epoch)
+                        .reduce((earlier, later) -> later)
+                : OptionalInt.empty();
     }
 
     /** Returns whether one log certainly held both records: a poll or the final read returned both. */

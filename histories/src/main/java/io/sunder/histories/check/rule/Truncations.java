@@ -142,10 +142,7 @@ final class Truncations {
     /** Returns the end of the records of earlier epochs in the final read, or 0 if it records no epochs. */
     private long endOfEarlierEpochs(Election election) {
         int epoch = election.after().epoch();
-        List<PartitionIndex.EpochStart> starts = partition.finalRead().stream()
-                .flatMap(read -> partition.index().epochStarts().stream()
-                        .filter(start -> start.process() == read.process() && start.event() > read.requestEvent()))
-                .toList();
+        List<PartitionIndex.EpochStart> starts = partition.finalEpochStarts();
         if (starts.isEmpty() || starts.get(0).epoch() >= epoch) {
             return 0;
         }

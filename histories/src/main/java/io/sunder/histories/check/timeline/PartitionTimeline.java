@@ -230,6 +230,15 @@ public final class PartitionTimeline {
                         || (phase.afterMissedEpochs() && phase.observedEvent() > election.observedEvent()));
     }
 
+    /** Returns an event index before which no broker led in a later epoch than the given one. */
+    public long laterEpochsNotBefore(int epoch) {
+        return phases.stream()
+                .filter(phase -> phase.state().epoch() > epoch)
+                .mapToLong(Phase::earliestEvent)
+                .min()
+                .orElse(EventIndex.NONE);
+    }
+
     /** Returns the phases from an election on. */
     public Stream<Phase> since(Election election) {
         return phases.stream().filter(phase -> phase.observedEvent() >= election.observedEvent());
