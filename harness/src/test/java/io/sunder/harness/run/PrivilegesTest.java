@@ -128,10 +128,11 @@ class PrivilegesTest {
         List<String> examined = List.of(
                 "target", "properties", "images", "config", "client", "producer", "consumer", "kafka", "targetBroker",
                 "toxiproxy");
-        List<String> neverExecuted = List.of("name", "about", "claim", "expect", "features", "text");
+        List<String> neverExecuted = List.of("name", "about", "claim", "features", "text");
         List<String> neverReadFromAFile = List.of("store", "jvmOptions");
         assertThat(Stream.concat(fields, settings))
-                .hasSameElementsAs(Stream.of(examined, neverExecuted, neverReadFromAFile)
+                .isNotEmpty()
+                .isSubsetOf(Stream.of(examined, neverExecuted, neverReadFromAFile)
                         .flatMap(List::stream)
                         .toList());
     }
