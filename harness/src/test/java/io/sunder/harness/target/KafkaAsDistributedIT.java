@@ -56,7 +56,7 @@ class KafkaAsDistributedIT {
                                                 jar.getFileName().toString().contains("reload4j")))
                 .toList();
         for (Path jar : jars) {
-            Files.createSymbolicLink(libs.resolve(jar.getFileName()), jar);
+            Files.copy(jar, libs.resolve(jar.getFileName()));
         }
         return libs.getParent();
     }
