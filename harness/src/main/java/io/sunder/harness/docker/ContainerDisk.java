@@ -23,6 +23,8 @@ final class ContainerDisk implements ClusterNode.NodeDisk {
 
     /** The broker may free a little space while its disk is being filled. */
     private static final int ATTEMPTS = 5;
+    /** The usual block size of a tmpfs. A kernel with larger pages gets a larger disk, which is filled all the same. */
+    private static final int PAGE_BYTES = 4096;
 
     private final RunNetwork network;
     private final DockerDaemon daemon;
@@ -45,7 +47,8 @@ final class ContainerDisk implements ClusterNode.NodeDisk {
             return Optional.empty();
         }
         String name = network.name() + "-" + node.name() + "-disk";
-        String options = "size=" + support.diskBytes().getAsLong() + ",mode=755";
+        // Podman 4 takes the option "size" for a quota of its own file system, which most do not support.
+        String options = "nr_blocks=" + support.diskBytes().getAsLong() / PAGE_BYTES + ",mode=755";
         DockerDaemon daemon = network.daemon();
         daemon.call(
                 "create volume " + name + " in memory",

@@ -120,14 +120,15 @@ final class NodeContainer extends ClusterNode {
     @Override
     protected void freeze() {
         try {
-            request("pause", daemon.client().pauseContainerCmd(id));
-        } catch (ClusterException e) {
-            if (!(e.getCause() instanceof InternalServerErrorException)) {
-                throw e;
-            }
+            daemon.client().pauseContainerCmd(id).exec();
+        } catch (ConflictException e) {
+            LOG.info("{}: pause had no effect: {}", node(), e.getMessage());
+        } catch (InternalServerErrorException e) {
             LOG.info("{} is suspended with SIGSTOP, since {}", node(), e.getMessage());
             new ContainerSignals(daemon, id).suspend();
             suspended = true;
+        } catch (DockerException e) {
+            throw daemon.failure("pause " + node(), e);
         }
     }
 

@@ -72,7 +72,10 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
         return new ContainerPlan(daemon, images);
     }
 
-    /** Returns the requirements of the scenario's faults. Faults on Kafka frames need the embedded engine. */
+    /**
+     * Returns the requirements of the scenario's faults. Faults on Kafka frames need the embedded engine. It is also the
+     * default without any faults, because a JUnit test or {@code sunder up} may inject such a fault later.
+     */
     static ImageRequest request(RunSettings settings) {
         List<LinkEffect> effects = settings.scenario().faults().stream()
                 .flatMap(fault -> fault.fault().linkEffect().stream())
@@ -85,11 +88,14 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
                     "a fault acts on Kafka frames, which only the embedded link engine supports; run it without"
                             + " --toxiproxy container");
         }
+        boolean undecided = settings.scenario().faults().isEmpty()
+                && requested.isEmpty()
+                && settings.containers().images().toxiproxy().isEmpty();
         ClusterSpec cluster = settings.cluster();
         return new ImageRequest(
                 cluster.target(),
                 cluster.faultSupport(),
-                frames ? Optional.of(EngineKind.EMBEDDED) : requested,
+                frames || undecided ? Optional.of(EngineKind.EMBEDDED) : requested,
                 effects.stream().anyMatch(LinkEffect::needsLiveCounters),
                 settings.containers().images());
     }

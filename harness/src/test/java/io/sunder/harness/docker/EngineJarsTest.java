@@ -27,14 +27,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.EndTxnRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class EngineJarsTest {
     private static final LinkId LINK = LinkId.parse("client>1");
     private static final short VERSION = 3;
 
     @Test
-    @Timeout(120)
     void theEngineRejectsAKafkaRequestWithOnlyTheseJars() throws IOException {
         String classPath =
                 EngineJars.classPath().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
@@ -47,6 +45,7 @@ class EngineJarsTest {
         InetAddress loopback = InetAddress.getByName("127.0.0.1");
         try (BufferedReader output = engine.inputReader(StandardCharsets.UTF_8);
                 ServerSocket broker = new ServerSocket(0, 1, loopback)) {
+            broker.setSoTimeout(60_000);
             int port = Integer.parseInt(output.readLine().replaceFirst(".*:(\\d+).*", "$1"));
             try (LinkMesh mesh = LinkMesh.connect(new EngineAddress(new InetSocketAddress(loopback, port), token))) {
                 InetSocketAddress upstream = new InetSocketAddress(loopback, broker.getLocalPort());
@@ -54,7 +53,7 @@ class EngineJarsTest {
                 var filter = new FrameEffect.FrameFilter("EndTxn", 1, 0, "", "");
                 var effect = mesh.apply(LINK, FrameEffect.errorResponse(filter, "NOT_COORDINATOR"), Direction.REQUEST);
 
-                assertThat(correlationIdOfResponse(mesh.endpoint(LINK).listen(), 17)).isEqualTo(17);
+                assertThat(correlationIdOfResponse(mesh.endpoint(LINK).listen(), broker, 17)).isEqualTo(17);
                 assertThat(effect.witness()).contains("1 EndTxn request rejected with NOT_COORDINATOR");
             }
         } finally {
@@ -62,14 +61,21 @@ class EngineJarsTest {
         }
     }
 
-    private static int correlationIdOfResponse(InetSocketAddress link, int correlationId) throws IOException {
+    /** The engine sends the broker a placeholder request, and replaces its response. */
+    private static int correlationIdOfResponse(InetSocketAddress link, ServerSocket broker, int correlationId)
+            throws IOException {
         ByteBuffer request = new EndTxnRequest.Builder(new EndTxnRequestData().setTransactionalId("t"), false)
                 .build(VERSION)
                 .serializeWithHeader(new RequestHeader(ApiKeys.END_TXN, VERSION, "test", correlationId));
-        try (Socket socket = new Socket(link.getAddress(), link.getPort())) {
+        try (Socket socket = new Socket(link.getAddress(), link.getPort());
+                Socket upstream = broker.accept()) {
             socket.setSoTimeout(60_000);
+            upstream.setSoTimeout(60_000);
             ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + request.remaining());
             socket.getOutputStream().write(frame.putInt(request.remaining()).put(request).array());
+            DataInputStream placeholder = new DataInputStream(upstream.getInputStream());
+            placeholder.skipNBytes(placeholder.readInt());
+            upstream.getOutputStream().write(ByteBuffer.allocate(10).putInt(6).putInt(correlationId).array());
             DataInputStream response = new DataInputStream(socket.getInputStream());
             response.skipNBytes(Integer.BYTES);
             return response.readInt();

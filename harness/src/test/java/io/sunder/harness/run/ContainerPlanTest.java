@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ContainerPlanTest {
     private static ImageRequest request(String scenario, LinkEngine engine) {
-        String text = ScenarioLibrary.text(scenario).orElseThrow();
+        String text = ScenarioLibrary.text(scenario).orElse("name: " + scenario);
         return ContainerPlan.request(new RunSettings(
                 ScenarioFile.parse(scenario, text), text, Path.of("store"), engine, RunSettings.DEFAULT_READY_TIMEOUT));
     }
@@ -34,6 +34,12 @@ class ContainerPlanTest {
     void faultsOnFramesSelectTheEmbeddedEngine() {
         assertThat(request("produce-response-lost", new LinkEngine.Auto()).engine())
                 .isEqualTo(Optional.of(EngineKind.EMBEDDED));
+    }
+
+    @Test
+    void aScenarioWithoutFaultsGetsTheEmbeddedEngineUnlessToxiproxyWasRequested() {
+        assertThat(request("no-faults", new LinkEngine.Auto()).engine()).contains(EngineKind.EMBEDDED);
+        assertThat(request("no-faults", new LinkEngine.Container()).engine()).contains(EngineKind.TOXIPROXY);
     }
 
     @Test
