@@ -125,7 +125,7 @@ class ModuleDirectionsTest {
                 .whereLayer("trial")
                 .mayOnlyAccessLayers("signature", "baseline", "yaml", "target", "cluster", "scenario", "run")
                 .whereLayer("shrink")
-                .mayOnlyAccessLayers("report", "yaml", "nemesis", "scenario", "run", "trial")
+                .mayOnlyAccessLayers("report", "yaml", "target", "nemesis", "scenario", "run", "trial")
                 .whereLayer("summary")
                 .mayOnlyAccessLayers("signature", "baseline", "report", "run", "trial")
                 .whereLayer("campaign")

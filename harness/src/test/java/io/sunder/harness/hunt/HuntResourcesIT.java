@@ -48,7 +48,7 @@ class HuntResourcesIT {
             hunt.summarize().remarks().forEach(log::println);
         }
 
-        assertThat(samples.size()).as("episodes").isGreaterThanOrEqualTo(MIN_EPISODES);
+        assertThat(samples.size()).as("episodes; see " + DIRECTORY).isGreaterThanOrEqualTo(MIN_EPISODES);
         System.out.println("Ranges in each third of " + samples.size() + " episodes:\n" + samples.table());
         assertThat(samples.growing()).as(samples.table()).isEmpty();
         assertThat(results).as("the broker has no defect").noneMatch(result -> result.status() == Status.INVALID);
