@@ -16,6 +16,7 @@ import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -68,8 +69,16 @@ public final class Slicer {
      */
     public static HistorySlice cut(Path history, FindingChoice choice, Path slice) throws IOException {
         CheckedHistory original = HistoryCheck.examine(history, choice::matches);
-        Slicer slicer = new Slicer(history, slice, original, chosen(original, choice));
-        Finding reproduced = slicer.cut();
+        // A candidate can show violations that the history does not have, so only the result gets the slice's name.
+        Path candidate = slice.resolveSibling("candidate-" + ProcessHandle.current().pid() + "-" + slice.getFileName());
+        Slicer slicer = new Slicer(history, candidate, original, chosen(original, choice));
+        Finding reproduced;
+        try {
+            reproduced = slicer.cut();
+            Files.move(candidate, slice, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(candidate);
+        }
         return new HistorySlice(
                 slicer.finding,
                 reproduced,
