@@ -210,4 +210,12 @@ class ProgressTest {
         assertEquals("nothing-acknowledged-before-heal", check(FAULT + START));
         assertEquals("", check(FAULT + START + FAULT));
     }
+
+    @Test
+    void aStallIsNoViolationWhileLeadersMissTheirHeartbeats() throws Exception {
+        String stall = START + FAULT + rounds(20, SEND_A + "2: send b #\n2: fail\n");
+        String election = "observer: a 1 epoch=0 isr=1,2,3\nobserver: a 2 epoch=1 isr=%s\n@100s";
+        assertEquals("stalled", check(stall.replace("@100s", election.formatted("2,3"))));
+        assertEquals("no-progress", check(stall.replace("@100s", election.formatted("1,2,3"))));
+    }
 }

@@ -85,7 +85,9 @@ public final class HistoryIndex implements HistoryVisitor {
         index.cluster.anomalousPartitions().forEach(partition -> index.partition(index.partitionIds.id(partition)));
         index.byPartition.forEach(partition -> partition.windows().end(index.times.lastTime()));
         if (index.requiresProgress()) {
-            index.stalls = index.progress.stalls().stream().collect(Collectors.groupingBy(StalledService::partition));
+            index.stalls = index.progress.stalls().stream()
+ .map(stall -> index.cluster.wasLeaderFenced(stall.firstEvent(), stall.lastEvent()) ? stall.unattributed() : stall)
+ .collect(Collectors.groupingBy(StalledService::partition));
         }
         index.progress
                 .stableOffsets()

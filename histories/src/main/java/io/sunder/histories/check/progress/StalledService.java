@@ -30,7 +30,7 @@ public record StalledService(
     }
 
     /** Returns a copy that is not a violation. */
-    StalledService unattributed() {
+    public StalledService unattributed() {
         return isViolation()
                 ? new StalledService(partition, description, firstEvent, lastEvent, nanos, Evidence.UNATTRIBUTED)
                 : this;

@@ -159,6 +159,17 @@ public final class ClusterTimeline {
                         nodes(), precision));
     }
 
+    /**
+     * Returns whether the leader of any partition was removed from its ISR between two events. Without a fault, that
+     * broker has missed its heartbeats, so the machine was overloaded and the cluster was not serving steadily.
+     */
+    public boolean wasLeaderFenced(long fromEvent, long toEvent) {
+        return observed.keySet().stream()
+                .flatMap(name -> partition(name).elections().stream())
+                .filter(election -> election.wasObserved() && election.earliestEvent() > fromEvent && election.observedEvent() < toEvent)
+                .anyMatch(election -> election.afterOffline() || !election.after().isr().contains(election.from()));
+    }
+
     /** Returns the observed partitions of a topic, sorted by name. */
     public List<String> partitionsOf(String topic) {
         return observed.keySet().stream()
