@@ -42,7 +42,7 @@ class EngineJarsTest {
         String token = EngineAddress.newToken();
         builder.environment().put(EngineMain.TOKEN, token);
         Process engine = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        InetAddress loopback = InetAddress.getByName("127.0.0.1");
+        InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
         try (BufferedReader output = engine.inputReader(StandardCharsets.UTF_8);
                 ServerSocket broker = new ServerSocket(0, 1, loopback)) {
             broker.setSoTimeout(60_000);
