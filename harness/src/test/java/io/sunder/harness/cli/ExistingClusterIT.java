@@ -134,6 +134,14 @@ class ExistingClusterIT {
     }
 
     @Test
+    void aTopicWithAnotherNumberOfPartitionsIsTheUsersErrorAndHasAWayOut() throws Exception {
+        Ended ended = run(tls, "sesame", "topics: [{name: precious, partitions: 3, existing: true}]");
+
+        assertEquals(ExitCode.USAGE, ended.exitCode(), ended.output());
+        assertThat(ended.output()).contains("write 'topics: [{name: precious, partitions: 1}]'");
+    }
+
+    @Test
     void overTlsInjectsByCommandIgnoresOldRecordsAndDeletesOnlyItsOwnTopic() throws Exception {
         try (var producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", plain), new StringSerializer(), new StringSerializer())) {
