@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.github.dockerjava.api.model.ExposedPort;
 import io.sunder.harness.docker.FakeDaemon.Reply;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Iterator;
@@ -51,7 +52,7 @@ class PublishedHostTest {
                 new Reply(200, "{\"State\":{\"Running\":true},\"NetworkSettings\":{\"Ports\":" + ports.next() + "}}"))) {
             assertThat(PublishedHost.LOOPBACK.awaitMapped(fake.daemon(0), "links", List.of(80, 81)))
                     .isEqualTo(Map.of(
-                            80, new InetSocketAddress("127.0.0.1", 4080), 81, new InetSocketAddress("127.0.0.1", 4081)));
+                            80, new InetSocketAddress(InetAddress.getLoopbackAddress(), 4080), 81, new InetSocketAddress(InetAddress.getLoopbackAddress(), 4081)));
         }
     }
 

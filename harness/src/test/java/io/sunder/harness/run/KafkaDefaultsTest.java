@@ -60,9 +60,9 @@ class KafkaDefaultsTest {
     void theHarnessWaitsLongerThanKafkasTimeouts() {
         Scenario scenario = scenario("defaults: kafka");
 
-        assertThat(RunWorkload.drainTimeout(scenario)).isGreaterThan(Duration.ofSeconds(120));
-        assertThat(RunWorkload.stallLimit(scenario)).isGreaterThan(Duration.ofSeconds(120 + 300));
-        assertThat(scenario.limits().recovery()).isGreaterThan(Duration.ofSeconds(300));
+        assertThat(RunWorkload.drainTimeout(scenario)).isGreaterThan(Duration.ofMinutes(2));
+        assertThat(RunWorkload.stallLimit(scenario)).isGreaterThan(Duration.ofMinutes(2 + 5));
+        assertThat(scenario.limits().recovery()).isGreaterThan(Duration.ofMinutes(5));
         assertThat(scenario("defaults: kafka\nrecovery-limit: 9s").limits().recovery())
                 .hasSeconds(9);
     }

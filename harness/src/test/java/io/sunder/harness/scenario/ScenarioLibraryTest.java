@@ -41,6 +41,7 @@ class ScenarioLibraryTest {
                             .matcher(Files.readString(file))
                             .results()
                             .filter(example -> !example.group(1).contains("\nports:")) // a target file
+                            .filter(example -> !example.group(1).contains("\nfindings:")) // a baseline
                             .forEach(example -> examples.add(example.group(1)));
                 }
             }
