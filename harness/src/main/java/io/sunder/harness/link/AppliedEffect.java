@@ -85,8 +85,7 @@ public final class AppliedEffect implements AutoCloseable {
             }
             LinkException failure = new LinkException("cannot heal " + this);
             try {
-                measureSockets();
-                witnessAtHeal = witnessIn(link.metrics());
+                witnessAtHeal = currentWitness();
             } catch (IOException e) {
                 failure.addSuppressed(e);
             }
@@ -124,15 +123,17 @@ public final class AppliedEffect implements AutoCloseable {
     public Optional<String> witness() {
         synchronized (link) {
             try {
-                if (healed) {
-                    return witnessAtHeal;
-                }
-                measureSockets();
-                return witnessIn(link.metrics());
+                return healed ? witnessAtHeal : currentWitness();
             } catch (IOException e) {
                 throw new LinkException("cannot read the counters of " + this, e);
             }
         }
+    }
+
+    private Optional<String> currentWitness() throws IOException {
+        measureSockets();
+        // Skip the request if only the sockets can provide the witness.
+        return witnessIn(meter.isPresent() && effect.needsLiveCounters() ? afterApply : link.metrics());
     }
 
     private Optional<String> witnessIn(EngineMetrics now) {
