@@ -92,7 +92,7 @@ class CampaignTest {
 
         assertThatThrownBy(() -> run(campaign("1..2", file.toString())))
                 .isInstanceOf(UsageException.class)
-                .hasMessageContainingAll("3 brokers", "5 brokers", "--fresh");
+                .hasMessageContainingAll("brokers 3", "brokers 5", "--fresh");
         assertThat(executed).hasSize(1);
     }
 

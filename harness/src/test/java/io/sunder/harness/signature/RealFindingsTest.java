@@ -1,0 +1,64 @@
+package io.sunder.harness.signature;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.harness.baseline.Baseline;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Matches the evidence of real runs on Kafka. Each directory has a history, and the dumps of the violated partitions. */
+class RealFindingsTest {
+    private static final Path RUNS = Path.of("src/test/resources/io/sunder/harness/signature");
+
+    private static List<String> tickets(CheckedHistory checked, Optional<Path> run) {
+        return Baseline.kafka().classify(Signatures.of(checked, run), "any", checked.verdict().provenance()).stream()
+                .map(group -> group.ticket().orElse("new"))
+                .distinct()
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kafka-15591, KAFKA-15591",
+        "kafka-12207, KAFKA-12207",
+        "kafka-20734, KAFKA-20734",
+    })
+    void aRunMatchesItsBugButNotWithoutItsDumps(String name, String ticket) {
+        Path run = RUNS.resolve(name);
+        CheckedHistory checked = HistoryCheck.examine(RunDirectory.of(run).history());
+
+        assertThat(tickets(checked, Optional.of(run))).containsExactly(ticket);
+        assertThat(tickets(checked, Optional.empty())).containsExactly("new");
+    }
+
+    /** Broker 1 leads in epochs 0 and 2, and commits the offsets 27 to 29, which broker 3 lacked in epoch 1. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            as recorded                       | 'epoch':2,'leo':30,'hw':27                 | 'epoch':2,'leo':30,'hw':27                   | kafka-missed-epoch
+            broker 1 followed in between      | 'replica':2,'at':7861000000                | 'replica':1,'at':7861000000                  | new
+            the offsets were committed before | 'epoch':2,'leo':30,'hw':27                 | 'epoch':2,'leo':30,'hw':30                   | new
+            one offset was written afterwards | 'epoch':2,'leo':30,'hw':27                 | 'epoch':2,'leo':29,'hw':27                   | kafka-missed-epoch new
+            the other leader had the offsets  | 'role':'leader','epoch':1,'leo':27         | 'role':'leader','epoch':1,'leo':30           | new
+            the first role was not recorded   | 'role':'leader','epoch':0                  | 'epoch':0                                    | new
+            """)
+    void aLossMatchesTheMissedEpochOnlyWithEveryStepOfIt(String name, String recorded, String changed, String expected, @TempDir Path directory)
+            throws IOException {
+        String history = Files.readString(Path.of("../histories/examples/kafka-missed-epoch.jsonl"));
+        assertThat(history).contains(recorded.replace('\'', '"'));
+        String tested = "{'tested':{'broker':{'name':'kafka','version':'4.4.0'}},".replace('\'', '"');
+        Path file = Files.writeString(
+                directory.resolve("history.jsonl"),
+                tested + history.substring(1).replace(recorded.replace('\'', '"'), changed.replace('\'', '"')));
+
+        assertThat(tickets(HistoryCheck.examine(file), Optional.empty())).as(name).containsExactly(expected.split(" ", -1));
+    }
+}
