@@ -8,4 +8,5 @@ workload: {name: group, producers: 2, consumers: 3, stay: 3s, rate: 200, misbeha
 time-limit: 20s
 faults:
   - {id: follower-paused, at: 5s, pause: follower(orders-0), for: 2s}
-expect: invalid
+expect:
+  invalid: [lost-commit, nonmonotonic-poll]

@@ -10,4 +10,5 @@ workload: {name: txn, producers: 2, consumers: 1, transactors: 2, rate: 200, mis
 time-limit: 30s
 faults:
   - {id: follower-paused, at: 5s, pause: follower(orders-0), for: 2s}
-expect: invalid
+expect:
+  invalid: [twice-processed, nonmonotonic-poll, lost-commit]
