@@ -528,7 +528,7 @@ final class ReferenceChecker {
                 all.stream()
                         .filter(o -> seen(o) < record.invoked() && o.offset() > record.offset())
                         .min(Comparator.comparingInt(this::seen).thenComparingLong(Occurrence::offset))
-                        .ifPresent(o -> reordered(AnomalyKind.REALTIME_REORDER, o, record));
+                        .ifPresentOrElse(o -> reordered(AnomalyKind.REALTIME_REORDER, o, record), () -> belowEndOffset(record));
             }
         }
         // A decrease within one transaction is not compared here, but it is a violation that can explain others.
@@ -539,6 +539,17 @@ final class ReferenceChecker {
                     rest.get(i),
                     before.invoked() != rest.get(i).invoked()
                             || before.offset() <= rest.get(i).offset());
+        }
+    }
+
+    /** A send that timed out cannot take an offset that was below an end offset before the send began. */
+    private void belowEndOffset(Occurrence record) {
+        if (!record.sendSucceeded()
+                && !record.duplicated()
+                && !story.sharesOffset(record)
+                && story.answers.stream().anyMatch(a -> a.endOffset() > record.offset() && a.event() < record.invoked())) {
+            judge(record, false);
+            addAnomaly(AnomalyKind.REALTIME_REORDER, false, record.offset(), record.value());
         }
     }
 

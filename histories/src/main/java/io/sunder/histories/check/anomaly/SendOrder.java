@@ -2,14 +2,16 @@ package io.sunder.histories.check.anomaly;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.index.Records;
-import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
+import io.sunder.histories.check.index.RisingOffsets;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that offsets follow the send order. There is one finding per decrease, and each record is reported once, by
@@ -33,6 +35,7 @@ public final class SendOrder {
     private final PartitionCheck partition;
     private final Records records;
     private final PartitionFindings found;
+    private @Nullable RisingOffsets endOffsets;
 
     private SendOrder(PartitionCheck partition) {
         this.partition = partition;
@@ -98,26 +101,34 @@ public final class SendOrder {
         int before = partition.firstSeenAtOrBeyond(records.offset(row) + 1);
         if (before != Records.NONE && partition.seenEvent(before) < records.invoked(row)) {
             reordered(AnomalyKind.REALTIME_REORDER, before, row, "");
-        } else if (isReportable(row) && !records.conflicting(row)) {
-            partition.rules().endOffsets()
-                    .committedBefore(records.offset(row), records.invoked(row), partition.seenEvent(row))
-                    .filter(commitment -> EndOffsetOrder.committedRow(partition, commitment, records.offset(row)) == Records.NONE)
-                    .ifPresent(commitment -> belowCommittedOffset(row, commitment));
+        } else if (!records.acked(row) && !records.duplicated(row) && !records.conflicting(row)) {
+            endOffsets()
+                    .firstAbove(records.offset(row))
+                    .filter(response -> response.event() < records.invoked(row))
+                    .ifPresent(response -> belowEndOffset(row, response));
         }
     }
 
-    private void belowCommittedOffset(int row, Commitment commitment) {
+    private RisingOffsets endOffsets() {
+        if (endOffsets == null) {
+            endOffsets = partition.index().endOffsets().requestedSince(EventIndex.NONE);
+        }
+        return endOffsets;
+    }
+
+    /** Reports a send that timed out, and took an offset that was below an end offset before the send began. */
+    private void belowEndOffset(int row, RisingOffsets.Entry response) {
         misplaced(
                 row,
                 AnomalyKind.REALTIME_REORDER,
-                Ruling.FORBIDDEN,
+                partition.losses().ofOffset(records.offset(row), response.event(), partition.seenEvent(row)),
                 () -> found.evidence(
                         records.offset(row),
                         row,
-                        "in " + partition.name() + ", " + EndOffsetOrder.describe(partition, commitment, Records.NONE)
-                                + ", and value " + partition.value(row) + ", sent after that ("
-                                + partition.at(records.invoked(row)) + "), received offset " + records.offset(row),
-                        commitment.event(),
+                        "a consumer received end offset " + response.offset() + " of " + partition.name() + " ("
+                                + partition.at(response.event()) + "), and value " + partition.value(row) + ", sent after that ("
+                                + partition.at(records.invoked(row)) + "), was read at offset " + records.offset(row),
+                        response.event(),
                         records.invoked(row),
                         partition.seenEvent(row)));
     }
