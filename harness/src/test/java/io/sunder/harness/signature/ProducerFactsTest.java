@@ -71,6 +71,27 @@ class ProducerFactsTest {
         assertEquals(expected, tickets(run.result(directory)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, kafka-rebootstrap", "1, new"})
+    void onlyALeaderInAnOldEpochExplainsTheRejectionOfTheLastBatch(int polledEpoch, String expected) {
+        SyntheticRun run = new SyntheticRun("1:0:0:1 2:0:1:1 2:1:0:1")
+                .observe("controller", "{'orders-0':{'leader':2,'epoch':1,'isr':[2,3]}}")
+                .observe("replica", "{'orders-0':{'replica':1,'epoch':" + polledEpoch + ",'leo':0,'hw':0}}");
+
+        assertEquals(expected, tickets(run.result(directory)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1, kafka-reorder-without-retries", "2, 3, new", "1, 1, new"})
+    void onlyAReelectedLeaderExplainsAReorderingWithoutRetries(int second, int third, String expected) {
+        SyntheticRun run = new SyntheticRun("2:-1:-1:1 1:-1:-1:2")
+                .withoutRetries()
+                .observe("controller", "{'orders-0':{'leader':" + second + ",'epoch':1,'isr':[1,2,3]}}")
+                .observe("controller", "{'orders-0':{'leader':" + third + ",'epoch':2,'isr':[1,2,3]}}");
+
+        assertEquals(expected, tickets(run.result(directory)));
+    }
+
     @Test
     void aGapInTheDumpMayHideTheProducersFirstBatch() {
         String log = "1:0:0 3:0:2 2:1:0 3:1:1";

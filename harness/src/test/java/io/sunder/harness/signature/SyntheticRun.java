@@ -39,20 +39,26 @@ public final class SyntheticRun {
     private final List<String> eventsInFlight = new ArrayList<>();
     private final List<String> rows = new ArrayList<>();
     private String version = "4.4.0";
+    private String headerFields = "";
     private long omittedOffset = -1;
 
-    /** Describes the final log by batches of one record, each as {@code value:producerEpoch:sequence}. */
+    /** Describes the final log by batches of one record, each as {@code value:producerEpoch:sequence[:leaderEpoch]}. */
     public SyntheticRun(String log) {
         for (String batch : log.split(" ", -1)) {
             int[] parts = Stream.of(batch.split(":", -1)).mapToInt(Integer::parseInt).toArray();
             long offset = batches.size();
-            batches.add(new DumpedBatch(offset, offset, offset, 0, 7, parts[1], parts[2], 0, true, "", Map.of(offset, (long) parts[0])));
+            batches.add(new DumpedBatch(offset, offset, offset, parts.length > 3 ? parts[3] : 0, parts[1] < 0 ? -1 : 7, parts[1], parts[2], 0, true, "", Map.of(offset, (long) parts[0])));
         }
     }
 
     /** Sets the version of Kafka. */
     public SyntheticRun version(String version) {
         this.version = version;
+        return this;
+    }
+
+    SyntheticRun withoutRetries() {
+        headerFields = "'contract':{'idempotence':false,'retries':false},";
         return this;
     }
 
@@ -69,15 +75,20 @@ public final class SyntheticRun {
 
     /** Writes the history and the replica dump, and checks the history. */
     public CheckedHistory writeTo(Path directory) {
+        return write(directory, history(), batches.stream().filter(batch -> batch.first() != omittedOffset).toList());
+    }
+
+    /** Writes any history, and the batches of {@code orders-0}. */
+    static CheckedHistory write(Path directory, String text, List<DumpedBatch> log) {
         try {
             Path dump = Files.createDirectories(directory.resolve("replicas/broker-1")).resolve("orders-0.json.gz");
-            List<DumpedBatch> kept = batches.stream().filter(batch -> batch.first() != omittedOffset).toList();
+            long end = log.isEmpty() ? 0 : log.get(log.size() - 1).last() + 1;
             try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(dump))) {
-                out.write(JsonMapper.shared().writeValueAsBytes(new ReplicaDump(0, batches.size(), batches.size(), List.of(), kept, List.of())));
+                out.write(JsonMapper.shared().writeValueAsBytes(new ReplicaDump(0, end, end, List.of(), log, List.of())));
             }
             Path history = RunDirectory.of(directory).history();
             try (OutputStream out = new ZstdOutputStream(Files.newOutputStream(history))) {
-                out.write(history().getBytes(StandardCharsets.UTF_8));
+                out.write(text.getBytes(StandardCharsets.UTF_8));
             }
             return HistoryCheck.examine(history);
         } catch (IOException e) {
@@ -107,7 +118,7 @@ public final class SyntheticRun {
         add("'process':100,'type':'invoke','f':'poll','value':[['poll']]");
         List<List<Long>> records = batches.stream().map(batch -> List.of(batch.first(), value(batch))).toList();
         add("'process':100,'type':'ok','f':'poll','value':[['poll',{'orders-0':" + records + "}]]");
-        return (header(version) + String.join("", rows)).replace('\'', '"');
+        return ("{" + headerFields + header(version).substring(1) + String.join("", rows)).replace('\'', '"');
     }
 
     private void add(String fields) {

@@ -1,0 +1,113 @@
+package io.sunder.harness.signature;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.baseline.Baseline;
+import io.sunder.harness.evidence.ReplicaDump.DumpedBatch;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The smallest histories of the shipped bugs that are not about retries, each with near misses. */
+class ShippedBaselineTest {
+    private final List<String> rows = new ArrayList<>();
+
+    @TempDir
+    private Path directory;
+
+    private void add(Object process, String type, String f, String value) {
+        rows.add("{'index':%d,'time':%d,'process':%s,'type':'%s','f':'%s','value':%s}\n"
+                .formatted(rows.size(), rows.size() * 1_000_000L, process, type, f, value));
+    }
+
+    private void observe(String f, String state) {
+        add("'observer'", "info", f, "{'orders-0':{" + state + "}}");
+    }
+
+    private void poll(String records) {
+        add(20, "invoke", "poll", "[['poll']]");
+        add(20, "ok", "poll", "[['poll',{'orders-0':" + records + "}]]");
+    }
+
+    private String ticket(String header, List<DumpedBatch> log) {
+        CheckedHistory checked = SyntheticRun.write(directory, (header + String.join("", rows)).replace('\'', '"'), log);
+        return Baseline.kafka()
+                .classify(Signatures.of(checked, Optional.of(directory)), "synthetic", checked.verdict().provenance())
+                .get(0)
+                .ticket()
+                .orElse("new");
+    }
+
+    /** A batch is {@code value:producerEpoch}, with {@code COMMIT} or {@code ABORT} as the value of a marker. */
+    private static DumpedBatch batch(long offset, String text) {
+        String[] parts = text.split(":", -1);
+        boolean marker = !Character.isDigit(text.charAt(0));
+        return new DumpedBatch(
+                offset, offset, offset, 0, 7, Integer.parseInt(parts[1]), 0, 0, true,
+                marker ? parts[0] + " marker" : "open", marker ? Map.of() : Map.of(offset, Long.valueOf(parts[0])));
+    }
+
+    /** One producer commits value 1, aborts value 2 and commits value 3. A consumer reads value 2. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            a late commit in transaction version 1 | 1:0 COMMIT:0 2:0 COMMIT:0 3:0 COMMIT:0 | 1  | KAFKA-17754
+            a late commit in transaction version 2 | 1:0 COMMIT:1 2:1 COMMIT:1 3:2 COMMIT:3 | 1  | new
+            the log is correct, the read is not    | 1:0 COMMIT:0 2:0 ABORT:0 3:0 COMMIT:0  | -1 | new
+            no marker while there was no leader    | 1:0 COMMIT:1 2:1 3:2 COMMIT:3          | -1 | KAFKA-20734
+            no marker although there was a leader  | 1:0 COMMIT:1 2:1 3:2 COMMIT:3          | 1  | new
+            """)
+    void theMarkersExplainAnAbortedRead(String name, String log, int leader, String expected) {
+        List<String> batches = List.of(log.split(" ", -1));
+        observe("controller", "'leader':1,'epoch':0,'isr':[1]");
+        add(1, "invoke", "txn", "[['send','orders-0',1]]");
+        add(1, "ok", "txn", "[['send','orders-0',[0,1]]]");
+        add(1, "invoke", "txn", "[['send','orders-0',2]]");
+        observe("controller", "'leader':" + leader + ",'epoch':1,'isr':[1]");
+        add(1, "fail", "txn", "[['send','orders-0',2]]");
+        observe("controller", "'leader':1,'epoch':2,'isr':[1]");
+        add(1, "invoke", "txn", "[['send','orders-0',3]]");
+        add(1, "ok", "txn", "[['send','orders-0',[" + (batches.size() - 2) + ",3]]]");
+        poll("[[0,1],[2,2]]");
+
+        List<DumpedBatch> dump = IntStream.range(0, batches.size()).mapToObj(i -> batch(i, batches.get(i))).toList();
+        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), dump), name);
+    }
+
+    /** Broker 2 leads in epoch 1 from offset 3, and in epoch 3 from offset 6. Broker 3 then loses offset 5, and leads. */
+    @ParameterizedTest
+    @CsvSource({"3.9.0, 3, KAFKA-18991", "3.9.1, 3, new", "3.9.0, 4, new"})
+    void onlyATruncationToAnEarlierEpochOfTheLeaderIsAStaleResponse(String version, int truncatedTo, String expected) {
+        observe("replica", "'replica':2,'role':'leader','epoch':1,'leo':3,'hw':3");
+        observe("replica", "'replica':2,'role':'follower','epoch':2,'leo':3,'hw':3");
+        add(1, "invoke", "send", "[['send','orders-0',1]]");
+        add(1, "ok", "send", "[['send','orders-0',[5,1]]]");
+        observe("replica", "'replica':2,'role':'leader','epoch':3,'leo':6,'hw':6");
+        observe("replica", "'replica':3,'role':'follower','epoch':3,'leo':6,'hw':6");
+        observe("replica", "'replica':3,'truncated-to':" + truncatedTo);
+        add(1, "invoke", "send", "[['send','orders-0',2]]");
+        add(1, "ok", "send", "[['send','orders-0',[5,2]]]");
+        poll("[[5,2]]");
+
+        assertEquals(expected, ticket(SyntheticRun.header(version), List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4.1.1, info, KAFKA-19012", "4.1.2, info, new", "4.1.1, ok, new"})
+    void onlyAnExpiredSendOfAnOldClientExplainsARecordInTheWrongPartition(String client, String completion, String expected) {
+        add(1, "invoke", "send", "[['send','orders-0',1]],'producer':1");
+        add(1, completion, "send", "[['send','orders-0'," + (completion.equals("ok") ? "[0,1]" : "1") + "]]");
+        add(2, "invoke", "send", "[['send','invoices-0',2]],'producer':1");
+        add(2, "ok", "send", "[['send','invoices-0',[0,2]]]");
+        poll("[[0,1],[1,2]]");
+
+        String header = SyntheticRun.header("4.4.0").replace("clients','version':'4.4.0", "clients','version':'" + client);
+        assertEquals(expected, ticket(header, List.of()));
+    }
+}
