@@ -11,7 +11,7 @@ workload:
   producer-acks: [all, 1]
   in-flight: 100
   consumers: 2
-  end-offset-readers: 2
+  end-offset-readers: 5
   rate: 240
   record-size: 16
   producer: {linger.ms: 50, request.timeout.ms: 1000, delivery.timeout.ms: 2000, retry.backoff.max.ms: 100, metadata.recovery.strategy: none}
@@ -20,8 +20,9 @@ time-limit: 45s
 faults:
   - {id: slow, when: {acked: 20}, delay: {links: fetch, api: Fetch, message: response, count: all, percent: 15, latency: 400ms, jitter: 400ms}, for: 38s, optional: true}
   - {id: shuffled, when: {acked: 20}, shuffle-leaders: {topic: orders, every: 400ms}, for: 38s, optional: true}
-  # While the consumers lag, an end offset is often the only evidence of a commit.
+  # While the consumers lag and the readers take turns, an end offset is often the only evidence of a commit.
   - {id: consumers-lag, at: 14s, delay: {links: client, api: Fetch, message: response, count: all, latency: 1500ms}, for: 16s, optional: true}
+  - {id: readers-drift, at: 2s, delay: {links: client, api: ListOffsets, message: response, count: all, percent: 30, latency: 200ms, jitter: 200ms}, for: 38s, optional: true}
   - {id: paused, at: 6s, pause: 1, for: 3s, optional: true}
   - {id: power-lost, at: 12s, lose-unflushed: 2, restart-after: 1s, optional: true}
   - {id: killed, at: 23s, kill: 3, restart-after: 1s, optional: true}
