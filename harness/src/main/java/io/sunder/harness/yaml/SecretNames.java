@@ -33,11 +33,11 @@ final class SecretNames {
 
     /** Matches anywhere in a name whose words are joined by dots. */
     private static final Pattern SECRET_WORDS = Pattern.compile(
-            "passw(or)?d|passphrase|passcode|secret|credential|tokens?\\b|\\b(pass|pwd|creds|bearer)\\b"
+            "passw(or)?d|passphrase|passcode|secret|credential|tokens?\\b|\\b(pass|pwd|pin|creds|bearer)\\b"
                     + "|(api|access|account|private|shared|master|license|signing|encryption|auth|hmac)\\.?key"
                     + "|user\\.?info|connection\\.?string|(jaas|oauthbearer)\\.config|key\\.(pem|data|json|base64)"
                     + "|(?<!partition|message|record|routing|primary|public|sort)\\.key$"
-                    + "|\\.(auth|sas)$|\\bauthorization$|^sig$|signature$");
+                    + "|\\.(auth|sas|license)$|\\bauthorization$|^sig$|signature$");
 
     /** Last words of settings that describe a secret or say where it is, as in {@code ssl.password.file}. */
     private static final Set<String> DESCRIPTIVE_WORDS = Set.of(
@@ -47,9 +47,9 @@ final class SecretNames {
 
     private SecretNames() {}
 
-    /** Returns whether the value of a name is secret. A node suffix such as {@code @2} is ignored. */
+    /** Returns whether the value of a name is secret. A node or topic suffix such as {@code @2} is ignored. */
     static boolean isSecret(String name) {
-        String plain = name.replaceFirst("@\\d+$", "");
+        String plain = name.replaceFirst("@[\\w.-]+$", "");
         List<String> words = WORD_BOUNDARY
                 .splitAsStream(plain)
                 .filter(word -> !word.isEmpty())

@@ -28,14 +28,16 @@ public final class SecretSettings {
 
     /** The start of {@code name=value}, {@code name: value}, {@code "name":value} or {@code --name value}. */
     private static final Pattern NAME =
-            Pattern.compile("(?<![\\w.-])(?:(--[\\w.-]++) +(?![-=])|([\\w.-]++(?:@\\d++)?)(?:[\"']?=| = |: +|[\"']: *))");
+            Pattern.compile("(?<![\\w.-])(?:(--[\\w.-]++) +(?![-=])|([\\w.-]++(?:@\\d++)?)(?:[\"']?=| = |: +|[\"'] *: *))");
 
     private static final Pattern VALUE = Pattern.compile(
-            "\"([^\"\\n]*+)\"|'([^'\\n]*+)'|(?:(?i)basic |bearer )?(\\$\\{[^{}]++}|[^\\s\"'&;,|<>(){}]++)");
+            "\\\\?\"((?:[^\"\\\\\\n]|\\\\(?!\"))*+)\\\\?\"|'([^'\\n]*+)'|(?:(?i)basic |bearer )?(\\$?\\{[^{}\\s\"]++}|[^\\s\"'&;,|<>(){}]++)");
 
     /** Credentials that have no name. The first group of each pattern is the secret. */
     private static final List<Pattern> UNNAMED = List.of(
-            Pattern.compile("://[^\\s/:@]*+:([^\\s/\"']+)@"),
+            // A password may contain a slash, but a port is followed by a path.
+            Pattern.compile("://[^\\s/:@]*+:(?!\\d++/)([^\\s\"']+)@"),
+            Pattern.compile("(?<![\\w/])\\w++:([^\\s\"'@]++)@(?:tcp|unix)\\("),
             Pattern.compile("(?i)https?://([^\\s/:@\"']++)@"),
             Pattern.compile("(?<!\\S)(?:-u|--user)[ =][\"']?[A-Za-z][^\\s:]*+:([^\\s\"']++)"),
             Pattern.compile("(?s)(-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*-----|\\z))"));

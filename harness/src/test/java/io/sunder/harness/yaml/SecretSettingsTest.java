@@ -48,6 +48,9 @@ class SecretSettingsTest {
                 "azure.connectionString",
                 "store.apikey",
                 "db-pwd",
+ "confluent.license",
+ "hsm.pin",
+ "plugin.password@orders",
                 "KAFKA_SASL_JAAS_CONFIG",
                 "delegation.token.master.key",
                 "my.password.old",
@@ -94,6 +97,9 @@ class SecretSettingsTest {
             strings = {
                 "https://me:%s@registry:8081/path",
                 "redis://:%s@cache",
+ "app:%s@tcp(db)/orders",
+ "./adapter \"password=\\\"%s\\\";\"",
+ "{\"private_key_id\" : \"%s\"}",
                 "https://%s@example.org/repository.git",
                 "jdbc:postgresql://db/a?user=me&password=%s&ssl=true",
                 "https://account.blob.example/c?sv=1&sig=%s",
@@ -157,5 +163,12 @@ class SecretSettingsTest {
         assertTrue(message.contains("sasl.jaas.config (in its workload's 'producer')"), message);
         assertTrue(message.contains("ssl.truststore.password (in its workload's 'consumer')"), message);
         assertTrue(message.contains("listener.name.client.ssl.keystore.password (in its fault f1)"), message);
+    }
+
+    @Test
+    void passwordsWithSlashesOrBracesAreHidden() {
+        assertEquals("s3://AKIA:[hidden]@bucket", SecretSettings.maskedText("s3://AKIA:abc/def@bucket"));
+        assertEquals("password=[hidden];", SecretSettings.maskedText("password={a;b};"));
+        assertEquals("http://host:80/a@b", SecretSettings.maskedText("http://host:80/a@b"));
     }
 }
