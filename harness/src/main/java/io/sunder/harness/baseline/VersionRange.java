@@ -22,7 +22,7 @@ public record VersionRange(String text) {
     /** Throws {@link IllegalArgumentException} if the text is malformed, or the range is empty. */
     public VersionRange {
         Matcher range = Pattern.compile(RANGE).matcher(text);
-        if (!text.equals("any") && !text.matches(NUMBERS) && !range.matches()) {
+        if (text.equals("..") || !(text.equals("any") || text.matches(NUMBERS) || range.matches())) {
             throw new IllegalArgumentException("'" + text + "' is not a range of versions; 4.4.0, 3.9.0..4.4.0, 4.0.. or any was expected");
         }
         if (range.matches() && range.group(1) != null && range.group(2) != null && compare(range.group(1), range.group(2)) > 0) {

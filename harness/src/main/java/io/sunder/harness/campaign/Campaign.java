@@ -183,7 +183,7 @@ public final class Campaign {
         List<TrialResult> done = file.latest().stream().filter(TrialResult::hasVerdict).toList();
         Set<TrialKey> planned = plan.cases().stream().map(CampaignCase::key).collect(Collectors.toSet());
         String programs = done.stream()
-                .filter(result -> result.category() == Category.AS_EXPECTED && planned.contains(result.key()))
+                .filter(result -> result.against(baseline).category() == Category.AS_EXPECTED && planned.contains(result.key()))
                 .map(result -> result.key().scenario())
                 .distinct()
                 .flatMap(name -> scenarios.unidentifiedPrograms(name).stream())

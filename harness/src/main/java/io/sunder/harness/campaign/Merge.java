@@ -141,7 +141,11 @@ public final class Merge {
             CampaignReport all = hunted().isPresent()
                     ? hunts.report(this)
                     : CampaignReport.of(plan(), directory.results(), directory.runs());
-            CampaignReport report = all.withBaseline(baseline).withRemarks(
+            boolean failedElsewhere = directory.results().latest().stream()
+                    .anyMatch(result -> result.category() == Category.FAILED && hunted().isEmpty() && !all.results().contains(result));
+            CampaignReport report = all.withBaseline(baseline)
+                    .withShortfalls(failedElsewhere ? List.of("a shard has a failed case that is not in the plan") : List.of())
+                    .withRemarks(
                     Stream.concat(Stream.of(describe()), all.remarks().stream()).toList());
             return directory.summarize(
                     previous.map(earlier -> earlier.compare(report)).orElse(report));

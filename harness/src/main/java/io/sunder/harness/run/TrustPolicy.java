@@ -23,12 +23,13 @@ public record TrustPolicy(Seal seal, boolean trusted, Consumer<String> notices) 
     /** The scenario files that Sunder writes. */
     private static final Set<String> GENERATED = Set.of("scenario.yaml", "schedule.yaml", "shrunk.yaml");
 
-    /** Files that only the directory of a run has. */
-    private static final List<String> RUN_FILES = List.of("history.jsonl.zst", "verdict.json");
+    /** Files that only a directory of results has. */
+    private static final List<String> RUN_FILES =
+            List.of("history.jsonl.zst", "verdict.json", "shard.json", "hunt.json", "merged.json", "settings.tsv");
 
     /** Files that identify a directory of results only together with a {@link #GENERATED} scenario. */
     private static final List<String> OTHER_RESULT_FILES =
-            List.of("schedule.yaml", "sunder.log", "report.html", "results.jsonl", "task.txt", Seal.FILE);
+            List.of("schedule.yaml", "sunder.log", "report.html", "results.jsonl", "task.txt", "summary.md", "history.jsonl", Seal.FILE);
 
     /** Returns the policy without {@code --trust}. */
     public static TrustPolicy strict() {

@@ -58,7 +58,7 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Rejects links that lead out of the directory. The directory may have been downloaded, and the
+     * Rejects links, which may lead out of the directory. The directory may have been downloaded, and the
      * caller would write through them.
      */
     private static void requireNoOutwardLinks(Path directory) throws IOException {
@@ -73,8 +73,8 @@ public final class DirectoryLock implements AutoCloseable {
 
             @Override
             public FileVisitResult visitFile(Path path, BasicFileAttributes file) throws IOException {
-                if (isWrittenInPlace(path, root) && file.isSymbolicLink() && !isInside(path, root)) {
-                    throw new UsageException(path + " is a link that leads out of " + directory
+                if (isWrittenInPlace(path, root) && file.isSymbolicLink() && !isOwn(path, root)) {
+                    throw new UsageException(path + " is a link that may lead out of " + directory
                             + "; remove it, or choose another directory with --folder");
                 }
                 return FileVisitResult.CONTINUE;
@@ -92,9 +92,9 @@ public final class DirectoryLock implements AutoCloseable {
         return WRITTEN_IN_PLACE.contains(root.relativize(path).getName(0).toString());
     }
 
-    /** A dangling link creates its target when it is opened. Sunder replaces {@code latest} without opening it. */
-    private static boolean isInside(Path link, Path root) throws IOException {
-        return Files.exists(link) ? link.toRealPath().startsWith(root) : link.endsWith("latest");
+    /** Sunder creates only the link {@code latest}, which it replaces without opening it. */
+    private static boolean isOwn(Path link, Path root) throws IOException {
+        return link.endsWith("latest") && (!Files.exists(link) || link.toRealPath().startsWith(root));
     }
 
     @Override

@@ -116,17 +116,22 @@ public final class ResultFile {
             JsonNode node = JSON.readTree(line);
             Map<String, Long> violations = new LinkedHashMap<>();
             node.path("violations").forEachEntry((anomaly, count) -> violations.put(anomaly, count.asLong()));
+            Status status = Status.of(LegacyNames.RESULT.field(node, "status").asString(""));
+            if (status == Status.VALID && !violations.isEmpty()) {
+                throw new IllegalArgumentException("it is valid, but has violations");
+            }
+            // In older files, "tested" was this flag.
+            JsonNode exercised = node.path(node.path("tested").isBoolean() ? "tested" : "exercised");
             return new TrialResult(
                     new TrialKey(
                             node.required("scenario").asString(),
                             node.required("seed").asLong()),
-                    Status.of(LegacyNames.RESULT.field(node, "status").asString("")),
-                    Status.of(node.required("expected").asString()),
+                    status, Status.of(node.required("expected").asString()),
                     violations,
                     new Liveness(
                             node.path("unavailable-ms").asLong(0),
                             node.path("recovered").asBoolean(true),
-                            node.path("tested").asBoolean(true)),
+                            exercised.asBoolean(true)),
                     node.path("message").asString(""),
                     node.path("seconds").asDouble(0),
                     node.path("folder").asString(""),
@@ -160,7 +165,7 @@ public final class ResultFile {
         if (!result.liveness().equals(Liveness.OK)) {
             node.put("unavailable-ms", result.liveness().unavailableMs())
                     .put("recovered", result.liveness().recovered())
-                    .put("tested", result.liveness().tested());
+                    .put("exercised", result.liveness().tested());
         }
         result.findings().write(node);
         result.details().forEach(detail -> node.withArrayProperty("details").add(detail));

@@ -66,13 +66,13 @@ findings:
 
   - ticket: kafka-rebootstrap
     about: A Java producer that rebootstraps returns to a deposed leader, which rejects its retry.
-    versions: {kafka-clients: 4.0.0..4.4.0}
+    versions: {kafka: ..4.4.0, kafka-clients: 4.0.0..4.4.0}
     anomalies: [duplicate, nonmonotonic-send]
     facts: [resent-in-new-producer-epoch, retry-among-last-five-batches, producer-state-kept, deposed-leader-active,
             client-may-rebootstrap]
 
   - ticket: kafka-rebootstrap
     about: A Java consumer that rebootstraps returns to a deposed leader, which has an older end offset.
-    versions: {kafka-clients: 4.0.0..4.4.0}
+    versions: {kafka: ..4.4.0, kafka-clients: 4.0.0..4.4.0}
     anomalies: [end-offset-regression, stale-end-offset]
     facts: [deposed-leader-active, client-may-rebootstrap]

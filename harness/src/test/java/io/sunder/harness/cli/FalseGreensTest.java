@@ -169,4 +169,45 @@ class FalseGreensTest {
         // A process that has exited has no executable, even while it is a zombie.
         await().until(() -> !new File("/proc/" + pid + "/exe").exists());
     }
+
+    @Test
+    void aValidResultWithViolationsIsRefused() throws IOException {
+        campaign("--target target-broker --seeds 1");
+        write("c/results.jsonl", """
+                {"scenario":"a","seed":1,"status":"valid","expected":"valid","violations":{"lost-write":3}}
+                """);
+
+        sunder("merge ~c --folder ~m").expect(ExitCode.HARNESS);
+    }
+
+    @Test
+    void aMergeDoesNotPassWithAFailureOutsideItsPlan() throws IOException {
+        campaign("--target target-broker --seeds 1");
+        write("c/results.jsonl", """
+                {"scenario":"a","seed":7,"status":"invalid","expected":"valid","violations":{"lost-write":3}}
+                """);
+        pass("c", "a", 1);
+
+        sunder("merge ~c --folder ~m").expect(ExitCode.UNKNOWN);
+    }
+
+    @Test
+    void aLinkInsideADirectoryOfResultsCannotLeadToAnotherLink() throws IOException {
+        write("victim", "mine");
+        Path inner = Files.createDirectories(directory.resolve("h/x"));
+        Files.createSymbolicLink(inner.resolve("index.html"), directory.resolve("victim"));
+        Files.createSymbolicLink(directory.resolve("h/coverage"), inner);
+
+        sunder(HUNT).expect(ExitCode.USAGE);
+        assertThat(directory.resolve("victim")).hasContent("mine");
+    }
+
+    @Test
+    void theScenarioOfADownloadedShrinkNeedsTrust() throws IOException {
+        Files.createDirectories(directory.resolve("shrink"));
+        write("shrink/scenario.yaml", "name: a\nworkload: {client: touch ran}\n");
+        write("shrink/summary.md", "");
+
+        sunder("run ~shrink/scenario.yaml --print").expect(ExitCode.USAGE);
+    }
 }

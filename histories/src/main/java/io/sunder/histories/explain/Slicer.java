@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -70,7 +71,7 @@ public final class Slicer {
     public static HistorySlice cut(Path history, FindingChoice choice, Path slice) throws IOException {
         CheckedHistory original = HistoryCheck.examine(history, choice::matches);
         // A candidate can show violations that the history does not have, so only the result gets the slice's name.
-        Path candidate = slice.resolveSibling("candidate-" + ProcessHandle.current().pid() + "-" + slice.getFileName());
+        Path candidate = slice.resolveSibling("candidate-" + UUID.randomUUID() + "-" + slice.getFileName());
         Slicer slicer = new Slicer(history, candidate, original, chosen(original, choice));
         Finding reproduced;
         try {
