@@ -110,7 +110,8 @@ class ModuleDirectionsTest {
                 .mayOnlyAccessLayers("signature", "baseline", "evidence")
                 .whereLayer("run")
                 .mayOnlyAccessLayers(
-                        "signature", "toxiproxy",
+                        "signature",
+                        "toxiproxy",
                         "link",
                         "metadata",
                         "target",
@@ -129,12 +130,15 @@ class ModuleDirectionsTest {
                 .whereLayer("summary")
                 .mayOnlyAccessLayers("signature", "baseline", "report", "run", "trial")
                 .whereLayer("campaign")
-                .mayOnlyAccessLayers("baseline", "yaml", "target", "docker", "nemesis", "scenario", "run", "trial", "summary")
+                .mayOnlyAccessLayers(
+                        "baseline", "yaml", "target", "docker", "nemesis", "scenario", "run", "trial", "summary")
                 .whereLayer("up")
                 .mayOnlyAccessLayers("yaml", "target", "cluster", "fault", "nemesis", "scenario", "report", "run")
                 .whereLayer("hunt")
                 .mayOnlyAccessLayers(
-                        "signature", "baseline", "yaml",
+                        "signature",
+                        "baseline",
+                        "yaml",
                         "link",
                         "target",
                         "cluster",
@@ -150,7 +154,9 @@ class ModuleDirectionsTest {
                         "campaign")
                 .whereLayer("cli")
                 .mayOnlyAccessLayers(
-                        "signature", "baseline", "yaml",
+                        "signature",
+                        "baseline",
+                        "yaml",
                         "link",
                         "target",
                         "cluster",

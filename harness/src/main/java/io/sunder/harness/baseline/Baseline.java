@@ -59,6 +59,7 @@ public record Baseline(List<BaselineEntry> entries) {
                 .min(Comparator.comparing(entry -> !entry.appliesTo(scenario, tested)))
                 .map(entry -> entry.appliesTo(scenario, tested)
                         ? "matches " + entry.ticket() + "; '--baseline " + KAFKA + "' accepts it"
-                        : "has the signature of " + entry.ticket() + ", which is known only for " + entry.describeScope());
+                        : "has the signature of " + entry.ticket() + ", which is known only for "
+                                + entry.describeScope());
     }
 }

@@ -44,7 +44,8 @@ public record BaselineEntry(
      * Returns the narrowest entries for the violations of a run: one for each set of facts. Each is limited to the tested
      * versions and, unless it has a mechanism, to the scenario.
      */
-    public static List<BaselineEntry> of(String ticket, String about, List<ViolationGroup> groups, String scenario, Provenance tested) {
+    public static List<BaselineEntry> of(
+            String ticket, String about, List<ViolationGroup> groups, String scenario, Provenance tested) {
         Map<String, List<VersionRange>> versions = new TreeMap<>();
         (tested.builtInClient() ? List.of(tested.broker()) : List.of(tested.broker(), tested.client()))
                 .forEach(program -> versions.put(program.name(), List.of(VersionRange.of(program.version()))));
@@ -58,7 +59,8 @@ public record BaselineEntry(
                         versions,
                         signatures.stream().map(Signature::anomaly).collect(Collectors.toSet()),
                         signatures.get(0).facts(),
-                        Optional.of(scenario).filter(name -> signatures.get(0).mechanism().isEmpty())))
+                        Optional.of(scenario)
+                                .filter(name -> signatures.get(0).mechanism().isEmpty())))
                 .toList();
     }
 
@@ -76,7 +78,8 @@ public record BaselineEntry(
                 && versions.entrySet().stream()
                         .allMatch(affected -> programs(tested.get())
                                 .filter(program -> program.name().equals(affected.getKey()))
-                                .anyMatch(program -> affected.getValue().stream().anyMatch(range -> range.contains(program.version()))));
+                                .anyMatch(program -> affected.getValue().stream()
+                                        .anyMatch(range -> range.contains(program.version()))));
     }
 
     /** Returns the client, the broker, and the releases of it to which nodes were upgraded. */
@@ -92,7 +95,9 @@ public record BaselineEntry(
     public String describeScope() {
         return versions.entrySet().stream()
                         .map(affected -> affected.getKey() + " "
-                                + affected.getValue().stream().map(VersionRange::text).collect(Collectors.joining(", ")))
+                                + affected.getValue().stream()
+                                        .map(VersionRange::text)
+                                        .collect(Collectors.joining(", ")))
                         .collect(Collectors.joining(" with "))
                 + scenario.map(name -> " in the scenario " + name).orElse("");
     }

@@ -67,7 +67,9 @@ public final class BaselineFile {
         Entries file = YamlValue.parse(source, "baseline", text).entries("include", "findings");
         List<BaselineEntry> entries = new ArrayList<>();
         file.find("findings")
-                .filter(findings -> findings.isList() || findings.isMap() || !findings.text().isEmpty())
+                .filter(findings -> findings.isList()
+                        || findings.isMap()
+                        || !findings.text().isEmpty())
                 .ifPresent(findings -> findings.list().forEach(finding -> entries.add(entry(finding))));
         file.find("include").ifPresent(include -> {
             if (!include.text().equals(SHIPPED)) {
@@ -85,7 +87,10 @@ public final class BaselineFile {
             throw ticket.error("one short line was expected, such as KAFKA-9199");
         }
         Map<String, List<VersionRange>> versions = new TreeMap<>();
-        keys.required("versions").map().forEach((program, ranges) -> versions.put(program, items(ranges).map(BaselineFile::range).toList()));
+        keys.required("versions")
+                .map()
+                .forEach((program, ranges) -> versions.put(
+                        program, items(ranges).map(BaselineFile::range).toList()));
         if (versions.isEmpty()) {
             throw keys.required("versions").error("a program and its versions were expected, such as {kafka: 4.4.0}");
         }
@@ -97,10 +102,17 @@ public final class BaselineFile {
                 .map(name -> constant(name, "fact", Fact.values(), Fact::json))
                 .collect(Collectors.toSet());
         if (facts.stream().allMatch(Fact::isCircumstance) && !keys.has("scenario")) {
-            throw finding.error("without a fact about the mechanism, the entry would hide other causes of its anomalies;"
-                    + " add such facts, or limit it to a 'scenario'");
+            throw finding.error(
+                    "without a fact about the mechanism, the entry would hide other causes of its anomalies;"
+                            + " add such facts, or limit it to a 'scenario'");
         }
-        return new BaselineEntry(ticket.text(), keys.text("about", "").strip(), versions, anomalies, facts, keys.find("scenario").map(YamlValue::text));
+        return new BaselineEntry(
+                ticket.text(),
+                keys.text("about", "").strip(),
+                versions,
+                anomalies,
+                facts,
+                keys.find("scenario").map(YamlValue::text));
     }
 
     /** Returns the items of a list, or a single value. */
@@ -124,7 +136,8 @@ public final class BaselineFile {
                 .filter(constant -> json.apply(constant).equals(name.text()))
                 .findFirst()
                 .orElseThrow(() -> name.error("unknown " + type + " '" + name.text() + "'; "
-                        + Suggestion.orAll(name.text(), Arrays.stream(constants).map(json).toList())));
+                        + Suggestion.orAll(
+                                name.text(), Arrays.stream(constants).map(json).toList())));
     }
 
     /**
@@ -140,7 +153,8 @@ public final class BaselineFile {
         parse("the new entry", "findings:\n" + items);
         Matcher item = FIRST_ITEM.matcher(old);
         boolean hasKey = YamlValue.parse(file.toString(), old).map().containsKey("findings");
-        String text = old.replaceFirst("(?m)^findings: *\\[ *]", "findings:") + (hasKey ? "" : "findings:\n")
+        String text = old.replaceFirst("(?m)^findings: *\\[ *]", "findings:")
+                + (hasKey ? "" : "findings:\n")
                 + items.indent(item.find() ? item.group(1).length() : 2);
         try {
             if (parse(file.toString(), text).size() == expected) {
@@ -149,7 +163,8 @@ public final class BaselineFile {
         } catch (ScenarioException e) {
             // The list is in flow style, or is not the last key.
         }
-        throw new ScenarioException(file.toString(), "does not end with a block list of 'findings'; add this manually:\n" + items);
+        throw new ScenarioException(
+                file.toString(), "does not end with a block list of 'findings'; add this manually:\n" + items);
     }
 
     /** Returns an entry as an item of a YAML list. */
@@ -159,10 +174,12 @@ public final class BaselineFile {
             text.append("  about: " + scalar(entry.about()) + "\n");
         }
         text.append(entry.versions().entrySet().stream()
-                .map(affected -> scalar(affected.getKey()) + ": " + affected.getValue().stream().map(VersionRange::text).toList())
+                .map(affected -> scalar(affected.getKey()) + ": "
+                        + affected.getValue().stream().map(VersionRange::text).toList())
                 .collect(Collectors.joining(", ", "  versions: {", "}\n")));
         entry.scenario().ifPresent(name -> text.append("  scenario: " + scalar(name) + "\n"));
-        text.append("  anomalies: " + entry.anomalies().stream().map(AnomalyKind::json).toList() + "\n");
+        text.append("  anomalies: "
+                + entry.anomalies().stream().map(AnomalyKind::json).toList() + "\n");
         text.append(entry.facts().isEmpty() ? "" : "  facts:\n");
         entry.facts().forEach(fact -> text.append("    - " + fact.json() + " # " + fact.description() + "\n"));
         return text.toString();

@@ -23,9 +23,13 @@ public record VersionRange(String text) {
     public VersionRange {
         Matcher range = Pattern.compile(RANGE).matcher(text);
         if (text.equals("..") || !(text.equals("any") || text.matches(NUMBERS) || range.matches())) {
-            throw new IllegalArgumentException("'" + text + "' is not a range of versions; 4.4.0, 3.9.0..4.4.0, 4.0.. or any was expected");
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a range of versions; 4.4.0, 3.9.0..4.4.0, 4.0.. or any was expected");
         }
-        if (range.matches() && range.group(1) != null && range.group(2) != null && compare(range.group(1), range.group(2)) > 0) {
+        if (range.matches()
+                && range.group(1) != null
+                && range.group(2) != null
+                && compare(range.group(1), range.group(2)) > 0) {
             throw new IllegalArgumentException("the range '" + text + "' is empty; the older version comes first");
         }
     }
@@ -43,7 +47,8 @@ public record VersionRange(String text) {
         String first = bounds[0];
         String last = bounds[bounds.length - 1];
         return numbers(version)
-                .filter(numbers -> (first.isEmpty() || compare(numbers, first) >= 0) && (last.isEmpty() || compare(numbers, last) <= 0))
+                .filter(numbers -> (first.isEmpty() || compare(numbers, first) >= 0)
+                        && (last.isEmpty() || compare(numbers, last) <= 0))
                 .isPresent();
     }
 
@@ -58,6 +63,8 @@ public record VersionRange(String text) {
     }
 
     private static int[] parts(String numbers) {
-        return Arrays.stream(numbers.split("\\.", -1)).mapToInt(Integer::parseInt).toArray();
+        return Arrays.stream(numbers.split("\\.", -1))
+                .mapToInt(Integer::parseInt)
+                .toArray();
     }
 }

@@ -164,7 +164,8 @@ public final class Campaign {
                     result -> keep.apply(result.against(baseline)),
                     listener);
             directory.runs().unlink();
-            CampaignReport own = CampaignReport.of(plan, results, directory.runs()).withBaseline(baseline);
+            CampaignReport own =
+                    CampaignReport.of(plan, results, directory.runs()).withBaseline(baseline);
             CampaignReport report = own.withRemarks(
                     Stream.concat(own.remarks().stream(), caveat.stream()).toList());
             return directory.summarize(
@@ -180,10 +181,12 @@ public final class Campaign {
      * @throws UsageException if the results cannot be reused
      */
     private Optional<String> checkReuse(CampaignSources scenarios, CampaignPlan plan, ResultFile file) {
-        List<TrialResult> done = file.latest().stream().filter(TrialResult::hasVerdict).toList();
+        List<TrialResult> done =
+                file.latest().stream().filter(TrialResult::hasVerdict).toList();
         Set<TrialKey> planned = plan.cases().stream().map(CampaignCase::key).collect(Collectors.toSet());
         String programs = done.stream()
-                .filter(result -> result.against(baseline).category() == Category.AS_EXPECTED && planned.contains(result.key()))
+                .filter(result ->
+                        result.against(baseline).category() == Category.AS_EXPECTED && planned.contains(result.key()))
                 .map(result -> result.key().scenario())
                 .distinct()
                 .flatMap(name -> scenarios.unidentifiedPrograms(name).stream())
@@ -196,10 +199,12 @@ public final class Campaign {
                 .filter(earlier -> !earlier.ownPlan().notRun(done).isEmpty())
                 .isPresent();
         if (!interrupted || plan.notRun(done).isEmpty()) {
-            throw new UsageException(path + " has the results of a finished campaign, and Sunder cannot determine whether "
-                    + programs + " has changed since. Start again with --fresh, or choose another directory with --folder");
+            throw new UsageException(
+                    path + " has the results of a finished campaign, and Sunder cannot determine whether " + programs
+                            + " has changed since. Start again with --fresh, or choose another directory with --folder");
         }
-        return Optional.of("resumed: the results of an earlier call count, assuming that " + programs + " has not changed");
+        return Optional.of(
+                "resumed: the results of an earlier call count, assuming that " + programs + " has not changed");
     }
 
     private void prepare(CampaignDirectory directory, CampaignPlan all, Optional<EarlierCampaign> previous) {

@@ -75,10 +75,12 @@ final class CampaignSources {
     /** Returns the programs of a scenario that can change without a change of its {@link #settings}. */
     List<String> unidentifiedPrograms(String scenario) {
         RunSettings settings = Objects.requireNonNull(byName.get(scenario)).settings;
-        List<String> programs = new ArrayList<>(TestedBuild.of(settings.scenario()).unidentified());
+        List<String> programs =
+                new ArrayList<>(TestedBuild.of(settings.scenario()).unidentified());
         Containers containers = settings.containers();
-        boolean isRelease = Target.parse(settings.scenario().target()).expectedVersion().isPresent()
-                && containers.images().kafka().isEmpty();
+        boolean isRelease =
+                Target.parse(settings.scenario().target()).expectedVersion().isPresent()
+                        && containers.images().kafka().isEmpty();
         if (containers.runtime() != RuntimeKind.PROCESS && !isRelease) {
             programs.add("the nodes' image");
         }

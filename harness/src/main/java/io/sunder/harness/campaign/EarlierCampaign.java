@@ -28,7 +28,7 @@ record EarlierCampaign(Path directory, List<TrialResult> results, List<String> d
                 file.latest().stream()
                         .filter(result ->
                                 plan.settings().containsKey(result.key().scenario()))
-.map(result -> result.against(baseline))
+                        .map(result -> result.against(baseline))
                         .toList(),
                 new SettingsFile(directory).differences(plan.settings()),
                 CampaignTrend.read(directory));

@@ -52,6 +52,7 @@ final class KeepPolicy implements UnaryOperator<TrialResult> {
     }
 
     private int count(TrialResult result) {
-        return keptByScenarioAndStatus.merge(result.key().scenario() + " " + result.status() + " " + result.hasOnlyKnownFindings(), 1, Integer::sum);
+        return keptByScenarioAndStatus.merge(
+                result.key().scenario() + " " + result.status() + " " + result.hasOnlyKnownFindings(), 1, Integer::sum);
     }
 }

@@ -133,7 +133,8 @@ public final class Merge {
      */
     public CampaignReport into(Path path, Optional<Path> compareWith, Baseline baseline, HuntReporter hunts) {
         try (CampaignDirectory directory = new CampaignDirectory(path)) {
-            Optional<EarlierCampaign> previous = compareWith.map(earlier -> EarlierCampaign.read(earlier, plan(), baseline));
+            Optional<EarlierCampaign> previous =
+                    compareWith.map(earlier -> EarlierCampaign.read(earlier, plan(), baseline));
             copyInto(path, directory, baseline);
             previous.map(earlier -> earlier.trend().closed())
                     .orElse(CampaignTrend.EMPTY)
@@ -142,11 +143,14 @@ public final class Merge {
                     ? hunts.report(this)
                     : CampaignReport.of(plan(), directory.results(), directory.runs());
             boolean failedElsewhere = directory.results().latest().stream()
-                    .anyMatch(result -> result.category() == Category.FAILED && hunted().isEmpty() && !all.results().contains(result));
+                    .anyMatch(result -> result.category() == Category.FAILED
+                            && hunted().isEmpty()
+                            && !all.results().contains(result));
             CampaignReport report = all.withBaseline(baseline)
-                    .withShortfalls(failedElsewhere ? List.of("a shard has a failed case that is not in the plan") : List.of())
-                    .withRemarks(
-                    Stream.concat(Stream.of(describe()), all.remarks().stream()).toList());
+                    .withShortfalls(
+                            failedElsewhere ? List.of("a shard has a failed case that is not in the plan") : List.of())
+                    .withRemarks(Stream.concat(Stream.of(describe()), all.remarks().stream())
+                            .toList());
             return directory.summarize(
                     previous.map(earlier -> earlier.compare(report)).orElse(report));
         } catch (IOException e) {

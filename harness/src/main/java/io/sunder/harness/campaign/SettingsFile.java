@@ -51,7 +51,8 @@ final class SettingsFile {
         Scenario.ClusterSettings cluster = scenario.cluster();
         RuntimeKind runtime = containers.runtime();
 
-        StringJoiner parts = new StringJoiner(", ").add(Target.parse(scenario.target()).toString());
+        StringJoiner parts =
+                new StringJoiner(", ").add(Target.parse(scenario.target()).toString());
         parts.add("build " + TestedBuild.of(scenario).checksum());
         parts.add("runtime " + runtime.name().toLowerCase(Locale.ROOT)
                         + (runtime == RuntimeKind.PROCESS ? "" : " with " + containers.images()))
@@ -62,9 +63,12 @@ final class SettingsFile {
         parts.add("time limit " + DurationText.format(scenario.limits().time()))
                 .add("producers " + scenario.workload().get(Workload.PRODUCERS))
                 .add("rate " + scenario.workload().get(Workload.RATE))
-                .add("client " + SecretSettings.maskedText(scenario.workload().get(Workload.CLIENT)).replaceAll("\\s+", " "));
+                .add("client "
+                        + SecretSettings.maskedText(scenario.workload().get(Workload.CLIENT))
+                                .replaceAll("\\s+", " "));
         scenario.nemesis().ifPresent(nemesis -> parts.add(nemesis.toString()));
-        return parts.add("scenario checksum " + Long.toHexString(checksum.getValue())).toString();
+        return parts.add("scenario checksum " + Long.toHexString(checksum.getValue()))
+                .toString();
     }
 
     boolean exists() {

@@ -35,7 +35,12 @@ import picocli.CommandLine.Spec;
             "A finding is identified by its anomaly and by facts about its cause, not by the anomaly alone.",
             ""
         },
-        footer = {"", "Examples:", "  sunder baseline show latest", "  sunder baseline add latest --ticket MYPROJECT-123"},
+        footer = {
+            "",
+            "Examples:",
+            "  sunder baseline show latest",
+            "  sunder baseline add latest --ticket MYPROJECT-123"
+        },
         subcommands = {BaselineCommand.AddCommand.class, BaselineCommand.ShowCommand.class})
 final class BaselineCommand implements Runnable {
     @Spec
@@ -64,13 +69,20 @@ final class BaselineCommand implements Runnable {
         private ExaminedRun examine() {
             Path history = store.history(name);
             CheckedHistory checked = HistoryCheck.examine(history);
-            String scenario = checked.history().header().map(HistoryHeader::run).orElse("").split("/", -1)[0];
-            Optional<Path> directory = Optional.of(history.toAbsolutePath().resolveSibling("")).filter(run -> RunDirectory.of(run).history().endsWith(history.getFileName()));
+            String scenario = checked.history()
+                    .header()
+                    .map(HistoryHeader::run)
+                    .orElse("")
+                    .split("/", -1)[0];
+            Optional<Path> directory = Optional.of(history.toAbsolutePath().resolveSibling(""))
+                    .filter(run -> RunDirectory.of(run).history().endsWith(history.getFileName()));
             return new ExaminedRun(scenario, checked.verdict().provenance(), Signatures.of(checked, directory));
         }
     }
 
-    @Command(name = "show", description = "Prints the signatures of a run's violations, and the known bugs that they match.")
+    @Command(
+            name = "show",
+            description = "Prints the signatures of a run's violations, and the known bugs that they match.")
     static final class ShowCommand implements Callable<Integer> {
         @Mixin
         private RunArgument run = new RunArgument();
@@ -89,7 +101,9 @@ final class BaselineCommand implements Runnable {
                                 .map(hint -> "new, " + hint)
                                 .orElse("new"));
                 System.out.println(Printable.line(group.describe() + ": " + match));
-                group.signature().facts().forEach(fact -> System.out.println("  " + fact.json() + ": " + fact.description()));
+                group.signature()
+                        .facts()
+                        .forEach(fact -> System.out.println("  " + fact.json() + ": " + fact.description()));
             }
             if (examined.groups.isEmpty()) {
                 System.out.println("the run has no violation");
@@ -98,7 +112,9 @@ final class BaselineCommand implements Runnable {
         }
     }
 
-    @Command(name = "add", description = "Appends the new findings of a run to a baseline file, and creates it if necessary.")
+    @Command(
+            name = "add",
+            description = "Appends the new findings of a run to a baseline file, and creates it if necessary.")
     static final class AddCommand implements Callable<Integer> {
         @Mixin
         private RunArgument run = new RunArgument();
@@ -109,30 +125,39 @@ final class BaselineCommand implements Runnable {
         @Option(names = "--about", paramLabel = "TEXT", description = "A description of the bug.")
         private String about = "";
 
-        @Option(names = "--anomaly", paramLabel = "ANOMALY", description = "Add only the findings with this anomaly; may be repeated.")
+        @Option(
+                names = "--anomaly",
+                paramLabel = "ANOMALY",
+                description = "Add only the findings with this anomaly; may be repeated.")
         private List<AnomalyKind> anomalies = new ArrayList<>();
 
         @Option(names = "--file", paramLabel = "FILE", description = "The baseline (default: ${DEFAULT-VALUE}).")
         private Path file = Path.of(BaselineFile.DEFAULT_NAME);
 
-        @Option(names = "--force", description = "Also add a finding without any fact, although that hides other causes of its anomaly.")
+        @Option(
+                names = "--force",
+                description = "Also add a finding without any fact, although that hides other causes of its anomaly.")
         private boolean force;
 
         @Override
         public Integer call() {
             ExaminedRun examined = run.examine();
             // A new file includes the shipped baseline.
-            List<ViolationGroup> selected = examined.against(Files.exists(file) ? Baseline.read(file) : Baseline.kafka()).stream()
-                    .filter(group -> anomalies.isEmpty() || anomalies.contains(group.signature().anomaly()))
-                    .toList();
+            List<ViolationGroup> selected =
+                    examined.against(Files.exists(file) ? Baseline.read(file) : Baseline.kafka()).stream()
+                            .filter(group -> anomalies.isEmpty()
+                                    || anomalies.contains(group.signature().anomaly()))
+                            .toList();
             if (selected.isEmpty()) {
                 throw new UsageException("the run has no " + (anomalies.isEmpty() ? "violation" : "such violation"));
             }
-            Provenance tested = examined.tested.orElseThrow(
-                    () -> new UsageException("the history does not say which versions were tested; run the scenario again"));
-            List<ViolationGroup> fresh = selected.stream().filter(group -> !group.isKnown()).toList();
+            Provenance tested = examined.tested.orElseThrow(() ->
+                    new UsageException("the history does not say which versions were tested; run the scenario again"));
+            List<ViolationGroup> fresh =
+                    selected.stream().filter(group -> !group.isKnown()).toList();
             selected.forEach(group -> group.ticket()
-                    .ifPresent(known -> System.out.println(Printable.line(group.describe() + " already matches " + known))));
+                    .ifPresent(known ->
+                            System.out.println(Printable.line(group.describe() + " already matches " + known))));
             List<BaselineEntry> entries = BaselineEntry.of(ticket, about, fresh, examined.scenario, tested);
             entries.forEach(this::checkBreadth);
             if (!entries.isEmpty() || !Files.exists(file)) {
@@ -143,16 +168,16 @@ final class BaselineCommand implements Runnable {
             return ExitCode.VALID;
         }
 
-
-
         private void checkBreadth(BaselineEntry entry) {
             String hidden = entry.anomalies().stream().map(AnomalyKind::json).collect(Collectors.joining(" and "));
             if (entry.facts().isEmpty() && !force) {
                 throw new UsageException("the run has no evidence on the cause of " + hidden
                         + ", so the entry would hide other causes of that anomaly; add --force to accept that");
             }
-            entry.scenario().ifPresent(scenario -> System.err.println(Printable.line("sunder: warning: the mechanism of " + hidden
-                    + " is unknown, so the entry is limited to the scenario " + scenario + ". There it also hides other causes with the same circumstances")));
+            entry.scenario()
+                    .ifPresent(scenario -> System.err.println(Printable.line("sunder: warning: the mechanism of "
+                            + hidden + " is unknown, so the entry is limited to the scenario " + scenario
+                            + ". There it also hides other causes with the same circumstances")));
         }
     }
 }

@@ -71,7 +71,9 @@ final class CampaignOutput implements TrialListener {
                         result.status().json(),
                         result.seconds(),
                         done == planned ? "" : "  (" + timeLeft() + ")",
-                        result.category() == Category.AS_EXPECTED && !result.hasOnlyKnownFindings() ? "" : "  " + message)));
+                        result.category() == Category.AS_EXPECTED && !result.hasOnlyKnownFindings()
+                                ? ""
+                                : "  " + message)));
     }
 
     @Override

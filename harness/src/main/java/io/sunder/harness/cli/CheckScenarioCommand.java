@@ -43,7 +43,8 @@ final class CheckScenarioCommand implements Callable<Integer> {
         for (String source : sources) {
             try {
                 List<Privilege> privileges = check(source);
-                String uses = privileges.isEmpty() ? "" : "; with your rights, it uses:\n" + Privilege.describe(privileges);
+                String uses =
+                        privileges.isEmpty() ? "" : "; with your rights, it uses:\n" + Privilege.describe(privileges);
                 System.out.println(Printable.lines(source + ": ok" + uses, false));
             } catch (ScenarioException e) {
                 System.err.println(Printable.lines("sunder: " + e.getMessage(), false));

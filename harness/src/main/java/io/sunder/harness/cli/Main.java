@@ -58,7 +58,8 @@ public final class Main implements Runnable {
                             HuntCommand.class,
                             ReplayCommand.class,
                             ShrinkCommand.class,
-                            MergeCommand.class, BaselineCommand.class)),
+                            MergeCommand.class,
+                            BaselineCommand.class)),
             new CommandGroup(
                     "Analyse",
                     List.of(

@@ -61,7 +61,8 @@ final class MergeCommand implements Callable<Integer> {
             throw new UsageException("--corpus is for hunts, but these are the shards of a campaign");
         }
         Console console = StandardOutput.console();
-        CampaignReport report = merge.into(directory, compare.directory, baseline.read(), hunt -> mergeHunt(hunt, console));
+        CampaignReport report =
+                merge.into(directory, compare.directory, baseline.read(), hunt -> mergeHunt(hunt, console));
         CampaignOutput.print(directory, report, console);
         return CampaignOutput.exitCode(report);
     }

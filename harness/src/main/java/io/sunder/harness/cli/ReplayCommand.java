@@ -81,8 +81,6 @@ final class ReplayCommand implements Callable<Integer> {
         }
     }
 
-
-
     /** The arguments that {@code replay} and {@code shrink} share. */
     static final class ReplayOptions {
         @Parameters(paramLabel = "RUN", description = "The run, such as latest.")

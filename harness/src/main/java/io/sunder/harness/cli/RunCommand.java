@@ -150,7 +150,8 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** Runs the scenario. The output and the exit code are produced here, before the shutdown hook may halt the JVM. */
-    private int execute(RunSettings settings, Baseline known, Console console, Interruption stop, GracefulShutdown shutdown)
+    private int execute(
+            RunSettings settings, Baseline known, Console console, Interruption stop, GracefulShutdown shutdown)
             throws InterruptedException {
         try {
             ScenarioRun.Result result = new ScenarioRun(settings, console, stop, Clock.system())
@@ -163,7 +164,8 @@ final class RunCommand implements Callable<Integer> {
             if (!outcome.json().equals(expected)) {
                 console.print("expected   " + expected + " (for a correct broker); actual: " + outcome.json());
             }
-            TrialResult classified = TrialResult.of(Trial.of(settings).key(), ExpectedVerdict.VALID, result).against(known);
+            TrialResult classified = TrialResult.of(Trial.of(settings).key(), ExpectedVerdict.VALID, result)
+                    .against(known);
             if (!known.entries().isEmpty() || resemblesKnownBug(classified)) {
                 FindingSummary.of(List.of(classified), known).lines().forEach(console::print);
             }
@@ -184,7 +186,9 @@ final class RunCommand implements Callable<Integer> {
 
     private static boolean resemblesKnownBug(TrialResult result) {
         return result.newFindings().stream()
-                .anyMatch(group -> Baseline.NONE.resemblance(group.signature(), result.key().scenario(), result.provenance()).isPresent());
+                .anyMatch(group -> Baseline.NONE
+                        .resemblance(group.signature(), result.key().scenario(), result.provenance())
+                        .isPresent());
     }
 
     /** Prepends the command line to the scenario's text, so that the run directory records what was run. */

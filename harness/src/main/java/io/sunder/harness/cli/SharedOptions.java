@@ -48,12 +48,14 @@ public final class SharedOptions {
         @Option(
                 names = "--baseline",
                 paramLabel = "FILE|kafka|none",
-                description = "Known findings, which are listed but do not fail the command: a file, or the bugs of Kafka's releases"
-                        + " (default: " + BaselineFile.DEFAULT_NAME + " if it exists, otherwise none).")
+                description =
+                        "Known findings, which are listed but do not fail the command: a file, or the bugs of Kafka's releases"
+                                + " (default: " + BaselineFile.DEFAULT_NAME + " if it exists, otherwise none).")
         private Optional<String> source = Optional.empty();
 
         Baseline read() {
-            String name = source.orElse(Files.exists(Path.of(BaselineFile.DEFAULT_NAME)) ? BaselineFile.DEFAULT_NAME : "none");
+            String name = source.orElse(
+                    Files.exists(Path.of(BaselineFile.DEFAULT_NAME)) ? BaselineFile.DEFAULT_NAME : "none");
             return switch (name) {
                 case "none" -> Baseline.NONE;
                 case Baseline.KAFKA -> Baseline.kafka();

@@ -58,7 +58,8 @@ public final class OrphanGuard implements AutoCloseable {
 
     /** Returns a command that runs the given one under this guard. */
     public List<String> guarded(List<String> command) {
-        return Stream.concat(Stream.of("/bin/sh", "-c", "export \"$0\"; exec \"$@\"", MARK + "=" + mark), command.stream())
+        return Stream.concat(
+                        Stream.of("/bin/sh", "-c", "export \"$0\"; exec \"$@\"", MARK + "=" + mark), command.stream())
                 .toList();
     }
 

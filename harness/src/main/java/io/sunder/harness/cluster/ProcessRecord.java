@@ -120,7 +120,9 @@ record ProcessRecord(Path file) {
 
     private List<RecordedProcess> entries() {
         try {
-            return StateFile.text(file).orElse("").lines()
+            return StateFile.text(file)
+                    .orElse("")
+                    .lines()
                     .flatMap(line -> RecordedProcess.parse(line).stream())
                     .toList();
         } catch (IOException e) {

@@ -35,13 +35,18 @@ final class ContainerClock {
     /** Starts an image's Java with a skewed clock. Returns its first line of output unless it reports the skewed time. */
     static Optional<String> problemOf(DockerDaemon daemon, String image) {
         Map<String, byte[]> files = Map.of(
-                LIBRARY, library(), NodeClock.OFFSET_FILE, NodeClock.setting(PROBE_SKEW).getBytes(StandardCharsets.UTF_8));
+                LIBRARY,
+                library(),
+                NodeClock.OFFSET_FILE,
+                NodeClock.setting(PROBE_SKEW).getBytes(StandardCharsets.UTF_8));
         String output = new ProbeContainer(daemon, image)
                 .run(PROBE, CLOCK.environment(), container -> container.put(ContainerSetup.HOME, files));
         int nextYear = Year.now(ZoneOffset.UTC).getValue() + 1;
         boolean skewed = output.lines()
                 .filter(line -> line.matches("\\[\\d{4}-.*"))
                 .anyMatch(line -> Integer.parseInt(line.substring(1, 5)) > nextYear);
-        return skewed ? Optional.empty() : Optional.of(output.lines().findFirst().orElse("no output"));
+        return skewed
+                ? Optional.empty()
+                : Optional.of(output.lines().findFirst().orElse("no output"));
     }
 }

@@ -61,8 +61,11 @@ public final class ImageFinder {
         boolean copiesJars = own.isEmpty()
                 && target.family().equals(BUILT_IN.family())
                 && !daemon.hasImage(BUILT_IN.image().local());
-        String nodes = own.orElseGet(() ->
-                choose(copiesJars ? javaImages(request.settings()) : imagesOf(target.jvm().orElseThrow()), clocks));
+        String nodes = own.orElseGet(() -> choose(
+                copiesJars
+                        ? javaImages(request.settings())
+                        : imagesOf(target.jvm().orElseThrow()),
+                clocks));
         List<Path> jars = copiesJars ? BuiltInBroker.jars() : List.of();
 
         Map<Target, String> others = new LinkedHashMap<>();
@@ -72,7 +75,9 @@ public final class ImageFinder {
         return toxiproxy(request, nodes, notes)
                 .map(image -> new Images(nodes, jars, others, image, EngineKind.TOXIPROXY))
                 .orElseGet(() -> {
-                    String java = target.jvm().isPresent() ? nodes : javaImages(request.settings()).get(0);
+                    String java = target.jvm().isPresent()
+                            ? nodes
+                            : javaImages(request.settings()).get(0);
                     return new Images(nodes, jars, others, java, EngineKind.EMBEDDED);
                 });
     }
@@ -97,14 +102,17 @@ public final class ImageFinder {
         }
         String published = target.image()
                 .published()
-                .orElseThrow(() -> new ClusterException("there is no image " + target.image().local() + " of " + target
-                        + "; build it with: sunder setup images --target " + target
-                        + ", or name one with --image " + target.family() + "=IMAGE"));
+                .orElseThrow(() -> new ClusterException(
+                        "there is no image " + target.image().local() + " of " + target
+                                + "; build it with: sunder setup images --target " + target
+                                + ", or name one with --image " + target.family() + "=IMAGE"));
         return List.of(ensurePresent(published, target.family()));
     }
 
     private List<String> presentImagesOf(JvmTarget target) {
-        return Stream.concat(target.image().published().stream(), Stream.of(target.image().local()))
+        return Stream.concat(
+                        target.image().published().stream(),
+                        Stream.of(target.image().local()))
                 .filter(daemon::hasImage)
                 .toList();
     }
@@ -131,9 +139,11 @@ public final class ImageFinder {
             }
             problems.add(image + " (" + problem.get() + ")");
         }
-        throw new UnsupportedImageException("the fault clock-skew needs this machine's libfaketime, which has no effect in "
-                + String.join(" or ", problems) + "; images with musl, such as apache/kafka, cannot load it: use"
-                + " --runtime process, or build images with 'sunder setup images'");
+        throw new UnsupportedImageException(
+                "the fault clock-skew needs this machine's libfaketime, which has no effect in "
+                        + String.join(" or ", problems)
+                        + "; images with musl, such as apache/kafka, cannot load it: use"
+                        + " --runtime process, or build images with 'sunder setup images'");
     }
 
     /** Returns the image of the real Toxiproxy, or empty to use the embedded engine. */
@@ -165,12 +175,13 @@ public final class ImageFinder {
 
     /** Pulls Toxiproxy if that is possible. A user who has built the nodes' image probably has no registry. */
     private Optional<String> pullToxiproxy(Target target, String nodes, Consumer<String> notes) {
-        if (pulls.isEmpty() || target.jvm().filter(jvm -> jvm.image().local().equals(nodes)).isPresent()) {
+        if (pulls.isEmpty()
+                || target.jvm().filter(jvm -> jvm.image().local().equals(nodes)).isPresent()) {
             return Optional.empty();
         }
         Optional<String> failure = ImagePull.attempt(daemon, Images.TOXIPROXY, pulls.get());
-        failure.ifPresent(reason ->
-                notes.accept("the links use the embedded engine: " + Images.TOXIPROXY + " cannot be pulled: " + reason));
+        failure.ifPresent(reason -> notes.accept(
+                "the links use the embedded engine: " + Images.TOXIPROXY + " cannot be pulled: " + reason));
         return failure.isEmpty() ? Optional.of(Images.TOXIPROXY) : Optional.empty();
     }
 
@@ -179,7 +190,8 @@ public final class ImageFinder {
         if (daemon.hasImage(image)) {
             return image;
         }
-        ClusterProgress progress = pulls.orElseThrow(() -> new ClusterException("the image " + image + " is not present"));
+        ClusterProgress progress =
+                pulls.orElseThrow(() -> new ClusterException("the image " + image + " is not present"));
         Optional<String> failure = ImagePull.attempt(daemon, image, progress);
         if (failure.isPresent()) {
             throw new ClusterException("the image " + image + " is not present and cannot be pulled: " + failure.get()

@@ -48,8 +48,8 @@ final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
             if (!pull.ended.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 return Optional.of("the pull did not end within " + TIMEOUT.toMinutes() + " minutes");
             }
-            return pull.error.or(() ->
-                    daemon.hasImage(image) ? Optional.empty() : Optional.of("the pull did not produce an image"));
+            return pull.error.or(
+                    () -> daemon.hasImage(image) ? Optional.empty() : Optional.of("the pull did not produce an image"));
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
@@ -71,7 +71,8 @@ final class ImagePull extends ResultCallback.Adapter<PullResponseItem> {
             // Extracting a layer reports the same size again, and starts from zero.
             sizeByLayer.merge(layer, detail.getTotal(), Math::max);
             downloadedByLayer.merge(layer, detail.getCurrent(), Math::max);
-            String line = "pulling " + image + ": " + megabytes(downloadedByLayer) + " of " + megabytes(sizeByLayer) + " MB";
+            String line =
+                    "pulling " + image + ": " + megabytes(downloadedByLayer) + " of " + megabytes(sizeByLayer) + " MB";
             if (!line.equals(lastLine)) {
                 lastLine = line;
                 progress.step(line);

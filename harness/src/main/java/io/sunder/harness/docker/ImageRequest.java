@@ -14,7 +14,11 @@ import java.util.Optional;
  * @param settings the images that the user names
  */
 public record ImageRequest(
-        Target target, FaultSupport support, Optional<EngineKind> engine, boolean liveCounters, ImageSettings settings) {
+        Target target,
+        FaultSupport support,
+        Optional<EngineKind> engine,
+        boolean liveCounters,
+        ImageSettings settings) {
     /** Returns the request of a run without faults. */
     public static ImageRequest of(Target target, ImageSettings settings) {
         return new ImageRequest(target, FaultSupport.none(), Optional.empty(), false, settings);

@@ -62,7 +62,8 @@ public record PublishedHost(String name) {
     /** Returns bindings that let the daemon choose the host ports. */
     Ports bindings(Collection<Integer> ports) {
         Ports bindings = new Ports();
-        ports.forEach(port -> bindings.bind(ExposedPort.tcp(port), Ports.Binding.bindIp(isLoopback() ? name : "0.0.0.0")));
+        ports.forEach(
+                port -> bindings.bind(ExposedPort.tcp(port), Ports.Binding.bindIp(isLoopback() ? name : "0.0.0.0")));
         return bindings;
     }
 
@@ -80,7 +81,10 @@ public record PublishedHost(String name) {
 
     /** Adds the addresses of the ports that are mapped by now, and returns whether these are all. */
     private boolean collect(
-            DockerDaemon daemon, String container, Collection<Integer> ports, Map<Integer, InetSocketAddress> addresses) {
+            DockerDaemon daemon,
+            String container,
+            Collection<Integer> ports,
+            Map<Integer, InetSocketAddress> addresses) {
         InspectContainerResponse state = daemon.inspect(container);
         if (!Boolean.TRUE.equals(state.getState().getRunning())) {
             throw new ClusterException(
@@ -92,7 +96,8 @@ public record PublishedHost(String name) {
                     .filter(bound -> bound.length > 0)
                     .map(bound -> bound[0].getHostPortSpec())
                     .filter(hostPort -> hostPort.matches("[1-9]\\d*"))
-                    .ifPresent(hostPort -> addresses.put(port, new InetSocketAddress(name, Integer.parseInt(hostPort))));
+                    .ifPresent(
+                            hostPort -> addresses.put(port, new InetSocketAddress(name, Integer.parseInt(hostPort))));
         }
         return addresses.keySet().containsAll(ports);
     }

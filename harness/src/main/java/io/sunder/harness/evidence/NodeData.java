@@ -56,7 +56,12 @@ public final class NodeData {
                     String name = partition.getFileName().toString();
                     long bytes = dropIndexes(partition);
                     boolean fits = bytes <= remainingBytes;
-                    dump(run, node, partition, fits || (violated(findings).contains(name) && bytes <= MAX_VIOLATED_BYTES), findings);
+                    dump(
+                            run,
+                            node,
+                            partition,
+                            fits || (violated(findings).contains(name) && bytes <= MAX_VIOLATED_BYTES),
+                            findings);
                     if (fits) {
                         remainingBytes -= bytes;
                     } else {
@@ -88,7 +93,8 @@ public final class NodeData {
         }
     }
 
-    private static void dump(Path run, Path node, Path partition, boolean complete, List<Findings> findings) throws IOException {
+    private static void dump(Path run, Path node, Path partition, boolean complete, List<Findings> findings)
+            throws IOException {
         String name = partition.getFileName().toString();
         ReplicaDump.of(partition, complete ? (first, last) -> true : relevantOffsets(name, findings))
                 .write(run, node.getFileName().toString(), name);
@@ -106,7 +112,8 @@ public final class NodeData {
     private static List<Path> byPriority(List<Path> partitions, List<Findings> findings) {
         Set<String> violated = violated(findings);
         return partitions.stream()
-                .sorted(Comparator.comparing(partition -> !violated.contains(partition.getFileName().toString())))
+                .sorted(Comparator.comparing(
+                        partition -> !violated.contains(partition.getFileName().toString())))
                 .toList();
     }
 

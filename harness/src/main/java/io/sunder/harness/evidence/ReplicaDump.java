@@ -1,8 +1,8 @@
 package io.sunder.harness.evidence;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.sunder.harness.target.StateFile;
 import java.io.ByteArrayInputStream;
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -124,7 +124,7 @@ public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
         private List<String> stillSkewed() {
             return injected.stream()
                     .filter(id -> cluster.state(id) == NodeState.RUNNING && !skewedClocks.contains(clock(id)))
-                    .filter(id ->  isNear(cluster.node(id).clockSkew()))
+                    .filter(id -> isNear(cluster.node(id).clockSkew()))
                     .map(NodeInjection::name)
                     .toList();
         }

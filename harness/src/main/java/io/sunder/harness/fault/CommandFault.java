@@ -200,7 +200,8 @@ public record CommandFault(String command, String heal, String witness, Optional
                         .redirectOutput(output.map(Redirect::to).orElse(Redirect.DISCARD));
                 fault.node.ifPresent(selector -> exportBrokers(selector.ids(), shell.environment()));
                 int status = await(shell.start(), command, timeout);
-                return new CommandResult(status, output.flatMap(CommandInjection::lastLine).orElse(""));
+                return new CommandResult(
+                        status, output.flatMap(CommandInjection::lastLine).orElse(""));
             } catch (IOException e) {
                 throw new FaultException("'" + command + "' cannot be run: " + IoReason.of(e));
             } finally {
@@ -211,7 +212,8 @@ public record CommandFault(String command, String heal, String witness, Optional
         /** Returns empty if the temporary directory is full or gone. A heal must run even then. */
         private static Optional<File> outputFile() {
             try {
-                return Optional.of(Files.createTempFile("sunder-command", ".log").toFile());
+                return Optional.of(
+                        Files.createTempFile("sunder-command", ".log").toFile());
             } catch (IOException e) {
                 return Optional.empty();
             }

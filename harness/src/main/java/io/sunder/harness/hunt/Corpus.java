@@ -63,8 +63,8 @@ final class Corpus {
         if (other.isPresent()) {
             // It would not be run, but it suggests that the cache or a shard has been tampered with.
             if (other.get().findValuesAsString("fault").stream().anyMatch(fault -> fault.startsWith("run:"))) {
-                throw new UsageException(
-                        file + " contains a shell command, which a corpus must not; find out who wrote it, and delete it");
+                throw new UsageException(file
+                        + " contains a shell command, which a corpus must not; find out who wrote it, and delete it");
             }
             console.print("warning    ignoring " + file + ": another version of Sunder wrote it in a different format");
             return;

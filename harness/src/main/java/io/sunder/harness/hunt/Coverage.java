@@ -87,12 +87,14 @@ final class Coverage {
     }
 
     private static void load(Path file, ExecutionDataStore into) {
-        RunException.wrapIo("the coverage cannot be read", () -> StateFile.read(file, content -> {
-            ExecFileLoader loader = new ExecFileLoader();
-            loader.load(new ByteArrayInputStream(content));
-            loader.getExecutionDataStore().accept(into);
-            return into;
-        }));
+        RunException.wrapIo(
+                "the coverage cannot be read",
+                () -> StateFile.read(file, content -> {
+                    ExecFileLoader loader = new ExecFileLoader();
+                    loader.load(new ByteArrayInputStream(content));
+                    loader.getExecutionDataStore().accept(into);
+                    return into;
+                }));
     }
 
     private long probes() {

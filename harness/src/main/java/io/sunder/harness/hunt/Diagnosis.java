@@ -36,7 +36,8 @@ record Diagnosis(Verdict verdict, TrialResult result, Optional<String> symptom) 
         TrialResult result = TrialResult.of(key, ExpectedVerdict.VALID, run).against(baseline);
         if (!isInconclusive(verdict)) {
             // An episode that reaches a known bug has tested enough, even if some of its faults had no effect.
-            result = result.withFindings(TrialFindings.NONE.withGroups(result.findings().groups()));
+            result = result.withFindings(
+                    TrialFindings.NONE.withGroups(result.findings().groups()));
         }
         Optional<String> symptom = symptomOf(verdict, result);
         boolean failed = symptom.isEmpty() && verdict.hasUnknown(UnknownReason.Category.HARNESS);
@@ -85,14 +86,17 @@ record Diagnosis(Verdict verdict, TrialResult result, Optional<String> symptom) 
                 .orElse(List.of());
         return (kind.isAcknowledgedLoss() ? AnomalyKind.LOST_WRITE : kind).json()
                 + origin(causes)
-                + (group.signature().mechanism().isEmpty() ? "" : " (" + group.signature().describeFacts() + ")");
+                + (group.signature().mechanism().isEmpty()
+                        ? ""
+                        : " (" + group.signature().describeFacts() + ")");
     }
 
     /** Distinguishes a new leader that never had the missing records from one that truncated them. */
     private static String origin(List<Cause> causes) {
         boolean byElection = causes.stream()
                 .filter(Cause::election)
-                .anyMatch(election -> causes.stream().noneMatch(other -> !other.election() && other.broker() == election.broker()));
+                .anyMatch(election ->
+                        causes.stream().noneMatch(other -> !other.election() && other.broker() == election.broker()));
         return causes.isEmpty() ? "" : byElection ? " by an election" : " by a truncation";
     }
 }

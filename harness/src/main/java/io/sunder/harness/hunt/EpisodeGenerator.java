@@ -205,7 +205,8 @@ final class EpisodeGenerator {
                 seed,
                 Map.of(),
                 faults,
-                Optional.empty(), ExpectedVerdict.VALID);
+                Optional.empty(),
+                ExpectedVerdict.VALID);
         return new TargetFit(scenario).adapted(change -> {});
     }
 }

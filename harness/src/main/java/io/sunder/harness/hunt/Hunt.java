@@ -125,9 +125,10 @@ public final class Hunt implements AutoCloseable {
         List<TrialResult> earlier = directory.results().latest();
         // A killed hunt may not have saved its latest numbers. Reusing one would replace that episode's result.
         episodes = earlier.stream()
-                .mapToInt(result -> (int) ((result.key().seed() - 1) / shardFile.shard().count() + 1))
+                .mapToInt(result ->
+                        (int) ((result.key().seed() - 1) / shardFile.shard().count() + 1))
                 .reduce(state.episodes(), Math::max);
-        
+
         savedResults = Math.max(state.savedResults(), earlier.size());
         vacuous = state.vacuous();
         lastNewSeconds = state.lastNewSeconds();
@@ -210,7 +211,10 @@ public final class Hunt implements AutoCloseable {
             return List.of("the hunt was stopped before its budget was used up");
         }
         boolean resumed = executedNow < savedResults + vacuous;
-        return resumed ? HuntState.tooFewVerdicts(verdictsNow, executedNow, "this call").stream().toList() : List.of();
+        return resumed
+                ? HuntState.tooFewVerdicts(verdictsNow, executedNow, "this call").stream()
+                        .toList()
+                : List.of();
     }
 
     /** Unlocks the directory. */

@@ -11,8 +11,8 @@ import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.RunSettings.Containers;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
-import io.sunder.harness.run.Seal;
 import io.sunder.harness.run.ScenarioRun;
+import io.sunder.harness.run.Seal;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.shrink.Rerun;
@@ -213,7 +213,8 @@ final class Hunter implements TrialSource {
     /** Reruns a finding on a fresh cluster, removes the faults that it does not need, and saves the rest. */
     private void shrink(EpisodePlan plan, TrialResult finding) throws InterruptedException {
         Path directory = Path.of(finding.runPath());
-        Optional<Signature> signature = finding.newFindings().stream().findFirst().map(ViolationGroup::signature);
+        Optional<Signature> signature =
+                finding.newFindings().stream().findFirst().map(ViolationGroup::signature);
         Optional<AnomalyKind> anomaly = signature.map(Signature::anomaly);
         Symptom symptom = signature.map(Symptom::of).orElse(Symptom.NO_RECOVERY);
         Scenario original = generator.scenario(
@@ -249,7 +250,8 @@ final class Hunter implements TrialSource {
     }
 
     /** Runs the faults that are left in a candidate, on a new topic. Returns empty if the hunt is over. */
-    private Optional<TrialResult> rerun(EpisodePlan plan, Scenario candidate, TrialResult finding) throws InterruptedException {
+    private Optional<TrialResult> rerun(EpisodePlan plan, Scenario candidate, TrialResult finding)
+            throws InterruptedException {
         if (hunt.isOver()) {
             return Optional.empty();
         }
@@ -275,7 +277,8 @@ final class Hunter implements TrialSource {
     private void recordAsEpisode(TrialResult rerun, TrialResult original) {
         List<String> details = new ArrayList<>(rerun.details());
         details.add("found in a rerun of episode " + original.key().seed() + ", with that episode's seed");
-        TrialResult result = rerun.withKey(new TrialKey(Hunt.NAME, hunt.nextEpisode())).withDetails(details);
+        TrialResult result =
+                rerun.withKey(new TrialKey(Hunt.NAME, hunt.nextEpisode())).withDetails(details);
         if (hunt.record(result, diagnosis) != Disposition.DELETE) {
             result.directory().ifPresent(directory -> saveEvidence(directory, true));
         }

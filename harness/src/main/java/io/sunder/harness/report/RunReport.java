@@ -139,9 +139,14 @@ public final class RunReport {
         model.put("verdict", verdict);
         model.put("headline", headline());
         model.put("about", name + target);
-        model.put("suspicion", ClientSuspicion.of(verdict).map(ClientSuspicion::describe).stream().toList());
+        model.put(
+                "suspicion",
+                ClientSuspicion.of(verdict).map(ClientSuspicion::describe).stream()
+                        .toList());
         model.put("tested", verdict.provenance().stream().toList());
-        model.put("changedSettings", verdict.provenance().map(tested -> tested.settings().size()).orElse(0));
+        model.put(
+                "changedSettings",
+                verdict.provenance().map(tested -> tested.settings().size()).orElse(0));
         model.put("contract", ContractOverrides.all(checked).describe());
         model.put("topicContracts", topicContracts.toList());
         model.put("lead", firstViolation.toList());
@@ -178,7 +183,9 @@ public final class RunReport {
                 .map(group -> new MechanismView(
                         group.describe(),
                         group.ticket().stream().toList(),
-                        group.signature().facts().stream().map(Fact::description).toList()))
+                        group.signature().facts().stream()
+                                .map(Fact::description)
+                                .toList()))
                 .toList();
     }
 

@@ -53,7 +53,9 @@ final class ChangedSettings {
             values.putAll(KafkaConfiguration.tuning(cluster.brokers()));
         } else {
             values.putAll(reported);
-            values.keySet().removeIf(name -> ClusterSpec.isReserved(name) || !defaults.names().contains(name));
+            values.keySet()
+                    .removeIf(name ->
+                            ClusterSpec.isReserved(name) || !defaults.names().contains(name));
         }
         if (cluster.target().existingCluster().isEmpty()) {
             values.putAll(cluster.properties());
@@ -79,8 +81,7 @@ final class ChangedSettings {
     }
 
     private void addClients() {
-        Map<String, String> security =
-                cluster.target().existingCluster().isPresent() ? cluster.properties() : Map.of();
+        Map<String, String> security = cluster.target().existingCluster().isPresent() ? cluster.properties() : Map.of();
         WorkloadSettings workload = RunWorkload.settings(scenario, security);
         Set<String> ofProducers = scenario.workload().get(Workload.PRODUCER).keySet();
         Set<String> ofConsumers = scenario.workload().get(Workload.CONSUMER).keySet();

@@ -44,7 +44,8 @@ public final class ClientCheck {
         List<String> program = RunClients.command(client, console);
         String name = "sunder-check-" + Long.toHexString(Instant.now().toEpochMilli());
         try (OrphanGuard guard = OrphanGuard.start();
-                AdapterCheck check = new AdapterCheck(guard.guarded(program), logs, () -> bootstrap.orElseGet(this::broker), name, Clock.system())) {
+                AdapterCheck check = new AdapterCheck(
+                        guard.guarded(program), logs, () -> bootstrap.orElseGet(this::broker), name, Clock.system())) {
             return runSteps(check);
         } catch (IllegalArgumentException e) {
             throw new RunException(String.valueOf(e.getMessage()), e);

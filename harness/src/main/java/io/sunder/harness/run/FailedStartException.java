@@ -48,9 +48,10 @@ public final class FailedStartException extends ClusterException {
                             (partition, event) -> {})
                     .poll(journal.elapsed());
         }
-        Seal.ofThisUser().write(
-                directory.schedule(),
-                new ScheduleFile(settings, partition -> List.of())
-                        .text(faults.injected(), scenario.limits().time()));
+        Seal.ofThisUser()
+                .write(
+                        directory.schedule(),
+                        new ScheduleFile(settings, partition -> List.of())
+                                .text(faults.injected(), scenario.limits().time()));
     }
 }

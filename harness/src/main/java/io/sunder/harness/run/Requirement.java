@@ -154,7 +154,9 @@ public record Requirement(Grade grade, String subject, String description) {
     private static Requirement images(DockerDaemon daemon, String name, String target) {
         try {
             ImageRequest request = ImageRequest.of(JvmTarget.parse(target), ImageSettings.of(System.getenv()));
-            return ok(name, ImageFinder.withoutPulling(daemon).find(request, note -> {}).describe());
+            return ok(
+                    name,
+                    ImageFinder.withoutPulling(daemon).find(request, note -> {}).describe());
         } catch (ClusterException e) {
             return optional(
                     name,

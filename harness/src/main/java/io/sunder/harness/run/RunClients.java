@@ -65,7 +65,9 @@ public final class RunClients implements AutoCloseable {
                 LoggerFactory.getLogger(RunClients.class).warn("{}", message);
                 int number = problems.incrementAndGet();
                 if (number <= MAX_REPORTED_PROBLEMS + 1) {
-                    String note = number <= MAX_REPORTED_PROBLEMS ? SecretSettings.maskedText(message) : "more client program errors occurred; see sunder.log";
+                    String note = number <= MAX_REPORTED_PROBLEMS
+                            ? SecretSettings.maskedText(message)
+                            : "more client program errors occurred; see sunder.log";
                     journal.ifPresent(open -> {
                         console.event(open.elapsed(), "client  " + note);
                         open.note("client", List.of(note));
@@ -82,7 +84,8 @@ public final class RunClients implements AutoCloseable {
         };
         Optional<List<String>> command = program(scenario).map(client -> command(client, console));
         this.guard = command.map(unused -> OrphanGuard.start());
-        this.programs = command.map(words -> programs(run, guard.orElseThrow().guarded(words), scenario.partitions(), notes));
+        this.programs =
+                command.map(words -> programs(run, guard.orElseThrow().guarded(words), scenario.partitions(), notes));
         this.hello = prepare(scenario.workload());
     }
 
@@ -207,7 +210,8 @@ public final class RunClients implements AutoCloseable {
     }
 
     private static ScenarioException invalidClient(String client, String problem) {
-        return new ScenarioException("client '" + SecretSettings.maskedText(client) + "'", SecretSettings.maskedText(problem));
+        return new ScenarioException(
+                "client '" + SecretSettings.maskedText(client) + "'", SecretSettings.maskedText(problem));
     }
 
     /** Returns what the client program has declared, or empty for the built-in client. */

@@ -316,7 +316,8 @@ public final class RunDirectory {
             PatternLayoutEncoder encoder = new PatternLayoutEncoder() {
                 @Override
                 public byte[] encode(ILoggingEvent event) {
-                    return SecretSettings.maskedText(getLayout().doLayout(event)).getBytes(StandardCharsets.UTF_8);
+                    return SecretSettings.maskedText(getLayout().doLayout(event))
+                            .getBytes(StandardCharsets.UTF_8);
                 }
             };
             encoder.setContext(context);

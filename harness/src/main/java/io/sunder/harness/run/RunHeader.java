@@ -57,7 +57,8 @@ final class RunHeader {
      *
      * @throws RunException if the clients reject the scenario's properties, or the claim is invalid
      */
-    static HistoryHeader of(Scenario scenario, RunDirectory directory, EffectiveSettings settings, Provenance provenance) {
+    static HistoryHeader of(
+            Scenario scenario, RunDirectory directory, EffectiveSettings settings, Provenance provenance) {
         Contract common = contract(scenario.topics().get(0), scenario, settings);
         return new HistoryHeader(
                 scenario.name() + "/" + directory.path().getFileName(),

@@ -57,7 +57,7 @@ final class RunTopics {
             Set.of(Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.UNKNOWN_TOPIC_ID);
 
     private final Brokers brokers;
-    
+
     /** The id of each topic that the run created; zero if the cluster has no topic ids. */
     private final Map<String, Uuid> created = new LinkedHashMap<>();
 

@@ -259,7 +259,8 @@ public final class ScenarioRun {
         for (String topic : topics.created()) {
             try {
                 if (!topics.delete(topic)) {
-                    console.note("the topic " + topic + " was not deleted: it has been recreated, and is not the run's");
+                    console.note(
+                            "the topic " + topic + " was not deleted: it has been recreated, and is not the run's");
                 }
             } catch (RunException e) {
                 console.note(e.getMessage() + "; the run created it, so delete it manually");

@@ -139,9 +139,7 @@ public final class ScheduleFile {
                 engine(recorded),
                 DurationText.parse(recorded.getOrDefault("ready-timeout", ""))
                         .orElse(RunSettings.DEFAULT_READY_TIMEOUT),
-                new Containers(
-                        runtime(recorded.getOrDefault("runtime", "process")),
-                        images(recorded, scenario)));
+                new Containers(runtime(recorded.getOrDefault("runtime", "process")), images(recorded, scenario)));
     }
 
     /** Returns the privileges of any replay of a recorded run. */

@@ -28,8 +28,15 @@ public record TrustPolicy(Seal seal, boolean trusted, Consumer<String> notices) 
             List.of("history.jsonl.zst", "verdict.json", "shard.json", "hunt.json", "merged.json", "settings.tsv");
 
     /** Files that identify a directory of results only together with a {@link #GENERATED} scenario. */
-    private static final List<String> OTHER_RESULT_FILES =
-            List.of("schedule.yaml", "sunder.log", "report.html", "results.jsonl", "task.txt", "summary.md", "history.jsonl", Seal.FILE);
+    private static final List<String> OTHER_RESULT_FILES = List.of(
+            "schedule.yaml",
+            "sunder.log",
+            "report.html",
+            "results.jsonl",
+            "task.txt",
+            "summary.md",
+            "history.jsonl",
+            Seal.FILE);
 
     /** Returns the policy without {@code --trust}. */
     public static TrustPolicy strict() {

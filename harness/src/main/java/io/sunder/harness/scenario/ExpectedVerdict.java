@@ -33,7 +33,8 @@ public record ExpectedVerdict(String verdict, Set<AnomalyKind> anomalies) {
             if (names.list().isEmpty()) {
                 throw names.error("at least one anomaly was expected, such as [lost-write]");
             }
-            return new ExpectedVerdict(INVALID, names.list().stream().map(ExpectedVerdict::anomaly).collect(Collectors.toSet()));
+            return new ExpectedVerdict(
+                    INVALID, names.list().stream().map(ExpectedVerdict::anomaly).collect(Collectors.toSet()));
         }
         if (!Set.of("valid", INVALID, "unknown").contains(expect.text())) {
             throw expect.error("'" + expect.text() + "' is not a verdict; valid, invalid or unknown was expected");
@@ -44,11 +45,17 @@ public record ExpectedVerdict(String verdict, Set<AnomalyKind> anomalies) {
     private static AnomalyKind anomaly(YamlValue name) {
         return AnomalyKind.named(name.text())
                 .orElseThrow(() -> name.error("unknown anomaly '" + name.text() + "'; "
-                        + Suggestion.orAll(name.text(), Stream.of(AnomalyKind.values()).map(AnomalyKind::json).toList())));
+                        + Suggestion.orAll(
+                                name.text(),
+                                Stream.of(AnomalyKind.values())
+                                        .map(AnomalyKind::json)
+                                        .toList())));
     }
 
     /** Returns the value that {@link #parse} reads. */
     Object toYaml() {
-        return anomalies.isEmpty() ? verdict : Map.of(INVALID, anomalies.stream().map(AnomalyKind::json).toList());
+        return anomalies.isEmpty()
+                ? verdict
+                : Map.of(INVALID, anomalies.stream().map(AnomalyKind::json).toList());
     }
 }

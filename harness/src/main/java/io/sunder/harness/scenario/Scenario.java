@@ -225,12 +225,24 @@ public record Scenario(
     /** Returns a copy with a random nemesis in addition to the schedule. */
     public Scenario withNemesis(NemesisSpec newNemesis) {
         Optional<NemesisSpec> added = Optional.of(newNemesis);
-        return new Scenario(name, about, target, cluster, topics, workload, limits, seed, claim, faults, added, expected);
+        return new Scenario(
+                name, about, target, cluster, topics, workload, limits, seed, claim, faults, added, expected);
     }
 
     /** Returns a copy without a random nemesis. */
     public Scenario withoutNemesis() {
         return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, claim, faults, Optional.empty(), expected);
+                name,
+                about,
+                target,
+                cluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                claim,
+                faults,
+                Optional.empty(),
+                expected);
     }
 }

@@ -113,10 +113,12 @@ public final class ScenarioFile {
                 errors.read(() -> file.find("target").map(ScenarioFile::target).orElse("kafka"));
         var cluster = errors.read(() -> overrides.apply(cluster(file)));
         var topics = cluster.flatMap(nodes -> errors.read(() -> TopicSpec.parse(root, file.find("topics"), nodes)));
-        var limits = errors.read(() -> limits(file, cluster.map(ClusterSettings::defaults).orElse(Defaults.SUNDER)));
-        var expect =
-                errors.read(() -> file.find("expect").map(ExpectedVerdict::parse).orElse(ExpectedVerdict.VALID));
-        var workload = errors.read(() -> workload(file, expect.map(ExpectedVerdict::verdict).orElse("invalid")));
+        var limits = errors.read(
+                () -> limits(file, cluster.map(ClusterSettings::defaults).orElse(Defaults.SUNDER)));
+        var expect = errors.read(
+                () -> file.find("expect").map(ExpectedVerdict::parse).orElse(ExpectedVerdict.VALID));
+        var workload = errors.read(
+                () -> workload(file, expect.map(ExpectedVerdict::verdict).orElse("invalid")));
         var seed = file.find("seed").flatMap(one -> errors.read(() -> one.number(Long.MIN_VALUE, Long.MAX_VALUE)));
         var claim = file.find("claim").flatMap(one -> errors.read(() -> claim(one)));
         var names = topics.map(all -> names(all, workload, cluster.orElseThrow()));
@@ -177,8 +179,6 @@ public final class ScenarioFile {
         YamlValue bootstrap = value.entries("bootstrap", "client").required("bootstrap");
         return "bootstrap:" + bootstrap.text();
     }
-
-
 
     private static ClusterSettings cluster(Entries file) {
         int brokers = file.integer("brokers", 1, 99, 3);

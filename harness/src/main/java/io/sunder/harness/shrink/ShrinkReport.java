@@ -116,11 +116,13 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
         }
         String engine = LegacyNames.SCENARIO.current(settings.getOrDefault("toxiproxy", "auto"));
         if (!engine.equals("auto")) {
-            command.append(" --toxiproxy ").append(HtmlTemplates.shellQuote(engine.replaceFirst("^(program|running) ", "")));
+            command.append(" --toxiproxy ")
+                    .append(HtmlTemplates.shellQuote(engine.replaceFirst("^(program|running) ", "")));
         }
         for (String key : List.of("kafka", "target-broker", "toxiproxy-image")) {
             if (settings.containsKey(key)) {
-                command.append(" --image " + HtmlTemplates.shellQuote(key.replace("-image", "") + "=" + settings.get(key)));
+                command.append(
+                        " --image " + HtmlTemplates.shellQuote(key.replace("-image", "") + "=" + settings.get(key)));
             }
         }
         return command.toString();

@@ -25,7 +25,8 @@ final class Circumstances {
 
     static Set<Fact> of(ViolatedPartition partition, Violation violation) {
         // A stall is proved by events after the last heal, so any earlier fault may have caused it.
-        boolean stall = violation.kind() == AnomalyKind.NO_PROGRESS || violation.kind() == AnomalyKind.HANGING_TRANSACTION;
+        boolean stall =
+                violation.kind() == AnomalyKind.NO_PROGRESS || violation.kind() == AnomalyKind.HANGING_TRANSACTION;
         long fromEvent = stall ? 0 : violation.firstEvent();
         Set<Fact> facts = ofFaults(partition.history(), fromEvent, violation.lastEvent());
         for (Election election : partition.timeline().leaderChanges()) {
@@ -34,7 +35,9 @@ final class Circumstances {
             }
         }
         if (violation.kind().canResultFromTruncation()
-                && partition.truncations(fromEvent, violation.lastEvent()).anyMatch(cut -> cut.truncatedTo() <= violation.offset())) {
+                && partition
+                        .truncations(fromEvent, violation.lastEvent())
+                        .anyMatch(cut -> cut.truncatedTo() <= violation.offset())) {
             facts.add(Fact.AFTER_TRUNCATION);
         }
         return facts;

@@ -7,13 +7,16 @@ import java.util.Optional;
 /** A statement about how a violation came about. A signature has a fact only if the evidence shows it. */
 public enum Fact {
     APPENDED_WITH_SAME_SEQUENCE("the log has both copies with the same producer id, epoch and sequence number"),
-    APPENDED_OUT_OF_SEQUENCE("the log has both records in one producer epoch, with decreasing or different sequence numbers"),
+    APPENDED_OUT_OF_SEQUENCE(
+            "the log has both records in one producer epoch, with decreasing or different sequence numbers"),
     RESENT_IN_NEW_PRODUCER_EPOCH("the producer bumped its epoch, and resent the batches that were in flight"),
     FIRST_SEQUENCE_SKIPPED(
             "the producer's first batch in the log has a sequence number above 0, and the batch that it resent first is"
                     + " an earlier one"),
-    RETRY_OLDER_THAN_FIVE_BATCHES("the log had the batch that was resent first, and five or more later ones of its producer"),
-    RETRY_AMONG_LAST_FIVE_BATCHES("the log had the batch that was resent first, and fewer than five later ones of its producer"),
+    RETRY_OLDER_THAN_FIVE_BATCHES(
+            "the log had the batch that was resent first, and five or more later ones of its producer"),
+    RETRY_AMONG_LAST_FIVE_BATCHES(
+            "the log had the batch that was resent first, and fewer than five later ones of its producer"),
     PRODUCER_STATE_RELOADED("a leader of that time had restarted or truncated its log since it received that batch"),
     PRODUCER_STATE_KEPT("no leader of that time had restarted or truncated its log since it received that batch"),
     DEPOSED_LEADER_ACTIVE("a deposed leader that lacked later records was still in its old leader epoch"),

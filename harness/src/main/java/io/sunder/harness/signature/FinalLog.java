@@ -26,7 +26,9 @@ final class FinalLog {
         for (DumpedBatch batch : dump.batches()) {
             if (batch.intact()) {
                 byFirstOffset.put(batch.first(), batch);
-                byProducer.computeIfAbsent(batch.producer(), id -> new TreeMap<>()).put(batch.first(), batch);
+                byProducer
+                        .computeIfAbsent(batch.producer(), id -> new TreeMap<>())
+                        .put(batch.first(), batch);
                 if (!batch.transaction().isEmpty()) {
                     batch.values().values().forEach(value -> transactionalByValue.put(value.toString(), batch));
                 }
@@ -50,7 +52,11 @@ final class FinalLog {
 
     /** Returns the earlier batches and markers of a batch's producer, the latest first, as far as there is no gap. */
     Stream<DumpedBatch> before(DumpedBatch batch) {
-        return ofProducer(batch).subMap(range(batch).getKey(), true, batch.first(), false).descendingMap().values().stream();
+        return ofProducer(batch)
+                .subMap(range(batch).getKey(), true, batch.first(), false)
+                .descendingMap()
+                .values()
+                .stream();
     }
 
     /** Returns the later batches and markers of a batch's producer, as far as there is no gap. */

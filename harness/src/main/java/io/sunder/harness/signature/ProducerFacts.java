@@ -78,7 +78,8 @@ final class ProducerFacts {
         Optional<DumpedBatch> late = partition.batchOf(overtaken.getAsInt());
         return partition
                 .batchOf(row)
-                .flatMap(early -> late.map(second -> early.producer() < 0 ? ofPlain(early, second) : ofIdempotent(early, second)))
+                .flatMap(early ->
+                        late.map(second -> early.producer() < 0 ? ofPlain(early, second) : ofIdempotent(early, second)))
                 .orElse(Set.of());
     }
 
@@ -114,7 +115,8 @@ final class ProducerFacts {
         if (partition.startOf(first.epoch()).isPresent()
                 && earlier.stream()
                         .map(phase -> phase.state().leader())
-                        .anyMatch(leader -> partition.led(leader, second.epoch()) && !partition.led(leader, first.epoch()))) {
+                        .anyMatch(leader ->
+                                partition.led(leader, second.epoch()) && !partition.led(leader, first.epoch()))) {
             facts.add(Fact.APPENDED_BY_REELECTED_LEADER);
         }
         return facts;
@@ -122,18 +124,24 @@ final class ProducerFacts {
 
     /** Compares two batches in log order. */
     private Set<Fact> ofIdempotent(DumpedBatch first, DumpedBatch second) {
-        if (first.producer() < 0 || first.producer() != second.producer() || first.producerEpoch() > second.producerEpoch()) {
+        if (first.producer() < 0
+                || first.producer() != second.producer()
+                || first.producerEpoch() > second.producerEpoch()) {
             return Set.of();
         }
         if (first.producerEpoch() == second.producerEpoch()) {
-            return Set.of(first.sequence() == second.sequence() ? Fact.APPENDED_WITH_SAME_SEQUENCE : Fact.APPENDED_OUT_OF_SEQUENCE);
+            return Set.of(
+                    first.sequence() == second.sequence()
+                            ? Fact.APPENDED_WITH_SAME_SEQUENCE
+                            : Fact.APPENDED_OUT_OF_SEQUENCE);
         }
         Set<Fact> facts = EnumSet.of(Fact.RESENT_IN_NEW_PRODUCER_EPOCH);
         log.after(first)
                 .filter(batch -> batch.producerEpoch() > first.producerEpoch())
                 .findFirst()
                 .filter(resent -> resent.sequence() == 0)
-                .map(resent -> rejections.computeIfAbsent(resent.first(), offset -> ofRejection(resent, first.producerEpoch())))
+                .map(resent -> rejections.computeIfAbsent(
+                        resent.first(), offset -> ofRejection(resent, first.producerEpoch())))
                 .ifPresent(facts::addAll);
         return facts;
     }
@@ -146,10 +154,15 @@ final class ProducerFacts {
             return facts;
         }
         List<DumpedBatch> latestFirst = log.before(resent).toList();
-        for (int later = 0; later < latestFirst.size() && latestFirst.get(later).producerEpoch() == producerEpoch; later++) {
+        for (int later = 0;
+                later < latestFirst.size() && latestFirst.get(later).producerEpoch() == producerEpoch;
+                later++) {
             DumpedBatch original = latestFirst.get(later);
             if (partition.rowOf(original).equals(row)) {
-                facts.add(later >= CACHED_BATCHES ? Fact.RETRY_OLDER_THAN_FIVE_BATCHES : Fact.RETRY_AMONG_LAST_FIVE_BATCHES);
+                facts.add(
+                        later >= CACHED_BATCHES
+                                ? Fact.RETRY_OLDER_THAN_FIVE_BATCHES
+                                : Fact.RETRY_AMONG_LAST_FIVE_BATCHES);
                 if (later < CACHED_BATCHES) {
                     addLeaderState(original, resent, row.getAsInt(), later, facts);
                 }
@@ -160,7 +173,8 @@ final class ProducerFacts {
         if (log.isCompleteBefore(oldest)
                 && oldest.producerEpoch() == producerEpoch
                 && oldest.sequence() > 0
-                && partition.rowOf(oldest).stream().anyMatch(other -> records.invoked(row.getAsInt()) < records.invoked(other))) {
+                && partition.rowOf(oldest).stream()
+                        .anyMatch(other -> records.invoked(row.getAsInt()) < records.invoked(other))) {
             facts.add(Fact.FIRST_SEQUENCE_SKIPPED);
         }
         return facts;
@@ -170,7 +184,8 @@ final class ProducerFacts {
     private void addLeaderState(DumpedBatch original, DumpedBatch resent, int row, int laterBatches, Set<Fact> facts) {
         Set<Integer> leaders = partition.timeline().phases().stream()
                 .map(Phase::state)
-                .filter(state -> state.hasLeader() && original.epoch() <= state.epoch() && state.epoch() <= resent.epoch())
+                .filter(state ->
+                        state.hasLeader() && original.epoch() <= state.epoch() && state.epoch() <= resent.epoch())
                 .map(ObservedState::leader)
                 .collect(Collectors.toSet());
         long sentEvent = records.invoked(row);
@@ -190,12 +205,14 @@ final class ProducerFacts {
     private boolean restarted(int node, long fromEvent, long toEvent) {
         List<Incarnation> all = partition.history().cluster().incarnations().of(node);
         return IntStream.range(1, all.size())
-                .anyMatch(i -> all.get(i - 1).exitedEvent() > fromEvent && all.get(i).startedEvent() < toEvent);
+                .anyMatch(i ->
+                        all.get(i - 1).exitedEvent() > fromEvent && all.get(i).startedEvent() < toEvent);
     }
 
     /** A deposed leader rejects a batch if it lacks the previous one. */
     private void addDeposedLeader(DumpedBatch original, int row, Set<Fact> facts) {
-        int previousEpoch = log.before(original).findFirst().map(DumpedBatch::epoch).orElse(-1);
+        int previousEpoch =
+                log.before(original).findFirst().map(DumpedBatch::epoch).orElse(-1);
         if (partition.leadersAfter(records.invoked(row)).anyMatch(report -> report.epoch() < previousEpoch)) {
             facts.add(Fact.DEPOSED_LEADER_ACTIVE);
             partition.rebootstrap("producer").ifPresent(facts::add);

@@ -32,7 +32,8 @@ final class ReplicationFacts {
 
     ReplicationFacts(ViolatedPartition partition) {
         this.partition = partition;
-        this.roles = partition.history().cluster().replicas().roles(partition.index().name());
+        this.roles =
+                partition.history().cluster().replicas().roles(partition.index().name());
         Map<Integer, ReplicaReport> previous = new HashMap<>();
         for (ReplicaReport role : roles) {
             ReplicaReport before = previous.put(role.broker(), role);
@@ -46,7 +47,8 @@ final class ReplicationFacts {
         int broker = first.broker();
         Predicate<ReplicaReport> between = report -> first.epoch() < report.epoch() && report.epoch() < second.epoch();
         if (partition.history().cluster().nodes().mayHaveRestarted(broker, first.event(), second.event())
-                || partition.timeline().replicaReports().stream().anyMatch(between.and(report -> report.broker() == broker))) {
+                || partition.timeline().replicaReports().stream()
+                        .anyMatch(between.and(report -> report.broker() == broker))) {
             return Optional.empty();
         }
         return roles.stream()
@@ -63,12 +65,16 @@ final class ReplicationFacts {
     Set<Fact> ofLoss(Violation violation) {
         Set<Fact> facts = EnumSet.noneOf(Fact.class);
         long offset = violation.offset();
-        long seenEvent = violation.hasRecord() ? partition.records().firstSeen(violation.row()) : violation.firstEvent();
+        long seenEvent =
+                violation.hasRecord() ? partition.records().firstSeen(violation.row()) : violation.firstEvent();
         if (missedEpochs.stream()
-                .anyMatch(missed -> missed.fromOffset <= offset && offset < missed.toOffset && missed.earliestEvent <= seenEvent)) {
+                .anyMatch(missed ->
+                        missed.fromOffset <= offset && offset < missed.toOffset && missed.earliestEvent <= seenEvent)) {
             facts.add(Fact.LEADER_MISSED_EPOCH);
         }
-        if (partition.truncations(violation.firstEvent(), violation.lastEvent()).anyMatch(cut -> isStale(cut, offset))) {
+        if (partition
+                .truncations(violation.firstEvent(), violation.lastEvent())
+                .anyMatch(cut -> isStale(cut, offset))) {
             facts.add(Fact.TRUNCATED_TO_EARLIER_EPOCH);
         }
         return facts;
@@ -78,7 +84,9 @@ final class ReplicationFacts {
         Optional<ReplicaReport> current = roles.stream()
                 .filter(role -> role.broker() == truncation.broker() && role.time() <= truncation.time())
                 .reduce((earlier, later) -> later)
-                .flatMap(own -> elections().filter(start -> start.epoch() == own.epoch()).findFirst())
+                .flatMap(own -> elections()
+                        .filter(start -> start.epoch() == own.epoch())
+                        .findFirst())
                 .filter(start -> start.broker() != truncation.broker() && start.logEnd() > offset);
         return truncation.truncatedTo() <= offset
                 && current.isPresent()
@@ -95,22 +103,32 @@ final class ReplicationFacts {
                         partition.index().endOffsets().regressions().stream().map(EndOffsets.Regression::response))
                 .toList();
         Set<Fact> facts = EnumSet.noneOf(Fact.class);
-        low.stream().filter(response -> response.event() == violation.lastEvent()).findFirst().ifPresent(response -> {
-            if (isOfDeposedLeader(response)) {
-                facts.add(Fact.DEPOSED_LEADER_ACTIVE);
-                partition.rebootstrap("consumer").ifPresent(facts::add);
-                return;
-            }
-            elections().filter(start -> mayHaveResponded(start, response)).reduce((earlier, later) -> later).ifPresent(start -> {
-                facts.add(Fact.END_OFFSET_BELOW_EPOCH_START);
-                facts.add(isStillBehind(start, response, low) ? Fact.HIGH_WATERMARK_STILL_BEHIND : Fact.HIGH_WATERMARK_CAUGHT_UP);
-            });
-        });
+        low.stream()
+                .filter(response -> response.event() == violation.lastEvent())
+                .findFirst()
+                .ifPresent(response -> {
+                    if (isOfDeposedLeader(response)) {
+                        facts.add(Fact.DEPOSED_LEADER_ACTIVE);
+                        partition.rebootstrap("consumer").ifPresent(facts::add);
+                        return;
+                    }
+                    elections()
+                            .filter(start -> mayHaveResponded(start, response))
+                            .reduce((earlier, later) -> later)
+                            .ifPresent(start -> {
+                                facts.add(Fact.END_OFFSET_BELOW_EPOCH_START);
+                                facts.add(
+                                        isStillBehind(start, response, low)
+                                                ? Fact.HIGH_WATERMARK_STILL_BEHIND
+                                                : Fact.HIGH_WATERMARK_CAUGHT_UP);
+                            });
+                });
         return facts;
     }
 
     private boolean isOfDeposedLeader(EndOffsets.Response response) {
-        return partition.leadersAfter(response.event())
+        return partition
+                .leadersAfter(response.event())
                 .anyMatch(report -> report.highWatermark() == response.endOffset()
                         && partition.timeline().phases().stream()
                                 .anyMatch(phase -> phase.state().epoch() > report.epoch()
@@ -120,22 +138,31 @@ final class ReplicationFacts {
     /** Returns whether a leader may have returned an end offset before its high watermark reached its epoch. */
     private boolean mayHaveResponded(ReplicaReport start, EndOffsets.Response response) {
         // A last stable offset can be below the high watermark.
-        long lowest = partition.index().hasTransactions() ? Math.min(start.highWatermark(), response.endOffset()) : start.highWatermark();
+        long lowest = partition.index().hasTransactions()
+                ? Math.min(start.highWatermark(), response.endOffset())
+                : start.highWatermark();
         return lowest <= response.endOffset()
                 && Math.max(start.highWatermark(), response.endOffset()) < start.logEnd()
-                && partition.startOf(start.epoch()).filter(phase -> phase.earliestEvent() <= response.event()).isPresent()
+                && partition
+                        .startOf(start.epoch())
+                        .filter(phase -> phase.earliestEvent() <= response.event())
+                        .isPresent()
                 && partition.timeline().replicaReports().stream()
                         .noneMatch(report -> report.broker() == start.broker()
                                 && report.event() < response.requestEvent()
                                 && (report.epoch() > start.epoch()
-                                        || (report.epoch() == start.epoch() && report.highWatermark() >= start.logEnd())));
+                                        || (report.epoch() == start.epoch()
+                                                && report.highWatermark() >= start.logEnd())));
     }
 
     /** A leader that checks its high watermark too late returns a low offset only while it catches up, not before. */
     private boolean isStillBehind(ReplicaReport start, EndOffsets.Response response, List<EndOffsets.Response> low) {
         long caughtUpOffset = partition.index().hasTransactions() ? response.endOffset() + 1 : start.logEnd();
-        return low.stream().anyMatch(later -> later.requestEvent() > response.event() && later.endOffset() < caughtUpOffset)
-                || partition.leadersAfter(response.event())
+        return low.stream()
+                        .anyMatch(
+                                later -> later.requestEvent() > response.event() && later.endOffset() < caughtUpOffset)
+                || partition
+                        .leadersAfter(response.event())
                         .anyMatch(report -> report.epoch() == start.epoch() && report.highWatermark() < start.logEnd());
     }
 

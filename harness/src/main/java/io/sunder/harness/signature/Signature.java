@@ -30,6 +30,8 @@ public record Signature(AnomalyKind anomaly, Set<Fact> facts) {
 
     /** Returns a text such as {@code facts: marker-missing, partition-without-leader}. */
     public String describeFacts() {
-        return facts.isEmpty() ? "no facts" : facts.stream().map(Fact::json).collect(Collectors.joining(", ", "facts: ", ""));
+        return facts.isEmpty()
+                ? "no facts"
+                : facts.stream().map(Fact::json).collect(Collectors.joining(", ", "facts: ", ""));
     }
 }

@@ -57,7 +57,8 @@ public final class Signatures {
             for (AnomalyLocations locations : checked.locations()) {
                 if (locations.kind() == found.kind() && locations.anomalyClass() == AnomalyClass.VIOLATION) {
                     String name = locations.partition();
-                    Signatures signatures = partitions.computeIfAbsent(name, unused -> open(checked.history(), name, run));
+                    Signatures signatures =
+                            partitions.computeIfAbsent(name, unused -> open(checked.history(), name, run));
                     locations.places().forEach(place -> {
                         unlocated.merge(name, -1L, Long::sum);
                         signatures.derive(found.kind(), place).forEach(signature -> add(groups, signature, 1, name));
@@ -65,7 +66,8 @@ public final class Signatures {
                 }
             }
             // The violations of nodes and of the recovery have no place in a partition.
-            Signature general = new Signature(found.kind(), Circumstances.ofFaults(checked.history(), 0, EventIndex.NEVER));
+            Signature general =
+                    new Signature(found.kind(), Circumstances.ofFaults(checked.history(), 0, EventIndex.NEVER));
             unlocated.forEach((name, count) -> add(groups, general, count, name));
         }
         return List.copyOf(groups.values());
@@ -73,7 +75,10 @@ public final class Signatures {
 
     private static void add(Map<Signature, ViolationGroup> groups, Signature signature, long count, String partition) {
         if (count > 0) {
-            groups.merge(signature, new ViolationGroup(signature, count, List.of(partition), Optional.empty()), ViolationGroup::plus);
+            groups.merge(
+                    signature,
+                    new ViolationGroup(signature, count, List.of(partition), Optional.empty()),
+                    ViolationGroup::plus);
         }
     }
 
@@ -102,7 +107,11 @@ public final class Signatures {
     /** Returns the row of a value, and of several copies the one at the offset. */
     private int rowAt(long value, long offset) {
         Records records = partition.records();
-        return records.rowsAt(offset).intStream().filter(row -> records.value(row) == value).findFirst().orElse(records.rowOf(value));
+        return records.rowsAt(offset)
+                .intStream()
+                .filter(row -> records.value(row) == value)
+                .findFirst()
+                .orElse(records.rowOf(value));
     }
 
     /** A violation without facts is new, so a failure here must not cost the run its verdict. */

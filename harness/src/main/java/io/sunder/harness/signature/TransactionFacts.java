@@ -26,8 +26,10 @@ final class TransactionFacts {
 
     /** Returns the facts for a violation that concerns a record of a transaction, or the offset of one. */
     Set<Fact> of(Violation violation) {
-        Optional<DumpedBatch> batch = violation.hasRecord() ? log.withValue(partition.text(violation.row())) : log.at(violation.offset());
-        return batch.flatMap(found -> transactionOf(found).map(transaction -> of(found, transaction))).orElse(Set.of());
+        Optional<DumpedBatch> batch =
+                violation.hasRecord() ? log.withValue(partition.text(violation.row())) : log.at(violation.offset());
+        return batch.flatMap(found -> transactionOf(found).map(transaction -> of(found, transaction)))
+                .orElse(Set.of());
     }
 
     private Set<Fact> of(DumpedBatch batch, int transaction) {
@@ -47,7 +49,9 @@ final class TransactionFacts {
             facts.add(Fact.ENDED_BY_REPEATED_MARKER);
             boolean shared = Stream.concat(log.before(batch), log.after(batch))
                     .anyMatch(other -> other.producerEpoch() == batch.producerEpoch()
-                            && transactionOf(other).filter(id -> id != transaction).isPresent());
+                            && transactionOf(other)
+                                    .filter(id -> id != transaction)
+                                    .isPresent());
             facts.add(shared ? Fact.PRODUCER_EPOCH_SHARED : Fact.PRODUCER_EPOCH_PER_TRANSACTION);
         }
         return facts;
@@ -64,16 +68,19 @@ final class TransactionFacts {
         return IntStream.range(0, phases.size())
                 .anyMatch(i -> !phases.get(i).state().hasLeader()
                         && phases.get(i).earliestEvent() <= endedEvent
-                        && (i + 1 == phases.size() || phases.get(i + 1).observedEvent() > transactions.invoked(transaction)));
+                        && (i + 1 == phases.size()
+                                || phases.get(i + 1).observedEvent() > transactions.invoked(transaction)));
     }
 
     /** Returns whether a marker is not the transaction's own, and has the outcome of an earlier one of its producer. */
     private boolean isRepeated(DumpedBatch marker, DumpedBatch batch, int transaction) {
-        boolean contradicts = marker.commits() ? transactions.aborted(transaction) : transactions.committed(transaction);
+        boolean contradicts =
+                marker.commits() ? transactions.aborted(transaction) : transactions.committed(transaction);
         return marker.producerEpoch() == batch.producerEpoch()
                 && (contradicts || isEarly(marker, transaction))
                 && IntStream.range(0, transaction)
-                        .anyMatch(earlier -> isOfSameProcess(earlier, transaction) && transactions.committed(earlier) == marker.commits());
+                        .anyMatch(earlier -> isOfSameProcess(earlier, transaction)
+                                && transactions.committed(earlier) == marker.commits());
     }
 
     /** Returns whether the log had a marker before the transaction requested it. */
@@ -82,8 +89,11 @@ final class TransactionFacts {
         Records records = partition.records();
         return log.after(marker).anyMatch(later -> transactionOf(later).equals(Optional.of(transaction)))
                 || partition.timeline().replicaReports().stream()
-                        .anyMatch(report -> report.isPolled() && report.event() < requestedEvent && report.highWatermark() > marker.last())
-                || records.firstBetween(marker.last(), Long.MAX_VALUE, row -> records.firstSeen(row) < requestedEvent) != Records.NONE;
+                        .anyMatch(report -> report.isPolled()
+                                && report.event() < requestedEvent
+                                && report.highWatermark() > marker.last())
+                || records.firstBetween(marker.last(), Long.MAX_VALUE, row -> records.firstSeen(row) < requestedEvent)
+                        != Records.NONE;
     }
 
     private boolean isOfSameProcess(int one, int other) {
@@ -92,7 +102,8 @@ final class TransactionFacts {
 
     private Optional<Integer> transactionOf(DumpedBatch batch) {
         return partition.rowOf(batch).stream()
-                .filter(row -> !batch.transaction().isEmpty() && partition.records().inTransaction(row))
+                .filter(row ->
+                        !batch.transaction().isEmpty() && partition.records().inTransaction(row))
                 .mapToObj(partition.records()::operation)
                 .findFirst();
     }

@@ -25,7 +25,8 @@ record ViolatedPartition(HistoryIndex history, PartitionIndex index, FinalLog lo
         List<ReplicaReport> truncations = history.cluster().replicas().of(name).stream()
                 .filter(report -> report.truncatedTo() >= 0)
                 .toList();
-        return new ViolatedPartition(history, history.partition(history.partitionIds().id(name)), new FinalLog(dump), truncations);
+        return new ViolatedPartition(
+                history, history.partition(history.partitionIds().id(name)), new FinalLog(dump), truncations);
     }
 
     Records records() {
@@ -45,7 +46,8 @@ record ViolatedPartition(HistoryIndex history, PartitionIndex index, FinalLog lo
     Optional<DumpedBatch> batchOf(int row) {
         long offset = records().offset(row);
         String value = text(row);
-        return log.at(offset).filter(batch -> value.equals(String.valueOf(batch.values().get(offset))));
+        return log.at(offset)
+                .filter(batch -> value.equals(String.valueOf(batch.values().get(offset))));
     }
 
     /** Returns the first record of a batch, if the history has its send. */
@@ -71,7 +73,8 @@ record ViolatedPartition(HistoryIndex history, PartitionIndex index, FinalLog lo
     /** Returns the observer's reports of brokers that were still in an epoch that they led, after an event. */
     Stream<ReplicaReport> leadersAfter(long event) {
         return timeline().replicaReports().stream()
-                .filter(report -> report.isPolled() && report.asOfEvent() > event && led(report.broker(), report.epoch()));
+                .filter(report ->
+                        report.isPolled() && report.asOfEvent() > event && led(report.broker(), report.epoch()));
     }
 
     /** Returns the brokers' reports of their truncations between two events. */

@@ -30,7 +30,8 @@ public record ViolationGroup(Signature signature, long count, List<String> parti
     }
 
     ViolationGroup plus(ViolationGroup other) {
-        List<String> both = Stream.concat(partitions.stream(), other.partitions.stream()).toList();
+        List<String> both =
+                Stream.concat(partitions.stream(), other.partitions.stream()).toList();
         return new ViolationGroup(signature, count + other.count, both, ticket);
     }
 

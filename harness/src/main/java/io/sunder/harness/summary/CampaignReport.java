@@ -81,7 +81,8 @@ public record CampaignReport(
     }
 
     public CampaignReport withShortfalls(List<String> more) {
-        List<String> all = Stream.concat(shortfalls.stream(), more.stream()).distinct().toList();
+        List<String> all =
+                Stream.concat(shortfalls.stream(), more.stream()).distinct().toList();
         return new CampaignReport(at, plan, results, files, remarks, all, comparison, baseline);
     }
 

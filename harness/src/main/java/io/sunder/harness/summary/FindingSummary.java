@@ -41,21 +41,33 @@ public record FindingSummary(List<FindingSection> sections) {
         Map<Signature, List<Sighting>> fresh = new LinkedHashMap<>();
         Map<String, List<Sighting>> known = new TreeMap<>();
         for (TrialResult result : results) {
-            result.newFindings().forEach(group -> fresh.computeIfAbsent(group.signature(), unused -> new ArrayList<>()).add(new Sighting(result, group)));
+            result.newFindings()
+                    .forEach(group -> fresh.computeIfAbsent(group.signature(), unused -> new ArrayList<>())
+                            .add(new Sighting(result, group)));
             for (ViolationGroup group : result.findings().groups()) {
-                group.ticket().ifPresent(ticket -> known.computeIfAbsent(ticket, unused -> new ArrayList<>()).add(new Sighting(result, group)));
+                group.ticket()
+                        .ifPresent(ticket -> known.computeIfAbsent(ticket, unused -> new ArrayList<>())
+                                .add(new Sighting(result, group)));
             }
         }
         List<String> absent = baseline.entries().stream()
                 .filter(entry -> !known.containsKey(entry.ticket())
-                        && results.stream().anyMatch(result -> entry.appliesTo(result.key().scenario(), result.provenance())))
+                        && results.stream()
+                                .anyMatch(result -> entry.appliesTo(result.key().scenario(), result.provenance())))
                 .map(BaselineEntry::ticket)
                 .distinct()
                 .toList();
         return new FindingSummary(Stream.of(
                         section("new", "New findings", fresh.values().stream().map(all -> describeNew(all, baseline))),
-                        section("known", "Known findings", known.entrySet().stream().map(all -> "matches " + all.getKey() + ": " + describe(all.getValue()))),
-                        section("no longer seen", "No longer seen", Stream.of(String.join(", ", absent)).filter(line -> !line.isEmpty())))
+                        section(
+                                "known",
+                                "Known findings",
+                                known.entrySet().stream()
+                                        .map(all -> "matches " + all.getKey() + ": " + describe(all.getValue()))),
+                        section(
+                                "no longer seen",
+                                "No longer seen",
+                                Stream.of(String.join(", ", absent)).filter(line -> !line.isEmpty())))
                 .filter(section -> !section.lines.isEmpty())
                 .toList());
     }
@@ -72,15 +84,21 @@ public record FindingSummary(List<FindingSection> sections) {
                         .map(sighting -> sighting.result.runPath())
                         .filter(path -> !path.isEmpty())
                         .findFirst()
-                        .map(path -> "to accept it: sunder baseline add " + HtmlTemplates.shellQuote(path) + " --ticket ID"));
-        return describe(sightings) + "; " + signature.describeFacts() + advice.map(text -> "; " + text).orElse("");
+                        .map(path -> "to accept it: sunder baseline add " + HtmlTemplates.shellQuote(path)
+                                + " --ticket ID"));
+        return describe(sightings) + "; " + signature.describeFacts()
+                + advice.map(text -> "; " + text).orElse("");
     }
 
     /** Returns a text such as {@code duplicate 12, in 2 runs (hunt seed 4, hunt seed 9)}. */
     private static String describe(List<Sighting> sightings) {
         Map<String, Long> violations = new LinkedHashMap<>();
-        sightings.forEach(sighting -> violations.merge(sighting.group.signature().anomaly().json(), sighting.group.count(), Long::sum));
-        List<String> cases = sightings.stream().map(sighting -> sighting.result.key().toString()).distinct().toList();
+        sightings.forEach(sighting ->
+                violations.merge(sighting.group.signature().anomaly().json(), sighting.group.count(), Long::sum));
+        List<String> cases = sightings.stream()
+                .map(sighting -> sighting.result.key().toString())
+                .distinct()
+                .toList();
         return TrialResult.describe(violations) + ", in " + cases.size() + (cases.size() == 1 ? " run (" : " runs (")
                 + cases.stream().limit(MAX_NAMED_CASES).collect(Collectors.joining(", "))
                 + (cases.size() > MAX_NAMED_CASES ? ", ...)" : ")");
@@ -89,14 +107,16 @@ public record FindingSummary(List<FindingSection> sections) {
     /** Returns the lines for the terminal, each with the label of its section. */
     public List<String> lines() {
         return sections.stream()
-                .flatMap(section -> section.lines.stream().map(line -> String.format(Locale.ROOT, "%-9s  %s", section.label, line)))
+                .flatMap(section ->
+                        section.lines.stream().map(line -> String.format(Locale.ROOT, "%-9s  %s", section.label, line)))
                 .toList();
     }
 
     /** Returns the sections as Markdown. Indented lines are code there, so they need no escaping. */
     String markdown() {
         return sections.stream()
-                .map(section -> "### " + section.title + "\n\n" + String.join("\n", section.lines).indent(4) + "\n")
+                .map(section -> "### " + section.title + "\n\n"
+                        + String.join("\n", section.lines).indent(4) + "\n")
                 .collect(Collectors.joining());
     }
 }

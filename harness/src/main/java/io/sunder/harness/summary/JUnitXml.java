@@ -94,7 +94,9 @@ public final class JUnitXml {
         if (!test.unexpected.isEmpty()) {
             TrialResult worst = test.unexpected.get(0);
             String type = Stream.concat(
- worst.newFindings().stream().map(group -> group.signature().anomaly().json()), worst.violations().keySet().stream())
+                            worst.newFindings().stream()
+                                    .map(group -> group.signature().anomaly().json()),
+                            worst.violations().keySet().stream())
                     .findFirst()
                     .orElse(worst.status().json());
             xml.writeStartElement(test.element());
@@ -109,12 +111,14 @@ public final class JUnitXml {
             xml.writeEmptyElement(test.element());
             xml.writeAttribute("message", test.notRun + " of " + (test.notRun + run) + " seeds not run");
         }
-        writeOutput(xml, FindingSummary.of(test.all.results(), report.baseline()), TestedSummary.of(test.all.results()));
+        writeOutput(
+                xml, FindingSummary.of(test.all.results(), report.baseline()), TestedSummary.of(test.all.results()));
         xml.writeEndElement();
     }
 
     /** Writes the findings and what was tested as the test case's output, which CI servers show for passed cases too. */
-    private static void writeOutput(XMLStreamWriter xml, FindingSummary findings, TestedSummary tested) throws XMLStreamException {
+    private static void writeOutput(XMLStreamWriter xml, FindingSummary findings, TestedSummary tested)
+            throws XMLStreamException {
         if (tested.programs().isEmpty() && findings.sections().isEmpty()) {
             return;
         }

@@ -24,7 +24,8 @@ record PublicFiles(Path store, boolean privateByDefault) {
         Path directory = Files.createTempDirectory("sunder-umask-");
         Path probe = directory.resolve("probe");
         try {
-            return new PublicFiles(store.toRealPath(), isPrivate(Files.getPosixFilePermissions(Files.createFile(probe))));
+            return new PublicFiles(
+                    store.toRealPath(), isPrivate(Files.getPosixFilePermissions(Files.createFile(probe))));
         } finally {
             Files.deleteIfExists(probe);
             Files.delete(directory);
@@ -46,7 +47,9 @@ record PublicFiles(Path store, boolean privateByDefault) {
 
     /** Returns whether a file is public, and small enough to be read into memory. */
     boolean isParsable(Path path) {
-        return find(path).filter(file -> file.toFile().length() <= MAX_PARSED_BYTES).isPresent();
+        return find(path)
+                .filter(file -> file.toFile().length() <= MAX_PARSED_BYTES)
+                .isPresent();
     }
 
     /** A node's settings have secrets even if an archive has lost their mode. Only its log is public. */

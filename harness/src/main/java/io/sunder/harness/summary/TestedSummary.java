@@ -87,7 +87,8 @@ record TestedSummary(List<String> programs, List<String> settings) {
     }
 
     private static List<String> parts(ScenarioResults scenario) {
-        return List.copyOf(scenariosByFact(scenario.results(), Provenance::parts).keySet());
+        return List.copyOf(
+                scenariosByFact(scenario.results(), Provenance::parts).keySet());
     }
 
     private static String onlyIn(List<String> parts, List<String> other) {

@@ -27,6 +27,7 @@ import org.apache.kafka.common.utils.Utils;
 public record BootstrapTarget(String servers) implements Target {
     /** The start of this target's name. */
     public static final String PREFIX = "bootstrap:";
+
     private static final int REQUEST_TIMEOUT_MS = 10_000;
     private static final Pattern SECURITY = Pattern.compile("(security|ssl|sasl)\\..+|config\\.providers.*");
 

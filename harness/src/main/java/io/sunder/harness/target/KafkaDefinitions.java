@@ -62,11 +62,13 @@ public record KafkaDefinitions(Map<String, Optional<String>> defaults) {
 
     private static KafkaDefinitions of(ConfigDef definition) {
         Map<String, Optional<String>> defaults = new TreeMap<>();
-        definition.configKeys().forEach((name, key) -> defaults.put(
-                name,
-                key.hasDefault()
-                        ? Optional.ofNullable(ConfigDef.convertToString(key.defaultValue, key.type))
-                        : Optional.empty()));
+        definition
+                .configKeys()
+                .forEach((name, key) -> defaults.put(
+                        name,
+                        key.hasDefault()
+                                ? Optional.ofNullable(ConfigDef.convertToString(key.defaultValue, key.type))
+                                : Optional.empty()));
         return new KafkaDefinitions(defaults);
     }
 

@@ -21,7 +21,8 @@ import java.util.zip.ZipFile;
 /** Finds the files that a program consists of, and computes their checksum. */
 public final class ProgramFiles {
     /** Other files that a command names may be its output, which changes with every run. */
-    private static final Pattern CODE = Pattern.compile(".*\\.(jar|class|java|py|pyz|[cm]?js|ts|sh|rb|pl|php|go|dll|so)");
+    private static final Pattern CODE =
+            Pattern.compile(".*\\.(jar|class|java|py|pyz|[cm]?js|ts|sh|rb|pl|php|go|dll|so)");
 
     private static final Pattern SEPARATORS = Pattern.compile("[\\s:=;&|()<>'\"]+");
 
@@ -40,7 +41,8 @@ public final class ProgramFiles {
                 .flatMap(ProgramFiles::candidates)
                 .filter(file -> !file.startsWith("/usr/bin") && !file.startsWith("/bin"))
                 .filter(file -> Files.isRegularFile(file) && Files.isReadable(file))
-                .filter(file -> Files.isExecutable(file) || CODE.matcher(file.toString()).matches())
+                .filter(file -> Files.isExecutable(file)
+                        || CODE.matcher(file.toString()).matches())
                 .toList();
     }
 
@@ -97,7 +99,8 @@ public final class ProgramFiles {
     private static boolean addEntries(Path jar, CRC32 sum) throws IOException {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             zip.stream()
-                    .filter(entry -> !entry.isDirectory() && !entry.getName().matches("META-INF/(MANIFEST\\.MF|maven/.*)"))
+                    .filter(entry ->
+                            !entry.isDirectory() && !entry.getName().matches("META-INF/(MANIFEST\\.MF|maven/.*)"))
                     .map(entry -> entry.getName() + " " + entry.getCrc())
                     .sorted()
                     .forEach(entry -> sum.update(entry.getBytes(StandardCharsets.UTF_8)));

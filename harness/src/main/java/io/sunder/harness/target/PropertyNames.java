@@ -52,7 +52,8 @@ public final class PropertyNames {
         return suspects.stream()
                 .flatMap(name -> names
                         .correction(name)
-                        .map(correct -> targets.get(0) + " has no setting '" + name + "'; did you mean '" + correct + "'?")
+                        .map(correct ->
+                                targets.get(0) + " has no setting '" + name + "'; did you mean '" + correct + "'?")
                         .stream())
                 .toList();
     }

@@ -365,7 +365,8 @@ public final class TargetFile implements Target {
     @Override
     public Optional<String> build() {
         List<Path> programs = samples().values().stream()
-                .flatMap(recipe -> Stream.of(recipe.command(), recipe.environment().values()))
+                .flatMap(recipe ->
+                        Stream.of(recipe.command(), recipe.environment().values()))
                 .flatMap(words -> ProgramFiles.namedIn(List.copyOf(words)).stream())
                 .toList();
         return Optional.of(Integer.toHexString(text.hashCode()) + "-" + ProgramFiles.checksum(programs));

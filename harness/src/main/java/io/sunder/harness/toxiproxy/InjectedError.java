@@ -57,9 +57,8 @@ public record InjectedError(Errors error) {
      */
     Optional<ByteBuffer> responseTo(ByteBuffer request) {
         RequestHeader header = RequestHeader.parse(request);
-        AbstractRequest parsed = AbstractRequest.parseRequest(
-                        header.apiKey(), header.apiVersion(), new FrameReader(request))
-                .request;
+        AbstractRequest parsed =
+                AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new FrameReader(request)).request;
         AbstractResponse response = parsed.getErrorResponse(0, error.exception());
         if (response == null) {
             return Optional.empty();

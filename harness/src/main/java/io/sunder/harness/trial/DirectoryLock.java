@@ -94,7 +94,8 @@ public final class DirectoryLock implements AutoCloseable {
 
     /** Sunder creates only the link {@code latest}, which it replaces without opening it. */
     private static boolean isOwn(Path link, Path root) throws IOException {
-        return link.endsWith("latest") && (!Files.exists(link) || link.toRealPath().startsWith(root));
+        return link.endsWith("latest")
+                && (!Files.exists(link) || link.toRealPath().startsWith(root));
     }
 
     @Override

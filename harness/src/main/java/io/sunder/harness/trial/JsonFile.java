@@ -12,7 +12,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Reads and atomically writes the JSON files in which campaigns and hunts save their state. */
 public final class JsonFile {
 
-
     private JsonFile() {}
 
     /**

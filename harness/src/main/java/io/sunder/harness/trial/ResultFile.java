@@ -68,7 +68,8 @@ public final class ResultFile {
     /** Applies a baseline to all results. The file is written only if a ticket changes. */
     public synchronized void classify(Baseline baseline) {
         List<TrialResult> saved = read();
-        List<TrialResult> classified = saved.stream().map(result -> result.against(baseline)).toList();
+        List<TrialResult> classified =
+                saved.stream().map(result -> result.against(baseline)).toList();
         if (!classified.equals(saved)) {
             write(classified);
         }
@@ -126,7 +127,8 @@ public final class ResultFile {
                     new TrialKey(
                             node.required("scenario").asString(),
                             node.required("seed").asLong()),
-                    status, Status.of(node.required("expected").asString()),
+                    status,
+                    Status.of(node.required("expected").asString()),
                     violations,
                     new Liveness(
                             node.path("unavailable-ms").asLong(0),

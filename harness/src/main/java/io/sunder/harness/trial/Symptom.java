@@ -41,7 +41,8 @@ public final class Symptom {
     public static Symptom of(Signature signature) {
         return new Symptom(
                 signature.anomaly().json(),
-                result -> result.newFindings().stream().anyMatch(group -> group.signature().hasCauseOf(signature)));
+                result -> result.newFindings().stream()
+                        .anyMatch(group -> group.signature().hasCauseOf(signature)));
     }
 
     /** Returns the symptom of a bug of the shipped baseline: a violation matches its ticket, and none is new. */

@@ -19,9 +19,10 @@ import java.util.stream.Stream;
  * @param unidentified the programs that can change although the checksum does not, such as a script that starts others
  */
 public record TestedBuild(String checksum, List<String> unidentified) {
-    private static final String SUNDER = ProgramFiles.checksum(Stream.of(HistoryCheck.class, Workload.class, Trial.class)
-            .flatMap(type -> ProgramFiles.locationOf(type).stream())
-            .toList());
+    private static final String SUNDER =
+            ProgramFiles.checksum(Stream.of(HistoryCheck.class, Workload.class, Trial.class)
+                    .flatMap(type -> ProgramFiles.locationOf(type).stream())
+                    .toList());
 
     private static final Pattern RELEASED_CLIENT = Pattern.compile("java(:[0-9.]+)?");
 
@@ -33,7 +34,8 @@ public record TestedBuild(String checksum, List<String> unidentified) {
     public static TestedBuild of(Scenario scenario) {
         Stream<Target> upgrades = RunSettings.faultSupport(scenario).additionalTargets().stream();
         return of(
-                Stream.concat(Stream.of(Target.parse(scenario.target())), upgrades).toList(),
+                Stream.concat(Stream.of(Target.parse(scenario.target())), upgrades)
+                        .toList(),
                 scenario.workload().get(Workload.CLIENT));
     }
 

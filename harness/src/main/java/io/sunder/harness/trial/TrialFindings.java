@@ -40,10 +40,12 @@ public record TrialFindings(List<ViolationGroup> groups, List<String> undecided,
     /** Returns whether the groups that pass a test contain all violations, given as numbers by anomaly name. */
     boolean cover(Map<String, Long> violations, Predicate<ViolationGroup> test) {
         Map<String, Long> counts = groups.stream()
-                .collect(Collectors.toMap(group -> group.signature().anomaly().json(), ViolationGroup::count, Long::sum));
+                .collect(Collectors.toMap(
+                        group -> group.signature().anomaly().json(), ViolationGroup::count, Long::sum));
         return !groups.isEmpty()
                 && groups.stream().allMatch(test)
-                && violations.entrySet().stream().allMatch(found -> counts.getOrDefault(found.getKey(), 0L) >= found.getValue());
+                && violations.entrySet().stream()
+                        .allMatch(found -> counts.getOrDefault(found.getKey(), 0L) >= found.getValue());
     }
 
     boolean isExpected(ViolationGroup group) {
@@ -55,12 +57,15 @@ public record TrialFindings(List<ViolationGroup> groups, List<String> undecided,
         return new TrialFindings(
                 result.path("findings").valueStream().map(TrialFindings::group).toList(),
                 strings(result.path("undecided")).toList(),
-                strings(result.path("expected-anomalies")).map(TrialFindings::anomaly).collect(Collectors.toSet()));
+                strings(result.path("expected-anomalies"))
+                        .map(TrialFindings::anomaly)
+                        .collect(Collectors.toSet()));
     }
 
     private static ViolationGroup group(JsonNode node) {
         Set<Fact> facts = strings(node.path("facts"))
-                .map(name -> Fact.named(name).orElseThrow(() -> new IllegalArgumentException("unknown fact '" + name + "'")))
+                .map(name ->
+                        Fact.named(name).orElseThrow(() -> new IllegalArgumentException("unknown fact '" + name + "'")))
                 .collect(Collectors.toSet());
         return new ViolationGroup(
                 new Signature(anomaly(node.required("anomaly").asString()), facts),
@@ -70,7 +75,8 @@ public record TrialFindings(List<ViolationGroup> groups, List<String> undecided,
     }
 
     private static AnomalyKind anomaly(String name) {
-        return AnomalyKind.named(name).orElseThrow(() -> new IllegalArgumentException("unknown anomaly '" + name + "'"));
+        return AnomalyKind.named(name)
+                .orElseThrow(() -> new IllegalArgumentException("unknown anomaly '" + name + "'"));
     }
 
     private static Stream<String> strings(JsonNode array) {
@@ -80,12 +86,15 @@ public record TrialFindings(List<ViolationGroup> groups, List<String> undecided,
     /** Adds the fields that {@link #read} reads. */
     void write(ObjectNode result) {
         for (ViolationGroup group : groups) {
-            ObjectNode node = result.withArrayProperty("findings").addObject().put("anomaly", group.signature().anomaly().json());
+            ObjectNode node = result.withArrayProperty("findings")
+                    .addObject()
+                    .put("anomaly", group.signature().anomaly().json());
             group.signature().facts().stream().map(Fact::json).forEach(node.putArray("facts")::add);
             group.partitions().forEach(node.put("count", group.count()).putArray("partitions")::add);
             group.ticket().ifPresent(ticket -> node.put("ticket", ticket));
         }
         undecided.forEach(reason -> result.withArrayProperty("undecided").add(reason));
-        expectedAnomalies.forEach(kind -> result.withArrayProperty("expected-anomalies").add(kind.json()));
+        expectedAnomalies.forEach(
+                kind -> result.withArrayProperty("expected-anomalies").add(kind.json()));
     }
 }

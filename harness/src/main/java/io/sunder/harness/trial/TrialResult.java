@@ -7,8 +7,8 @@ import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.history.Provenance;
-import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
@@ -128,7 +128,18 @@ public record TrialResult(
     /** Returns a result without duration, run directory and details. */
     public static TrialResult of(
             TrialKey key, Status status, Status expected, Map<String, Long> violations, String message) {
-        return new TrialResult(key, status, expected, violations, Liveness.OK, message, 0, "", List.of(), Optional.empty(), TrialFindings.NONE);
+        return new TrialResult(
+                key,
+                status,
+                expected,
+                violations,
+                Liveness.OK,
+                message,
+                0,
+                "",
+                List.of(),
+                Optional.empty(),
+                TrialFindings.NONE);
     }
 
     /** Returns the result of a checked run, without a duration. */
@@ -150,7 +161,9 @@ public record TrialResult(
                 run.directory().path().toString(),
                 worst.map(found -> detailsOf(found, verdict)).orElse(List.of()),
                 verdict.provenance(),
-                worst.isEmpty() ? TrialFindings.NONE : new TrialFindings(run.violations(), verdict.unknownMessages(), expected.anomalies()));
+                worst.isEmpty()
+                        ? TrialFindings.NONE
+                        : new TrialFindings(run.violations(), verdict.unknownMessages(), expected.anomalies()));
     }
 
     private static List<String> detailsOf(Findings found, Verdict verdict) {
@@ -210,22 +223,31 @@ public record TrialResult(
 
     /** Returns the tickets of the known violations, sorted. */
     public List<String> tickets() {
-        return findings.groups().stream().flatMap(group -> group.ticket().stream()).distinct().sorted().toList();
+        return findings.groups().stream()
+                .flatMap(group -> group.ticket().stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Returns the {@link #message}, unless that may describe a violation that is known or expected. */
     public String headline() {
         if (hasOnlyKnownFindings()) {
-            return String.join("; ", Stream.concat(Stream.of("matches " + String.join(", ", tickets())), findings.undecided().stream()).toList());
+            return String.join(
+                    "; ",
+                    Stream.concat(Stream.of("matches " + String.join(", ", tickets())), findings.undecided().stream())
+                            .toList());
         }
-        return newFindings().isEmpty() || newFindings().size() == findings.groups().size()
+        return newFindings().isEmpty()
+                        || newFindings().size() == findings.groups().size()
                 ? message
                 : newFindings().stream().map(ViolationGroup::describe).collect(Collectors.joining("; ", "new: ", ""));
     }
 
     /** Returns a text such as {@code invalid, expected valid: ...}. */
     public String reason() {
-        List<String> anomalies = findings.expectedAnomalies().stream().map(AnomalyKind::json).toList();
+        List<String> anomalies =
+                findings.expectedAnomalies().stream().map(AnomalyKind::json).toList();
         return status.json() + ", expected " + (anomalies.isEmpty() ? expected.json() : String.join(" or ", anomalies))
                 + (headline().isEmpty() ? "" : ": " + headline());
     }
@@ -254,32 +276,48 @@ public record TrialResult(
     }
 
     public TrialResult withKey(TrialKey key) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
+        return new TrialResult(
+                key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
     }
 
     public TrialResult withStatus(Status status) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
+        return new TrialResult(
+                key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
     }
 
     /** Returns a copy that counts as a run without any symptom. */
     public TrialResult asMiss() {
         return new TrialResult(
-                key, Status.UNKNOWN, expected, violations, Liveness.OK, message, seconds, runPath, details, provenance, findings);
+                key,
+                Status.UNKNOWN,
+                expected,
+                violations,
+                Liveness.OK,
+                message,
+                seconds,
+                runPath,
+                details,
+                provenance,
+                findings);
     }
 
     public TrialResult withSeconds(double seconds) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
+        return new TrialResult(
+                key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
     }
 
     public TrialResult withRunPath(String runPath) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
+        return new TrialResult(
+                key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
     }
 
     public TrialResult withDetails(List<String> details) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
+        return new TrialResult(
+                key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
     }
 
     public TrialResult withFindings(TrialFindings findings) {
-        return new TrialResult(key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
+        return new TrialResult(
+                key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
     }
 }

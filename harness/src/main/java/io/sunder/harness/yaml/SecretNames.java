@@ -41,9 +41,38 @@ final class SecretNames {
 
     /** Last words of settings that describe a secret or say where it is, as in {@code ssl.password.file}. */
     private static final Set<String> DESCRIPTIVE_WORDS = Set.of(
-            "algorithm", "bytes", "class", "classes", "count", "dir", "enable", "enabled", "endpoint", "factor", "file",
-            "iterations", "jitter", "length", "location", "mechanism", "method", "mode", "ms", "name", "path",
-            "provider", "providers", "required", "seconds", "size", "source", "timeout", "ttl", "type", "uri", "url");
+            "algorithm",
+            "bytes",
+            "class",
+            "classes",
+            "count",
+            "dir",
+            "enable",
+            "enabled",
+            "endpoint",
+            "factor",
+            "file",
+            "iterations",
+            "jitter",
+            "length",
+            "location",
+            "mechanism",
+            "method",
+            "mode",
+            "ms",
+            "name",
+            "path",
+            "provider",
+            "providers",
+            "required",
+            "seconds",
+            "size",
+            "source",
+            "timeout",
+            "ttl",
+            "type",
+            "uri",
+            "url");
 
     private SecretNames() {}
 

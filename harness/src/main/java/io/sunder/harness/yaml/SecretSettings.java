@@ -23,12 +23,11 @@ public final class SecretSettings {
             Pattern.compile("(?i)|true|false|null|\\$\\{[^{}]+}|\\$\\(.*|\\$", Pattern.DOTALL);
 
     private static final Pattern SHELL_VARIABLE = Pattern.compile("\\$[A-Z_][A-Z0-9_]*");
-    private static final Pattern ARGUMENT =
-            Pattern.compile("((?:--[a-z-]+=)?([\\w.@-]+)=)(.*)", Pattern.DOTALL);
+    private static final Pattern ARGUMENT = Pattern.compile("((?:--[a-z-]+=)?([\\w.@-]+)=)(.*)", Pattern.DOTALL);
 
     /** The start of {@code name=value}, {@code name: value}, {@code "name":value} or {@code --name value}. */
-    private static final Pattern NAME =
-            Pattern.compile("(?<![\\w.-])(?:(--[\\w.-]++) +(?![-=])|([\\w.-]++(?:@\\d++)?)(?:[\"']?=| = |: +|[\"'] *: *))");
+    private static final Pattern NAME = Pattern.compile(
+            "(?<![\\w.-])(?:(--[\\w.-]++) +(?![-=])|([\\w.-]++(?:@\\d++)?)(?:[\"']?=| = |: +|[\"'] *: *))");
 
     private static final Pattern VALUE = Pattern.compile(
             "\\\\?\"((?:[^\"\\\\\\n]|\\\\(?!\"))*+)\\\\?\"|'([^'\\n]*+)'|(?:(?i)basic |bearer )?(\\$?\\{[^{}\\s\"]++}|[^\\s\"'&;,|<>(){}]++)");
@@ -73,10 +72,11 @@ public final class SecretSettings {
     public static String maskedText(String text) {
         String masked = text;
         for (Pattern pattern : UNNAMED) {
-            masked = pattern.matcher(masked).replaceAll(found -> Matcher.quoteReplacement(
-                    found.group().substring(0, found.start(1) - found.start())
-                            + maskedPart(found.group(1))
-                            + found.group().substring(found.end(1) - found.start())));
+            masked = pattern.matcher(masked)
+                    .replaceAll(found ->
+                            Matcher.quoteReplacement(found.group().substring(0, found.start(1) - found.start())
+                                    + maskedPart(found.group(1))
+                                    + found.group().substring(found.end(1) - found.start())));
         }
         return maskedAssignments(masked);
     }
@@ -99,7 +99,8 @@ public final class SecretSettings {
     }
 
     private static String maskedPart(String value) {
-        return NOT_A_SECRET.matcher(value).matches() || SHELL_VARIABLE.matcher(value).matches()
+        return NOT_A_SECRET.matcher(value).matches()
+                        || SHELL_VARIABLE.matcher(value).matches()
                 ? value
                 : Password.HIDDEN;
     }

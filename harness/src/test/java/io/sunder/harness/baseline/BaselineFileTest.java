@@ -87,6 +87,7 @@ class BaselineFileTest {
     void aFileThatDoesNotEndWithItsFindingsIsNotChanged() throws IOException {
         Path file = Files.writeString(directory.resolve("a.yaml"), "findings: []\ninclude: kafka\n");
 
-        assertThatThrownBy(() -> BaselineFile.withEntries(file, List.of(ENTRY))).hasMessageContaining("add this manually");
+        assertThatThrownBy(() -> BaselineFile.withEntries(file, List.of(ENTRY)))
+                .hasMessageContaining("add this manually");
     }
 }

@@ -165,9 +165,10 @@ class CampaignTest {
                 {"scenario":"a","seed":1,"ending":"invalid","expected":"valid","violations":{"duplicate":2},"folder":""}
                 """);
 
-        CampaignReport report = new Merge(List.of(directory)).into(directory.resolve("all"), Optional.empty(), Baseline.NONE, hunt -> {
-            throw new AssertionError("not a hunt");
-        });
+        CampaignReport report = new Merge(List.of(directory))
+                .into(directory.resolve("all"), Optional.empty(), Baseline.NONE, hunt -> {
+                    throw new AssertionError("not a hunt");
+                });
 
         assertEquals(List.of(Results.of("a", 1, Status.INVALID, Map.of("duplicate", 2L))), report.results());
     }

@@ -43,7 +43,8 @@ class BaselineCommandTest {
     }
 
     private TrialResult result(long seed, SyntheticRun run, ExpectedVerdict expected) {
-        return TrialResult.of(new TrialKey("quickstart", seed), expected, run.result(folder.resolve("run" + seed))).withRunPath("");
+        return TrialResult.of(new TrialKey("quickstart", seed), expected, run.result(folder.resolve("run" + seed)))
+                .withRunPath("");
     }
 
     /** Creates a campaign of two seeds whose run directories are gone. The first seed has KAFKA-15591. */
@@ -63,7 +64,8 @@ class BaselineCommandTest {
         night(new SyntheticRun(SyntheticRun.KAFKA_15591));
 
         sunder(CAMPAIGN).expect(ExitCode.INVALID, "matches KAFKA-15591; '--baseline kafka' accepts it");
-        sunder(CAMPAIGN + " --baseline kafka").expect(ExitCode.VALID, "known      matches KAFKA-15591: duplicate 2, in 2 runs");
+        sunder(CAMPAIGN + " --baseline kafka")
+                .expect(ExitCode.VALID, "known      matches KAFKA-15591: duplicate 2, in 2 runs");
         assertThat(folder.resolve("night/results.jsonl")).content().contains("\"status\":\"invalid\"", "KAFKA-15591");
         assertThat(folder.resolve("night/junit.xml")).content().contains("failures=\"0\"", "matches KAFKA-15591");
         sunder("merge ~night --folder ~all --baseline kafka").expect(ExitCode.VALID, "matches KAFKA-15591");
@@ -77,18 +79,36 @@ class BaselineCommandTest {
         night(new SyntheticRun(SyntheticRun.KNOWN_AND_NEW));
 
         sunder("merge ~night --folder ~all --baseline kafka")
-                .expect(ExitCode.INVALID, "new        duplicate 1, in 1 run (quickstart seed 2); facts: appended-with-same-sequence", "no longer seen  KAFKA-12207, KAFKA-9199");
-        assertThat(folder.resolve("all/summary.html")).content().containsSubsequence(
-                "New findings", "appended-with-same-sequence", "Known findings", "matches KAFKA-15591", "No longer seen", "KAFKA-9199")
+                .expect(
+                        ExitCode.INVALID,
+                        "new        duplicate 1, in 1 run (quickstart seed 2); facts: appended-with-same-sequence",
+                        "no longer seen  KAFKA-12207, KAFKA-9199");
+        assertThat(folder.resolve("all/summary.html"))
+                .content()
+                .containsSubsequence(
+                        "New findings",
+                        "appended-with-same-sequence",
+                        "Known findings",
+                        "matches KAFKA-15591",
+                        "No longer seen",
+                        "KAFKA-9199")
                 .doesNotContain("KAFKA-18991");
-        assertThat(folder.resolve("all/junit.xml")).content().contains("failures=\"1\"", "new: 1 duplicate in orders-0", "no longer seen");
+        assertThat(folder.resolve("all/junit.xml"))
+                .content()
+                .contains("failures=\"1\"", "new: 1 duplicate in orders-0", "no longer seen");
 
         String add = "baseline add ~run2 --ticket OURS-1 --file ~known.yaml";
-        sunder(add).expect(ExitCode.VALID, "already matches KAFKA-15591", "- appended-with-same-sequence", "kafka: [4.4.0]");
+        sunder(add)
+                .expect(
+                        ExitCode.VALID,
+                        "already matches KAFKA-15591",
+                        "- appended-with-same-sequence",
+                        "kafka: [4.4.0]");
         String written = Files.readString(folder.resolve("known.yaml"));
         sunder(add).expect(ExitCode.VALID, "nothing was added");
         assertThat(folder.resolve("known.yaml")).hasContent(written);
-        sunder("merge ~night --folder ~all --baseline ~known.yaml").expect(ExitCode.VALID, "matches OURS-1", "matches KAFKA-15591");
+        sunder("merge ~night --folder ~all --baseline ~known.yaml")
+                .expect(ExitCode.VALID, "matches OURS-1", "matches KAFKA-15591");
 
         new SyntheticRun(SyntheticRun.LAST_BATCH_REJECTED).writeTo(folder.resolve("third"));
         sunder("baseline show ~third --baseline ~known.yaml").expect(ExitCode.VALID, "1 duplicate in orders-0: new\n");
@@ -97,14 +117,16 @@ class BaselineCommandTest {
     @Test
     void theStepSummaryHasTheThreeGroups() throws IOException {
         night(new SyntheticRun(SyntheticRun.KNOWN_AND_NEW));
-        CampaignReport report = new Merge(List.of(folder.resolve("night"))).into(folder.resolve("all"), Optional.empty(), Baseline.kafka(), hunt -> {
-            throw new AssertionError("not a hunt");
-        });
+        CampaignReport report = new Merge(List.of(folder.resolve("night")))
+                .into(folder.resolve("all"), Optional.empty(), Baseline.kafka(), hunt -> {
+                    throw new AssertionError("not a hunt");
+                });
 
         GitHubNotes.summarize(report, Map.of("GITHUB_STEP_SUMMARY", folder + "/step.md"));
 
         assertThat(Files.readString(folder.resolve("step.md")))
-                .containsSubsequence("### New findings", "### Known findings", "matches KAFKA-15591", "### No longer seen");
+                .containsSubsequence(
+                        "### New findings", "### Known findings", "matches KAFKA-15591", "### No longer seen");
     }
 
     @Test
@@ -121,22 +143,27 @@ class BaselineCommandTest {
     void aKnownBugInAnotherVersionIsNew() {
         night(new SyntheticRun(SyntheticRun.KAFKA_15591).version("4.5.0"));
 
-        sunder(CAMPAIGN + " --baseline kafka").expect(ExitCode.INVALID, "has the signature of KAFKA-15591, which is known only for kafka ..4.4.0");
+        sunder(CAMPAIGN + " --baseline kafka")
+                .expect(ExitCode.INVALID, "has the signature of KAFKA-15591, which is known only for kafka ..4.4.0");
     }
 
     @Test
     void aKnownFindingDoesNotHideAnUnknownVerdict() {
         TrialResult known = result(2, new SyntheticRun(SyntheticRun.KAFKA_15591), ExpectedVerdict.VALID);
-        night(known.withFindings(new TrialFindings(known.findings().groups(), List.of("the final read is incomplete"), Set.of())));
+        night(known.withFindings(
+                new TrialFindings(known.findings().groups(), List.of("the final read is incomplete"), Set.of())));
 
         sunder(CAMPAIGN + " --baseline kafka").expect(ExitCode.UNKNOWN);
-        assertThat(folder.resolve("night/junit.xml")).content().contains("errors=\"1\"", "the final read is incomplete");
+        assertThat(folder.resolve("night/junit.xml"))
+                .content()
+                .contains("errors=\"1\"", "the final read is incomplete");
     }
 
     @Test
     void aViolationWithoutASignatureIsNew() {
         TrialResult mixed = result(2, new SyntheticRun(SyntheticRun.KNOWN_AND_NEW), ExpectedVerdict.VALID);
-        night(mixed.withFindings(mixed.findings().withGroups(mixed.findings().groups().subList(0, 1))));
+        night(mixed.withFindings(
+                mixed.findings().withGroups(mixed.findings().groups().subList(0, 1))));
 
         sunder(CAMPAIGN + " --baseline kafka").expect(ExitCode.INVALID);
     }
@@ -156,7 +183,9 @@ class BaselineCommandTest {
     @Test
     void aFindingWithoutAMechanismIsLimitedToItsScenarioAndOneWithoutFactsIsRefused() throws IOException {
         String header = SyntheticRun.header("4.4.0").replace('\'', '"');
-        Files.writeString(folder.resolve("bare.jsonl"), header + Files.readString(Path.of("../histories/examples/duplicate.jsonl")));
+        Files.writeString(
+                folder.resolve("bare.jsonl"),
+                header + Files.readString(Path.of("../histories/examples/duplicate.jsonl")));
 
         String add = "baseline add ~bare.jsonl --ticket OURS-2 --file ~known.yaml";
         sunder(add).expect(ExitCode.USAGE, "would hide other causes");

@@ -160,12 +160,15 @@ class ClientsIT {
         String name = "ordered-" + ordered;
         String adapter = variant(
                 name + ".py",
-                source -> source.replace("{\"library\"", "{\"ordered-sends\": " + (ordered ? "True" : "False") + ", \"library\"")
+                source -> source.replace(
+                                "{\"library\"", "{\"ordered-sends\": " + (ordered ? "True" : "False") + ", \"library\"")
                         .replace("producer.produce(", "later(producer.produce, ")
                         .replace("def deliver", DELAYED_SEND + "def deliver"));
 
         Verdict verdict = play(
-                "{name: %s, topics: [{name: %<s}], time-limit: 8s, min-acknowledged: 20}".formatted(name), adapter, true);
+                "{name: %s, topics: [{name: %<s}], time-limit: 8s, min-acknowledged: 20}".formatted(name),
+                adapter,
+                true);
 
         assertEquals(ordered ? Outcome.INVALID : Outcome.VALID, verdict.outcome(), verdict.toPrettyJson());
         assertThat(verdict.count(AnomalyKind.NONMONOTONIC_SEND)).isPositive();

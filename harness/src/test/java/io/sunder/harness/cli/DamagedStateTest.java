@@ -67,12 +67,19 @@ class DamagedStateTest {
         Invocation.of(directory, HUNT).expect(ExitCode.UNKNOWN);
         Path file = directory.resolve("w").resolve(name);
         Files.deleteIfExists(file);
-        assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor())
+                .isZero();
         expectError(HUNT, name + " is not a regular file");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{}", "null", "", "{\"start\":0,\"end\":0,\"total\":0,\"epochs\":[],\"batches\":[null],\"damage\":[]}"})
+    @ValueSource(
+            strings = {
+                "{}",
+                "null",
+                "",
+                "{\"start\":0,\"end\":0,\"total\":0,\"epochs\":[],\"batches\":[null],\"damage\":[]}"
+            })
     void aDamagedReplicaDumpIsNamed(String content) throws IOException {
         Path replica = Files.createDirectories(directory.resolve("r/replicas/broker-1"));
         Files.writeString(directory.resolve("r/scenario.yaml"), "name: r");

@@ -47,7 +47,8 @@ class FalseGreensIT {
     static void startBroker() {
         String text = "{name: one, target: target-broker, brokers: 1, topics: [{name: unused, replication-factor: 1}]}";
         cluster = new ReusableCluster(
-                new RunSettings(ScenarioFile.parse("one", text), text, clusterDirectory, new LinkEngine.Embedded(), LIMIT),
+                new RunSettings(
+                        ScenarioFile.parse("one", text), text, clusterDirectory, new LinkEngine.Embedded(), LIMIT),
                 new OngoingRuns(),
                 RunDirectory.create(clusterDirectory, "first", Instant.now()));
         admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
@@ -60,7 +61,8 @@ class FalseGreensIT {
     }
 
     private void scenario(String topic, String timeLimit, String fault) throws IOException {
-        Files.writeString(directory.resolve("a.yaml"), """
+        Files.writeString(
+                directory.resolve("a.yaml"), """
                 name: a
                 target: bootstrap:%s
                 brokers: 1
@@ -103,18 +105,25 @@ class FalseGreensIT {
         }
 
         assertThat(directory.resolve("gone")).exists();
-        assertThat(directory.resolve("on")).as(Files.readString(directory.resolve("output"))).doesNotExist();
+        assertThat(directory.resolve("on"))
+                .as(Files.readString(directory.resolve("output")))
+                .doesNotExist();
     }
 
     @Test
     void aTopicThatWasRecreatedByAnotherUserIsKept() throws Exception {
-        scenario("reused", "3s", "{at: 1s, for: 1s, witness: test -e on, heal: rm on,"
-                + " run: 'touch on; for i in $(seq 600); do test -e replaced || sleep 0.2; done'}");
+        scenario(
+                "reused",
+                "3s",
+                "{at: 1s, for: 1s, witness: test -e on, heal: rm on,"
+                        + " run: 'touch on; for i in $(seq 600); do test -e replaced || sleep 0.2; done'}");
 
         try (SunderProcess sunder = SunderProcess.start(directory, "run", "a.yaml")) {
             await().atMost(LIMIT).until(() -> Files.exists(directory.resolve("on")));
             admin.deleteTopics(List.of("reused")).all().get();
-            admin.createTopics(List.of(new NewTopic("reused", 1, (short) 1))).all().get();
+            admin.createTopics(List.of(new NewTopic("reused", 1, (short) 1)))
+                    .all()
+                    .get();
             Files.createFile(directory.resolve("replaced"));
 
             assertThat(sunder.await(LIMIT).output()).contains("the topic reused was not deleted");

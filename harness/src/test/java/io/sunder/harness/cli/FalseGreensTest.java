@@ -48,7 +48,8 @@ class FalseGreensTest {
     }
 
     private void pass(String folder, String scenario, long... seeds) {
-        LongStream.of(seeds).forEach(seed -> new ResultFile(directory.resolve(folder)).add(Results.valid(scenario, seed)));
+        LongStream.of(seeds)
+                .forEach(seed -> new ResultFile(directory.resolve(folder)).add(Results.valid(scenario, seed)));
     }
 
     private void hunted(int episodes, int vacuous, String findings) throws IOException {
@@ -125,7 +126,8 @@ class FalseGreensTest {
     void aFindingWhoseResultIsTruncatedDoesNotPass() throws IOException {
         hunted(2, 0, "\"duplicate\":[2]");
         pass("h", "hunt", 1);
-        Files.writeString(directory.resolve("h/results.jsonl"), "{\"scenario\":\"hunt\",\"se", StandardOpenOption.APPEND);
+        Files.writeString(
+                directory.resolve("h/results.jsonl"), "{\"scenario\":\"hunt\",\"se", StandardOpenOption.APPEND);
         sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "episode 2 found duplicate, but its result is missing");
     }
 

@@ -105,7 +105,8 @@ class ForeignRunTest {
     void theUsersOwnFilesAndOptionsNeedNoFlag() throws IOException {
         Files.writeString(folder.resolve("scenario.yaml"), schedule);
         assertEquals(ExitCode.VALID, sunder("run ~scenario.yaml --print"), output);
-        assertEquals(ExitCode.VALID, sunder("run ~run/scenario.yaml --print --client ./a --property a.class=b.C"), output);
+        assertEquals(
+                ExitCode.VALID, sunder("run ~run/scenario.yaml --print --client ./a --property a.class=b.C"), output);
     }
 
     @ParameterizedTest

@@ -29,7 +29,8 @@ public final class StuckAdapter {
             JsonNode request = JsonMapper.shared().readTree(line);
             if (request.path("do").asString().equals(arguments[0]) && ++count > WORKING_REQUESTS) {
                 Thread.sleep(20);
-                String response = arguments[0].equals("poll") ? "\"records\":[]" : "\"error\":\"stuck\",\"definite\":true";
+                String response =
+                        arguments[0].equals("poll") ? "\"records\":[]" : "\"error\":\"stuck\",\"definite\":true";
                 System.out.println("{\"id\":" + request.path("id") + "," + response + "}");
             } else {
                 forwarded.write((line + "\n").getBytes(StandardCharsets.UTF_8));

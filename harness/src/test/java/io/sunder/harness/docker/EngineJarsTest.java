@@ -38,7 +38,15 @@ class EngineJarsTest {
                 EngineJars.classPath().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         ProcessBuilder builder = new ProcessBuilder(
-                java, "-XX:TieredStopAtLevel=1", "-cp", classPath, EngineMain.class.getName(), "127.0.0.1", "0", "1", "loopback");
+                java,
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                classPath,
+                EngineMain.class.getName(),
+                "127.0.0.1",
+                "0",
+                "1",
+                "loopback");
         String token = EngineAddress.newToken();
         builder.environment().put(EngineMain.TOKEN, token);
         Process engine = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
@@ -53,7 +61,8 @@ class EngineJarsTest {
                 var filter = new FrameEffect.FrameFilter("EndTxn", 1, 0, "", "");
                 var effect = mesh.apply(LINK, FrameEffect.errorResponse(filter, "NOT_COORDINATOR"), Direction.REQUEST);
 
-                assertThat(correlationIdOfResponse(mesh.endpoint(LINK).listen(), broker, 17)).isEqualTo(17);
+                assertThat(correlationIdOfResponse(mesh.endpoint(LINK).listen(), broker, 17))
+                        .isEqualTo(17);
                 assertThat(effect.witness()).contains("1 EndTxn request rejected with NOT_COORDINATOR");
             }
         } finally {
@@ -72,10 +81,15 @@ class EngineJarsTest {
             socket.setSoTimeout(60_000);
             upstream.setSoTimeout(60_000);
             ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + request.remaining());
-            socket.getOutputStream().write(frame.putInt(request.remaining()).put(request).array());
+            socket.getOutputStream()
+                    .write(frame.putInt(request.remaining()).put(request).array());
             DataInputStream placeholder = new DataInputStream(upstream.getInputStream());
             placeholder.skipNBytes(placeholder.readInt());
-            upstream.getOutputStream().write(ByteBuffer.allocate(10).putInt(6).putInt(correlationId).array());
+            upstream.getOutputStream()
+                    .write(ByteBuffer.allocate(10)
+                            .putInt(6)
+                            .putInt(correlationId)
+                            .array());
             DataInputStream response = new DataInputStream(socket.getInputStream());
             response.skipNBytes(Integer.BYTES);
             return response.readInt();

@@ -50,7 +50,8 @@ class ImageFinderTest {
     private Reply reply(String request) {
         if (request.contains("/images/create?")) {
             String image = request.replaceFirst(".*fromImage=([^&]*).*", "$1");
-            pulls.add(request.contains("tag=") ? image + " tag " + request.replaceFirst(".*tag=([^&]*).*", "$1") : image);
+            pulls.add(
+                    request.contains("tag=") ? image + " tag " + request.replaceFirst(".*tag=([^&]*).*", "$1") : image);
             if (!failures.containsKey(image)) {
                 present.add(image);
             }

@@ -26,11 +26,15 @@ class PublishedHostTest {
         "tcp://docker:2375, false, localhost, 127.0.0.1, 127.0.0.1",
         "unix:///var/run/docker.sock, false, 172.17.0.1, 172.17.0.1, 0.0.0.0",
     })
-    void portsAreOpenOnlyIfTheDaemonIsOnAnotherHost(URI daemon, boolean tls, String override, String name, String bound) {
+    void portsAreOpenOnlyIfTheDaemonIsOnAnotherHost(
+            URI daemon, boolean tls, String override, String name, String bound) {
         PublishedHost host = PublishedHost.of(daemon, tls, Map.of(PublishedHost.OVERRIDE, override));
 
         assertThat(host.name()).isEqualTo(name);
-        assertThat(host.bindings(List.of(80)).getBindings().get(ExposedPort.tcp(80))[0].getHostIp())
+        assertThat(host.bindings(List.of(80))
+                        .getBindings()
+                        .get(ExposedPort.tcp(80))[0]
+                        .getHostIp())
                 .isEqualTo(bound);
     }
 
@@ -48,11 +52,14 @@ class PublishedHostTest {
                         "{\"80/tcp\":[{\"HostPort\":\"4080\"}],\"81/tcp\":[{\"HostPort\":\"0\"}]}",
                         "{\"80/tcp\":[{\"HostPort\":\"4080\"}],\"81/tcp\":[{\"HostPort\":\"4081\"}]}")
                 .iterator();
-        try (FakeDaemon fake = new FakeDaemon(request ->
-                new Reply(200, "{\"State\":{\"Running\":true},\"NetworkSettings\":{\"Ports\":" + ports.next() + "}}"))) {
+        try (FakeDaemon fake = new FakeDaemon(request -> new Reply(
+                200, "{\"State\":{\"Running\":true},\"NetworkSettings\":{\"Ports\":" + ports.next() + "}}"))) {
             assertThat(PublishedHost.LOOPBACK.awaitMapped(fake.daemon(0), "links", List.of(80, 81)))
                     .isEqualTo(Map.of(
-                            80, new InetSocketAddress(InetAddress.getLoopbackAddress(), 4080), 81, new InetSocketAddress(InetAddress.getLoopbackAddress(), 4081)));
+                            80,
+                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 4080),
+                            81,
+                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 4081)));
         }
     }
 

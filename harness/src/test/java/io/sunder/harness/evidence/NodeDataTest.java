@@ -74,7 +74,8 @@ class NodeDataTest {
 
     private static List<Findings> loss(AnomalyClass anomalyClass) {
         Extent extent = new Extent("orders-0", 1, List.of(new OffsetRange(1000, 1000)), 0, 0, 0, List.of());
-        return List.of(new Findings(AnomalyKind.VANISHED_READ, anomalyClass, 1, Map.of(), Map.of(), 1, List.of(), List.of(extent)));
+        return List.of(new Findings(
+                AnomalyKind.VANISHED_READ, anomalyClass, 1, Map.of(), Map.of(), 1, List.of(), List.of(extent)));
     }
 
     private ReplicaDump condensed(boolean keep) throws IOException {
@@ -91,7 +92,8 @@ class NodeDataTest {
         NodeData.dumpViolated(run, episode, loss(AnomalyClass.VIOLATION));
 
         assertTrue(Files.exists(segment));
-        ReplicaDump dump = ReplicaDump.read(ReplicaDump.files(episode).get("orders-0").get(2));
+        ReplicaDump dump =
+                ReplicaDump.read(ReplicaDump.files(episode).get("orders-0").get(2));
         assertEquals(BATCHES, dump.batches().size());
         assertEquals(dump, condensed(false));
     }

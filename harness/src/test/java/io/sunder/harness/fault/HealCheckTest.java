@@ -61,7 +61,8 @@ class HealCheckTest {
     @Test
     void aSettingThatAlreadyHadTheFaultsValueIsHealed() {
         fixture.administrator.change(new SettingsOwner.Topic("orders"), Map.of("flush.messages", Optional.of("1")));
-        assertThatCode(started("config: {topic: orders, set: {flush.messages: 1}}")::heal).doesNotThrowAnyException();
+        assertThatCode(started("config: {topic: orders, set: {flush.messages: 1}}")::heal)
+                .doesNotThrowAnyException();
     }
 
     @Test

@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class DiagnosisTest {
 
-
     @TempDir
     private Path folder;
 
@@ -33,7 +32,8 @@ class DiagnosisTest {
 
     /** Diagnoses a run under the shipped baseline, with these unknown reasons. */
     private static Diagnosis diagnose(ScenarioRun.Result run, UnknownReason.Kind... kinds) {
-        ScenarioRun.Result changed = new ScenarioRun.Result(run.directory(), withUnknown(run.verdict(), kinds), run.violations());
+        ScenarioRun.Result changed =
+                new ScenarioRun.Result(run.directory(), withUnknown(run.verdict(), kinds), run.violations());
         return Diagnosis.of(new TrialKey("hunt", 1), changed, Baseline.kafka());
     }
 
@@ -94,7 +94,7 @@ class DiagnosisTest {
 
     @ParameterizedTest
     @EnumSource(UnknownReason.Kind.class)
-    void onlyAReasonAboutTheClusterIsBlamedOnTheBroker(UnknownReason.Kind kind)  {
+    void onlyAReasonAboutTheClusterIsBlamedOnTheBroker(UnknownReason.Kind kind) {
         Diagnosis diagnosis = diagnose(withoutViolation(), kind);
         UnknownReason.Category category = diagnosis.verdict().unknown().get(0).category();
 
@@ -107,27 +107,25 @@ class DiagnosisTest {
     }
 
     @Test
-    void aClusterThatIsStillRecoveringIsNoFinding()  {
-        Diagnosis diagnosis = diagnose(withoutViolation(),
-                UnknownReason.Kind.STILL_RECOVERING,
-                UnknownReason.Kind.INCOMPLETE_FINAL_READ);
+    void aClusterThatIsStillRecoveringIsNoFinding() {
+        Diagnosis diagnosis = diagnose(
+                withoutViolation(), UnknownReason.Kind.STILL_RECOVERING, UnknownReason.Kind.INCOMPLETE_FINAL_READ);
 
         assertThat(diagnosis.symptom()).isEmpty();
     }
 
     @Test
-    void aClusterThatDoesNotRecoverFromAFailedFaultIsAHarnessError()  {
+    void aClusterThatDoesNotRecoverFromAFailedFaultIsAHarnessError() {
         Diagnosis diagnosis = diagnose(known(), UnknownReason.Kind.FAULT_FAILED, UnknownReason.Kind.NOT_RECOVERED);
-
-        
 
         assertThat(diagnosis.symptom()).isEmpty();
         assertEquals(Status.HARNESS_ERROR, status(diagnosis));
     }
 
     @Test
-    void aCrashedCheckerDoesNotHideTheViolationOfAnother()  {
-        Diagnosis diagnosis = diagnose(new SyntheticRun("1:0:0 1:0:0").result(folder), UnknownReason.Kind.CHECKER_CRASHED);
+    void aCrashedCheckerDoesNotHideTheViolationOfAnother() {
+        Diagnosis diagnosis =
+                diagnose(new SyntheticRun("1:0:0 1:0:0").result(folder), UnknownReason.Kind.CHECKER_CRASHED);
 
         assertThat(diagnosis.symptom().orElseThrow()).startsWith("duplicate");
         assertEquals(Status.INVALID, status(diagnosis));

@@ -42,7 +42,8 @@ class HuntResourcesIT {
             results = hunt.run(() -> false, result -> {
                 Map<Resource, Long> sample = ResourceSamples.measure(ResourceSamples.bytesIn(HUNT));
                 samples.add(sample);
-                log.println("episode " + result.key().seed() + " " + result.status() + " " + sample + " " + result.message());
+                log.println("episode " + result.key().seed() + " " + result.status() + " " + sample + " "
+                        + result.message());
             });
             log.println("after the hunt " + ResourceSamples.measure(ResourceSamples.bytesIn(HUNT)));
             hunt.summarize().remarks().forEach(log::println);

@@ -70,13 +70,13 @@ class HuntTest {
         return new HuntSettings(
                 "target-broker",
                 List.of(),
- properties,
- List.of(),
- budget,
+                properties,
+                List.of(),
+                budget,
                 1,
                 1,
                 false,
- baseline,
+                baseline,
                 firstOnly,
                 folder,
                 Optional.empty(),
@@ -198,7 +198,8 @@ class HuntTest {
     void everyEpisodeIsMatchedButFewKnownOnesAreKeptAndNoneIsShrunk() throws IOException, InterruptedException {
         baseline = Baseline.kafka();
 
-        List<TrialResult> results = hunt(7, scenario -> new SyntheticRun(SyntheticRun.KAFKA_15591).writeTo(folder.resolve("next")));
+        List<TrialResult> results =
+                hunt(7, scenario -> new SyntheticRun(SyntheticRun.KAFKA_15591).writeTo(folder.resolve("next")));
 
         assertThat(results).map(TrialResult::category).containsOnly(TrialResult.Category.AS_EXPECTED);
         assertThat(results).map(TrialResult::status).containsOnly(Status.INVALID);
@@ -212,12 +213,15 @@ class HuntTest {
         baseline = Baseline.kafka();
 
         List<TrialResult> results = hunt(1, scenario -> {
-            boolean needed = scenario.faults().stream().anyMatch(fault -> fault.id().equals("f2"));
-            return new SyntheticRun(needed ? SyntheticRun.KNOWN_AND_NEW : SyntheticRun.KAFKA_15591).writeTo(folder.resolve("next"));
+            boolean needed =
+                    scenario.faults().stream().anyMatch(fault -> fault.id().equals("f2"));
+            return new SyntheticRun(needed ? SyntheticRun.KNOWN_AND_NEW : SyntheticRun.KAFKA_15591)
+                    .writeTo(folder.resolve("next"));
         });
 
         assertThat(results).map(TrialResult::category).containsExactly(TrialResult.Category.FAILED);
-        Scenario shrunk = ScenarioFile.parse("shrunk", Files.readString(Path.of(results.get(0).runPath(), "shrunk.yaml")));
+        Scenario shrunk = ScenarioFile.parse(
+                "shrunk", Files.readString(Path.of(results.get(0).runPath(), "shrunk.yaml")));
         assertThat(shrunk.faults()).map(FaultSpec::id).containsExactly("f2");
     }
 

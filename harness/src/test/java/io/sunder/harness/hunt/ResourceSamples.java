@@ -46,17 +46,24 @@ final class ResourceSamples {
     static Map<Resource, Long> measure(long diskBytes) {
         ManagementFactory.getMemoryMXBean().gc();
         UnixOperatingSystemMXBean system = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-        long heapBytes = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+        long heapBytes =
+                ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
         long bufferBytes = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
                 .mapToLong(BufferPoolMXBean::getMemoryUsed)
                 .sum();
         return new EnumMap<>(Map.of(
-                Resource.THREADS, (long) ManagementFactory.getThreadMXBean().getThreadCount(),
-                Resource.DESCRIPTORS, system.getOpenFileDescriptorCount(),
-                Resource.PROCESSES, ProcessHandle.current().descendants().count(),
-                Resource.HEAP_KIB, heapBytes >> 10,
-                Resource.BUFFERS_KIB, bufferBytes >> 10,
-                Resource.DISK_KIB, diskBytes >> 10));
+                Resource.THREADS,
+                (long) ManagementFactory.getThreadMXBean().getThreadCount(),
+                Resource.DESCRIPTORS,
+                system.getOpenFileDescriptorCount(),
+                Resource.PROCESSES,
+                ProcessHandle.current().descendants().count(),
+                Resource.HEAP_KIB,
+                heapBytes >> 10,
+                Resource.BUFFERS_KIB,
+                bufferBytes >> 10,
+                Resource.DISK_KIB,
+                diskBytes >> 10));
     }
 
     /** Returns the size of the files in a directory that running nodes may be changing. */

@@ -154,15 +154,20 @@ class WitnessOnToxiproxyTest {
             AppliedEffect delay = link.apply(new Delay(Duration.ofMillis(5)), Direction.BOTH);
             link.mesh.link(EchoLink.ID).remove(Set.of("delay-0-upstream", "delay-0-downstream"));
 
-            await().during(QUIET_PERIOD).atMost(TIMEOUT).pollInterval(POLL_INTERVAL).until(() -> {
-                EchoLink.roundTrip(socket, "bytes pass");
-                return delay.witness().isEmpty();
-            });
+            await().during(QUIET_PERIOD)
+                    .atMost(TIMEOUT)
+                    .pollInterval(POLL_INTERVAL)
+                    .until(() -> {
+                        EchoLink.roundTrip(socket, "bytes pass");
+                        return delay.witness().isEmpty();
+                    });
         }
     }
 
     private static String awaitWitness(AppliedEffect effect) {
-        return await().atMost(TIMEOUT).until(effect::witness, Optional::isPresent).orElseThrow();
+        return await().atMost(TIMEOUT)
+                .until(effect::witness, Optional::isPresent)
+                .orElseThrow();
     }
 
     /** A witness never disappears, so one that appears makes this wait time out. */

@@ -46,11 +46,14 @@ class ClientLogLimitTest {
     void messagesThatAreAllDifferentAreBoundedToo() throws IOException {
         List<String> lines = logged(() -> {
             for (int i = 0; i < 5_000; i++) {
-                CLIENT.warn("unknown topic " + Integer.toString(i, 2).replace('0', 'a').replace('1', 'b'));
+                CLIENT.warn("unknown topic "
+                        + Integer.toString(i, 2).replace('0', 'a').replace('1', 'b'));
             }
             LoggerFactory.getLogger(ScenarioRun.class).warn("a message of the harness");
         });
 
-        assertThat(lines).hasSizeLessThan(2 * ClientLogLimit.MAX_KINDS).anyMatch(line -> line.contains("of the harness"));
+        assertThat(lines)
+                .hasSizeLessThan(2 * ClientLogLimit.MAX_KINDS)
+                .anyMatch(line -> line.contains("of the harness"));
     }
 }

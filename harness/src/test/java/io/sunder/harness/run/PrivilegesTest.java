@@ -71,8 +71,7 @@ class PrivilegesTest {
     }
 
     @Test
-    void aRunningProxyAndTheBuildOfAnUpgradeAreFound(@TempDir Path home)
-            throws IOException {
+    void aRunningProxyAndTheBuildOfAnUpgradeAreFound(@TempDir Path home) throws IOException {
         Files.createDirectory(home.resolve("libs"));
         assertThat(ofSchedule("faults: [{id: f, at: 1s, upgrade: 'kafka-home:" + home + "'}]"))
                 .containsExactly(new Privilege(Privilege.Kind.PROGRAM, "fault f", "kafka-home:" + home));
@@ -89,7 +88,8 @@ class PrivilegesTest {
 
     @Test
     void releasesAndTheLibraryNeedNoTrust() {
-        assertThat(ofSchedule("target: kafka:4.3.1\nworkload: {client: 'java:3.9.1'}")).isEmpty();
+        assertThat(ofSchedule("target: kafka:4.3.1\nworkload: {client: 'java:3.9.1'}"))
+                .isEmpty();
         assertThat(ofSchedule("run: {runtime: docker, toxiproxy: container}")).isEmpty();
         for (String name : ScenarioLibrary.names()) {
             assertThat(Privileges.of(ScenarioFile.parse(name, ScenarioLibrary.resolve(name))))
@@ -126,7 +126,15 @@ class PrivilegesTest {
                 .filter(setting -> setting.defaultValue() instanceof String || setting.defaultValue() instanceof Map)
                 .map(Setting::key);
         List<String> examined = List.of(
-                "target", "properties", "images", "config", "client", "producer", "consumer", "kafka", "targetBroker",
+                "target",
+                "properties",
+                "images",
+                "config",
+                "client",
+                "producer",
+                "consumer",
+                "kafka",
+                "targetBroker",
                 "toxiproxy");
         List<String> neverExecuted = List.of("name", "about", "claim", "features", "text");
         List<String> neverReadFromAFile = List.of("store", "jvmOptions");

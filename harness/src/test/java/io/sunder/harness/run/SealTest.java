@@ -42,7 +42,8 @@ class SealTest {
 
     @Test
     void aCopyIsOwnOnlyWhereItsRelativePathsMeanTheSame() throws IOException {
-        Path copy = Files.move(folder.resolve("run"), folder.resolve("returned")).resolve("schedule.yaml");
+        Path copy =
+                Files.move(folder.resolve("run"), folder.resolve("returned")).resolve("schedule.yaml");
         assertTrue(user("me", "/project").isOwn(copy, TEXT));
         assertFalse(user("me", "/downloads").isOwn(copy, TEXT));
     }

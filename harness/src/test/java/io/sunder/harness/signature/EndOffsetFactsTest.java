@@ -58,8 +58,13 @@ class EndOffsetFactsTest {
         CheckedHistory checked = HistoryCheck.examine(Files.writeString(directory.resolve("history.jsonl"), text));
 
         List<ViolationGroup> groups = Baseline.kafka()
-                .classify(Signatures.of(checked, Optional.empty()), "synthetic", checked.verdict().provenance());
+                .classify(
+                        Signatures.of(checked, Optional.empty()),
+                        "synthetic",
+                        checked.verdict().provenance());
 
-        assertThat(groups.get(0).ticket()).as(name).isEqualTo(Optional.of("kafka-end-offset-race").filter(ticket -> known));
+        assertThat(groups.get(0).ticket())
+                .as(name)
+                .isEqualTo(Optional.of("kafka-end-offset-race").filter(ticket -> known));
     }
 }

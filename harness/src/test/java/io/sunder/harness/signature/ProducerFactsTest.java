@@ -27,7 +27,9 @@ class ProducerFactsTest {
 
     private String tickets(ScenarioRun.Result run) {
         assertThat(run.violations()).isNotEmpty();
-        return Baseline.kafka().classify(run.violations(), "synthetic", run.verdict().provenance()).stream()
+        return Baseline.kafka()
+                .classify(run.violations(), "synthetic", run.verdict().provenance())
+                .stream()
                 .map(group -> group.ticket().orElse("new"))
                 .sorted()
                 .collect(Collectors.joining(" "));

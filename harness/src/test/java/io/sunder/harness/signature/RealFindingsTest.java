@@ -20,7 +20,9 @@ class RealFindingsTest {
     private static final Path RUNS = Path.of("src/test/resources/io/sunder/harness/signature");
 
     private static List<String> tickets(CheckedHistory checked, Optional<Path> run) {
-        return Baseline.kafka().classify(Signatures.of(checked, run), "any", checked.verdict().provenance()).stream()
+        return Baseline.kafka()
+                .classify(Signatures.of(checked, run), "any", checked.verdict().provenance())
+                .stream()
                 .map(group -> group.ticket().orElse("new"))
                 .distinct()
                 .toList();
@@ -53,8 +55,8 @@ class RealFindingsTest {
             the other leader had the offsets  | 'role':'leader','epoch':1,'leo':27         | 'role':'leader','epoch':1,'leo':30           | new
             the first role was not recorded   | 'role':'leader','epoch':0                  | 'epoch':0                                    | new
             """)
-    void aLossMatchesTheMissedEpochOnlyWithEveryStepOfIt(String name, String recorded, String changed, String expected, @TempDir Path directory)
-            throws IOException {
+    void aLossMatchesTheMissedEpochOnlyWithEveryStepOfIt(
+            String name, String recorded, String changed, String expected, @TempDir Path directory) throws IOException {
         String history = Files.readString(Path.of("../histories/examples/kafka-missed-epoch.jsonl"));
         assertThat(history).contains(recorded.replace('\'', '"'));
         String tested = "{'tested':{'broker':{'name':'kafka','version':'4.4.0'}},".replace('\'', '"');
@@ -62,6 +64,8 @@ class RealFindingsTest {
                 directory.resolve("history.jsonl"),
                 tested + history.substring(1).replace(recorded.replace('\'', '"'), changed.replace('\'', '"')));
 
-        assertThat(tickets(HistoryCheck.examine(file), Optional.empty())).as(name).containsExactly(expected.split(" ", -1));
+        assertThat(tickets(HistoryCheck.examine(file), Optional.empty()))
+                .as(name)
+                .containsExactly(expected.split(" ", -1));
     }
 }

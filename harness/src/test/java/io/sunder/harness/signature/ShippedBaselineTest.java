@@ -37,9 +37,13 @@ class ShippedBaselineTest {
     }
 
     private String ticket(String header, List<DumpedBatch> log) {
-        CheckedHistory checked = SyntheticRun.write(directory, (header + String.join("", rows)).replace('\'', '"'), log);
+        CheckedHistory checked =
+                SyntheticRun.write(directory, (header + String.join("", rows)).replace('\'', '"'), log);
         return Baseline.kafka()
-                .classify(Signatures.of(checked, Optional.of(directory)), "synthetic", checked.verdict().provenance())
+                .classify(
+                        Signatures.of(checked, Optional.of(directory)),
+                        "synthetic",
+                        checked.verdict().provenance())
                 .get(0)
                 .ticket()
                 .orElse("new");
@@ -50,8 +54,17 @@ class ShippedBaselineTest {
         String[] parts = text.split(":", -1);
         boolean marker = !Character.isDigit(text.charAt(0));
         return new DumpedBatch(
-                offset, offset, offset, 0, 7, Integer.parseInt(parts[1]), 0, 0, true,
-                marker ? parts[0] + " marker" : "open", marker ? Map.of() : Map.of(offset, Long.valueOf(parts[0])));
+                offset,
+                offset,
+                offset,
+                0,
+                7,
+                Integer.parseInt(parts[1]),
+                0,
+                0,
+                true,
+                marker ? parts[0] + " marker" : "open",
+                marker ? Map.of() : Map.of(offset, Long.valueOf(parts[0])));
     }
 
     /** One producer commits value 1, aborts value 2 and commits value 3. A consumer reads value 2. */
@@ -76,7 +89,9 @@ class ShippedBaselineTest {
         add(1, "ok", "txn", "[['send','orders-0',[" + (batches.size() - 2) + ",3]]]");
         poll("[[0,1],[2,2]]");
 
-        List<DumpedBatch> dump = IntStream.range(0, batches.size()).mapToObj(i -> batch(i, batches.get(i))).toList();
+        List<DumpedBatch> dump = IntStream.range(0, batches.size())
+                .mapToObj(i -> batch(i, batches.get(i)))
+                .toList();
         assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), dump), name);
     }
 
@@ -100,14 +115,16 @@ class ShippedBaselineTest {
 
     @ParameterizedTest
     @CsvSource({"4.1.1, info, KAFKA-19012", "4.1.2, info, new", "4.1.1, ok, new"})
-    void onlyAnExpiredSendOfAnOldClientExplainsARecordInTheWrongPartition(String client, String completion, String expected) {
+    void onlyAnExpiredSendOfAnOldClientExplainsARecordInTheWrongPartition(
+            String client, String completion, String expected) {
         add(1, "invoke", "send", "[['send','orders-0',1]],'producer':1");
         add(1, completion, "send", "[['send','orders-0'," + (completion.equals("ok") ? "[0,1]" : "1") + "]]");
         add(2, "invoke", "send", "[['send','invoices-0',2]],'producer':1");
         add(2, "ok", "send", "[['send','invoices-0',[0,2]]]");
         poll("[[0,1],[1,2]]");
 
-        String header = SyntheticRun.header("4.4.0").replace("clients','version':'4.4.0", "clients','version':'" + client);
+        String header =
+                SyntheticRun.header("4.4.0").replace("clients','version':'4.4.0", "clients','version':'" + client);
         assertEquals(expected, ticket(header, List.of()));
     }
 }

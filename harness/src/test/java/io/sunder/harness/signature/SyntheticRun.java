@@ -45,9 +45,21 @@ public final class SyntheticRun {
     /** Describes the final log by batches of one record, each as {@code value:producerEpoch:sequence[:leaderEpoch]}. */
     public SyntheticRun(String log) {
         for (String batch : log.split(" ", -1)) {
-            int[] parts = Stream.of(batch.split(":", -1)).mapToInt(Integer::parseInt).toArray();
+            int[] parts =
+                    Stream.of(batch.split(":", -1)).mapToInt(Integer::parseInt).toArray();
             long offset = batches.size();
-            batches.add(new DumpedBatch(offset, offset, offset, parts.length > 3 ? parts[3] : 0, parts[1] < 0 ? -1 : 7, parts[1], parts[2], 0, true, "", Map.of(offset, (long) parts[0])));
+            batches.add(new DumpedBatch(
+                    offset,
+                    offset,
+                    offset,
+                    parts.length > 3 ? parts[3] : 0,
+                    parts[1] < 0 ? -1 : 7,
+                    parts[1],
+                    parts[2],
+                    0,
+                    true,
+                    "",
+                    Map.of(offset, (long) parts[0])));
         }
     }
 
@@ -75,16 +87,21 @@ public final class SyntheticRun {
 
     /** Writes the history and the replica dump, and checks the history. */
     public CheckedHistory writeTo(Path directory) {
-        return write(directory, history(), batches.stream().filter(batch -> batch.first() != omittedOffset).toList());
+        return write(
+                directory,
+                history(),
+                batches.stream().filter(batch -> batch.first() != omittedOffset).toList());
     }
 
     /** Writes any history, and the batches of {@code orders-0}. */
     static CheckedHistory write(Path directory, String text, List<DumpedBatch> log) {
         try {
-            Path dump = Files.createDirectories(directory.resolve("replicas/broker-1")).resolve("orders-0.json.gz");
+            Path dump = Files.createDirectories(directory.resolve("replicas/broker-1"))
+                    .resolve("orders-0.json.gz");
             long end = log.isEmpty() ? 0 : log.get(log.size() - 1).last() + 1;
             try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(dump))) {
-                out.write(JsonMapper.shared().writeValueAsBytes(new ReplicaDump(0, end, end, List.of(), log, List.of())));
+                out.write(
+                        JsonMapper.shared().writeValueAsBytes(new ReplicaDump(0, end, end, List.of(), log, List.of())));
             }
             Path history = RunDirectory.of(directory).history();
             try (OutputStream out = new ZstdOutputStream(Files.newOutputStream(history))) {
@@ -104,19 +121,27 @@ public final class SyntheticRun {
     /** Returns the header of a run of the scenario {@code synthetic}, with apostrophes for quotes. */
     public static String header(String version) {
         return "{'format':'sunder-history/1','run':'synthetic/1','expect':{'final-read':false},'tested':{"
-                + "'broker':{'name':'kafka','version':'" + version + "'},'client':{'name':'kafka-clients','version':'4.4.0'}}}\n";
+                + "'broker':{'name':'kafka','version':'" + version
+                + "'},'client':{'name':'kafka-clients','version':'4.4.0'}}}\n";
     }
 
     private String history() {
         rows.clear();
         Map<Long, Long> lastOffsets = new TreeMap<>();
         batches.forEach(batch -> lastOffsets.put(value(batch), batch.first()));
-        add("'process':'observer','type':'info','f':'controller','value':{'orders-0':{'leader':1,'epoch':0,'isr':[1,2,3]}}");
-        lastOffsets.keySet().forEach(value -> add("'process':" + value + ",'type':'invoke','f':'send','producer':1,'value':[['send','orders-0'," + value + "]]"));
+        add(
+                "'process':'observer','type':'info','f':'controller','value':{'orders-0':{'leader':1,'epoch':0,'isr':[1,2,3]}}");
+        lastOffsets
+                .keySet()
+                .forEach(value -> add("'process':" + value
+                        + ",'type':'invoke','f':'send','producer':1,'value':[['send','orders-0'," + value + "]]"));
         eventsInFlight.forEach(this::add);
-        lastOffsets.forEach((value, offset) -> add("'process':" + value + ",'type':'ok','f':'send','value':[['send','orders-0',[" + offset + "," + value + "]]]"));
+        lastOffsets.forEach((value, offset) -> add("'process':" + value
+                + ",'type':'ok','f':'send','value':[['send','orders-0',[" + offset + "," + value + "]]]"));
         add("'process':100,'type':'invoke','f':'poll','value':[['poll']]");
-        List<List<Long>> records = batches.stream().map(batch -> List.of(batch.first(), value(batch))).toList();
+        List<List<Long>> records = batches.stream()
+                .map(batch -> List.of(batch.first(), value(batch)))
+                .toList();
         add("'process':100,'type':'ok','f':'poll','value':[['poll',{'orders-0':" + records + "}]]");
         return ("{" + headerFields + header(version).substring(1) + String.join("", rows)).replace('\'', '"');
     }

@@ -110,7 +110,8 @@ class StoreServerTest {
 
     @Test
     void theOverviewReadsNothingOutsideTheStore() throws IOException {
-        Path outside = Files.writeString(folder.resolve("outside"), ProcessHandle.current().pid() + "\nsecret");
+        Path outside = Files.writeString(
+                folder.resolve("outside"), ProcessHandle.current().pid() + "\nsecret");
         Files.createSymbolicLink(store.resolve(FIRST + "/live.txt"), outside);
         assertThat(get("/live")).startsWith("HTTP/1.1 200").doesNotContain("secret");
     }
@@ -136,7 +137,8 @@ class StoreServerTest {
         ProcessBuilder mkfifo =
                 new ProcessBuilder("mkfifo", "verdict.json", "schedule.yaml", "live.txt", "../nights.json");
         assertEquals(0, mkfifo.directory(run.toFile()).start().waitFor());
-        try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), server.address().getPort())) {
+        try (Socket silent =
+                new Socket(InetAddress.getLoopbackAddress(), server.address().getPort())) {
             silent.getOutputStream().write('G');
             assertThat(get("/")).contains(FIRST, "b/20261206T220000.000Z");
             assertThat(get("/live")).startsWith("HTTP/1.1 200");

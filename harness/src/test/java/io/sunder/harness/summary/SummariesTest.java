@@ -47,7 +47,8 @@ class SummariesTest {
                 Map.of(new TrialKey("quickstart", 2), List.of("runs/quickstart/x/verdict.json")),
                 List.of("not shown: 1 failed case"),
                 List.of(),
- comparison, Baseline.NONE);
+                comparison,
+                Baseline.NONE);
     }
 
     @Test
@@ -94,7 +95,10 @@ class SummariesTest {
                 new CampaignPlan(cases, "", Map.of(), List.of()),
                 results,
                 base.files(),
-                List.of(), List.of(), Optional.empty(), Baseline.NONE);
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Baseline.NONE);
     }
 
     private static void assertDescribesTheFailure(String text) {

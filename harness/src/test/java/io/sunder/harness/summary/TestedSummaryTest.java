@@ -43,7 +43,8 @@ class TestedSummaryTest {
                 1,
                 "",
                 List.of(),
-                Optional.of(provenance), TrialFindings.NONE);
+                Optional.of(provenance),
+                TrialFindings.NONE);
     }
 
     @Test
@@ -69,7 +70,12 @@ class TestedSummaryTest {
     void aLineThatHoldsForSomeScenariosNamesThem() {
         TestedSummary summary = TestedSummary.of(List.of(result("a", "4.4.0"), result("b", "3.9.1")));
 
-        assertThat(summary.programs()).hasSize(2).last().asString().contains("3.9.1").endsWith(", in b");
+        assertThat(summary.programs())
+                .hasSize(2)
+                .last()
+                .asString()
+                .contains("3.9.1")
+                .endsWith(", in b");
         assertThat(summary.settings()).containsExactly("broker num.io.threads=2 (Kafka: 8)");
     }
 

@@ -75,7 +75,9 @@ class KafkaAsDistributedIT {
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(verdict().has("warnings")).as(run.output()).isFalse();
         assertThat(verdict().at("/tested/broker/version").asString()).isEqualTo(OLD_VERSION);
-        assertThat(verdict().at("/tested/settings/broker/zookeeper.session.timeout.ms/default").asString())
+        assertThat(verdict()
+                        .at("/tested/settings/broker/zookeeper.session.timeout.ms/default")
+                        .asString())
                 .isEqualTo("18000");
         assertThat(folder.resolve("store/latest/log-lines.jsonl")).content().contains("starts at leader epoch 0");
     }

@@ -41,7 +41,8 @@ class ProgramFilesTest {
         Path own = jar("own.jar", "", 0);
         Path log = Files.writeString(directory.resolve("out.log"), "");
 
-        assertThat(ProgramFiles.namedIn(List.of("/bin/sh", "java -cp '" + directory + "/lib/*:" + own + "' A 2>" + log)))
+        assertThat(ProgramFiles.namedIn(
+                        List.of("/bin/sh", "java -cp '" + directory + "/lib/*:" + own + "' A 2>" + log)))
                 .containsExactly(library, own);
     }
 }

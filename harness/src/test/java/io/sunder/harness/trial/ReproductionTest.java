@@ -71,7 +71,9 @@ class ReproductionTest {
                 "",
                 0,
                 "",
-                List.of(), Optional.empty(), TrialFindings.NONE);
+                List.of(),
+                Optional.empty(),
+                TrialFindings.NONE);
         Reproduction reproduction =
                 replay(new Reproduction(Outcome.INVALID, List.of(AnomalyKind.LOST_WRITE), false), LOST, vacuous);
         assertTrue(reproduction.summary().startsWith("reproduced lost-write: 1 of 1"), reproduction.summary());

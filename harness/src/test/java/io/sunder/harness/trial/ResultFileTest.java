@@ -54,7 +54,9 @@ class ResultFileTest {
                 "",
                 1,
                 "",
-                List.of(), Optional.empty(), TrialFindings.NONE);
+                List.of(),
+                Optional.empty(),
+                TrialFindings.NONE);
         file.add(stalled);
         assertEquals(List.of(stalled), file.read());
     }

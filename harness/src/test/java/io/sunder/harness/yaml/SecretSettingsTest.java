@@ -48,9 +48,9 @@ class SecretSettingsTest {
                 "azure.connectionString",
                 "store.apikey",
                 "db-pwd",
- "confluent.license",
- "hsm.pin",
- "plugin.password@orders",
+                "confluent.license",
+                "hsm.pin",
+                "plugin.password@orders",
                 "KAFKA_SASL_JAAS_CONFIG",
                 "delegation.token.master.key",
                 "my.password.old",
@@ -97,9 +97,9 @@ class SecretSettingsTest {
             strings = {
                 "https://me:%s@registry:8081/path",
                 "redis://:%s@cache",
- "app:%s@tcp(db)/orders",
- "./adapter \"password=\\\"%s\\\";\"",
- "{\"private_key_id\" : \"%s\"}",
+                "app:%s@tcp(db)/orders",
+                "./adapter \"password=\\\"%s\\\";\"",
+                "{\"private_key_id\" : \"%s\"}",
                 "https://%s@example.org/repository.git",
                 "jdbc:postgresql://db/a?user=me&password=%s&ssl=true",
                 "https://account.blob.example/c?sv=1&sig=%s",
@@ -116,7 +116,9 @@ class SecretSettingsTest {
         String masked = format.formatted("[hidden]");
         assertEquals(masked, SecretSettings.maskedText(format.formatted("hunter2")));
         assertEquals(masked, SecretSettings.maskedText(masked));
-        assertEquals(Map.of("plugin.option", masked), SecretSettings.masked(Map.of("plugin.option", format.formatted("x1"))));
+        assertEquals(
+                Map.of("plugin.option", masked),
+                SecretSettings.masked(Map.of("plugin.option", format.formatted("x1"))));
     }
 
     @ParameterizedTest

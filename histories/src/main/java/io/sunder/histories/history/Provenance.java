@@ -88,7 +88,8 @@ public record Provenance(
         }
         parts.add("client " + client.describe());
         if (!claims.isEmpty()) {
-            parts.add(claims.entrySet().stream().map(Object::toString).collect(Collectors.joining(", ", "claims ", "")));
+            parts.add(
+                    claims.entrySet().stream().map(Object::toString).collect(Collectors.joining(", ", "claims ", "")));
         }
         parts.add("Sunder " + sunder);
         return parts;

@@ -27,7 +27,9 @@ public final class ProvenanceJson {
             node.put("about", provenance.about());
         }
         put(node.putObject("broker"), provenance.broker());
-        provenance.upgrades().forEach(target -> node.withArrayProperty("upgrades").add(target));
+        provenance
+                .upgrades()
+                .forEach(target -> node.withArrayProperty("upgrades").add(target));
         put(node.putObject("client"), provenance.client()).put("built-in", provenance.builtInClient());
         provenance.defects().forEach(node.putArray("defects")::add);
         provenance.claims().forEach(node.putObject("claims")::put);

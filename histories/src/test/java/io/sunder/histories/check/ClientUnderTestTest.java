@@ -115,8 +115,7 @@ class ClientUnderTestTest {
         for (int leader = 1; leader <= 2; leader++) {
             events.add("""
                     {"index":%d,"process":"observer","type":"info","f":"controller",\
-                    "value":{"t-0":{"leader":%d,"epoch":3,"isr":[1,2]}}}"""
-                    .formatted(events.size(), leader));
+                    "value":{"t-0":{"leader":%d,"epoch":3,"isr":[1,2]}}}""".formatted(events.size(), leader));
         }
 
         Verdict verdict = check(true, false);

@@ -271,8 +271,6 @@ class SimulationFindingsTest extends HistoryCases {
         expectOutcome(Outcome.INVALID, history.formatted("5: read a 0=11"));
     }
 
-
-
     @Test
     void reelectingALeaderThatLostDataIsUnclean() {
         String history = """

@@ -26,7 +26,7 @@ class TopicContractsTest {
             Map.of(),
             1000,
             List.of(),
-                Optional.empty());
+            Optional.empty());
 
     @Test
     void aPartitionHasTheContractOfItsTopic() {

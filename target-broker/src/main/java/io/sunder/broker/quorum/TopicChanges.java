@@ -75,7 +75,9 @@ record TopicChanges(int defaultPartitions, short defaultReplicas) {
             }
         });
         ConfigChanges.requireTopicSettings(configs);
-        requireRoom(context.image(), Math.max(topic.numPartitions(), topic.assignments().size()));
+        requireRoom(
+                context.image(),
+                Math.max(topic.numPartitions(), topic.assignments().size()));
         List<List<Integer>> replicas = topic.assignments().isEmpty()
                 ? placed(context.image(), topic)
                 : assigned(topic.assignments().stream().toList());

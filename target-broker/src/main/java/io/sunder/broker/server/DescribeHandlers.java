@@ -146,8 +146,10 @@ record DescribeHandlers(BrokerCore core, LogDirectory directory, Map<String, Str
     }
 
     AbstractResponse configs(Call call, DescribeConfigsRequest request) {
-        List<DescribeConfigsResult> results =
-                request.data().resources().stream().distinct().map(this::settings).toList();
+        List<DescribeConfigsResult> results = request.data().resources().stream()
+                .distinct()
+                .map(this::settings)
+                .toList();
         return new DescribeConfigsResponse(new DescribeConfigsResponseData().setResults(results));
     }
 

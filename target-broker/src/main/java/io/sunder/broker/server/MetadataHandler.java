@@ -37,7 +37,9 @@ record MetadataHandler(BrokerCore core, MetaProperties node, boolean autoCreateT
         List<String> missing = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         for (MetadataRequestTopic requested : request.data().topics()) {
-            if (core.nameOf(requested.name(), requested.topicId()).map(seen::add).orElse(true)) {
+            if (core.nameOf(requested.name(), requested.topicId())
+                    .map(seen::add)
+                    .orElse(true)) {
                 data.topics().add(topic(view, requested, missing));
             }
         }

@@ -37,7 +37,8 @@ import org.slf4j.LoggerFactory;
 final class ProduceHandler implements RequestHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ProduceHandler.class);
     private static final short MIN_VERSION_WITH_TRANSACTION_V2 = 12;
-    private static final long MAX_DECOMPRESSED_BATCH_BYTES = Runtime.getRuntime().maxMemory() / 8;
+    private static final long MAX_DECOMPRESSED_BATCH_BYTES =
+            Runtime.getRuntime().maxMemory() / 8;
 
     private final BrokerCore core;
     private final LocalTransactions transactions;

@@ -83,7 +83,8 @@ class MalformedRequestsIT {
             }
             assertEquals(
                     Errors.NONE,
-                    client.produce("t", MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[900_000]))));
+                    client.produce(
+                            "t", MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[900_000]))));
             client.assertServes("after");
         } finally {
             for (Socket socket : silent) {
@@ -108,7 +109,8 @@ class MalformedRequestsIT {
         for (CompressionType codec : CompressionType.values()) {
             SimpleRecord zeros = new SimpleRecord(new byte[codec == CompressionType.SNAPPY ? 18 << 20 : 100 << 20]);
             if (codec != CompressionType.NONE) {
-                MemoryRecords bomb = MemoryRecords.withRecords(Compression.of(codec).build(), zeros);
+                MemoryRecords bomb =
+                        MemoryRecords.withRecords(Compression.of(codec).build(), zeros);
                 assertTrue(bomb.sizeInBytes() < 1 << 20, codec + " must pass max.message.bytes");
                 assertEquals(Errors.MESSAGE_TOO_LARGE, client.produce("t", bomb), codec.name);
             }
@@ -140,7 +142,10 @@ class MalformedRequestsIT {
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(30_000);
         for (int i = 0; i < 100; i++) {
             request.topics()
-                    .add(new CreatableTopic().setName("t" + i).setNumPartitions(999).setReplicationFactor((short) 1));
+                    .add(new CreatableTopic()
+                            .setName("t" + i)
+                            .setNumPartitions(999)
+                            .setReplicationFactor((short) 1));
         }
         assertEquals(96, client.send(request, 7).errorCounts().get(Errors.POLICY_VIOLATION));
         client.assertServes("after");

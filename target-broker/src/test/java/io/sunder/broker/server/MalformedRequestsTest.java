@@ -78,7 +78,8 @@ class MalformedRequestsTest {
         SimpleRecord record = new SimpleRecord(new byte[300_000]);
         assertEquals(
                 Errors.NONE,
-                client.produce("t", MemoryRecords.withRecords(Compression.of(codec).build(), record, record)));
+                client.produce(
+                        "t", MemoryRecords.withRecords(Compression.of(codec).build(), record, record)));
     }
 
     @Test

@@ -92,7 +92,9 @@ final class RequestFuzzer {
 
     private void damage(ByteBuffer bytes, int from) {
         for (int i = random.nextInt(1, 4); i > 0; i--) {
-            bytes.put(random.nextInt(from, bytes.limit()), oneOf(0, 0x7f, 0x80, 0xff, random.nextInt()).byteValue());
+            bytes.put(
+                    random.nextInt(from, bytes.limit()),
+                    oneOf(0, 0x7f, 0x80, 0xff, random.nextInt()).byteValue());
         }
     }
 
@@ -132,8 +134,20 @@ final class RequestFuzzer {
         return random.nextBoolean()
                 ? topic
                 : oneOf(
-                        "", "1", "-1", "..", "a/../b", "\0", "x".repeat(300), "consumer", "__consumer_offsets",
-                        "__cluster_metadata", "segment.bytes", "retention.ms", "cleanup.policy", "compact");
+                        "",
+                        "1",
+                        "-1",
+                        "..",
+                        "a/../b",
+                        "\0",
+                        "x".repeat(300),
+                        "consumer",
+                        "__consumer_offsets",
+                        "__cluster_metadata",
+                        "segment.bytes",
+                        "retention.ms",
+                        "cleanup.policy",
+                        "compact");
     }
 
     private MemoryRecords batch() {

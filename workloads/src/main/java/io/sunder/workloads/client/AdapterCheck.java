@@ -130,7 +130,8 @@ public final class AdapterCheck implements AutoCloseable {
     /** Returns the steps in the order in which they must run. */
     public List<CheckStep> steps() {
         return List.of(
-                new CheckStep("log", "starts, and responds to 'hello'", () -> hello = Optional.of(programs.handshake())),
+                new CheckStep(
+                        "log", "starts, and responds to 'hello'", () -> hello = Optional.of(programs.handshake())),
                 new CheckStep(
                         "log",
                         "rejects an unknown request, and exits at the end of its input",

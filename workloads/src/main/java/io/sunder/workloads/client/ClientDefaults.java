@@ -179,7 +179,9 @@ public final class ClientDefaults {
     /** Returns a producer's overrides, extended so that every time that this class sets has Kafka's default again. */
     public static Map<String, String> withKafkaProducerTimeouts(Map<String, String> overrides, boolean transactional) {
         return withKafkaTimeouts(
-                overrides, ProducerConfig.configDef(), List.of(COMMON, PRODUCER, transactional ? TRANSACTIONAL : Map.of()));
+                overrides,
+                ProducerConfig.configDef(),
+                List.of(COMMON, PRODUCER, transactional ? TRANSACTIONAL : Map.of()));
     }
 
     /** Returns a consumer's overrides, extended so that every time that this class sets has Kafka's default again. */

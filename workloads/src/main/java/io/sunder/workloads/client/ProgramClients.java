@@ -118,7 +118,8 @@ public final class ProgramClients implements KafkaClients, AutoCloseable {
     }
 
     private static Duration duration(Map<String, Object> properties, String name) {
-        return Duration.ofMillis(Long.parseLong(properties.getOrDefault(name, 0).toString().trim()));
+        return Duration.ofMillis(
+                Long.parseLong(properties.getOrDefault(name, 0).toString().trim()));
     }
 
     @Override

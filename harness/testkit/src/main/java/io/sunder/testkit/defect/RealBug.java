@@ -33,8 +33,6 @@ public record RealBug(String id, String unaffected) {
             new RealBug("KAFKA-12207", "target-broker"),
             new RealBug("KAFKA-9199", "target-broker"));
 
-
-
     /**
      * Returns the bug with this id, ignoring case.
      *

@@ -56,7 +56,8 @@ class ReferencePagesTest {
     @Test
     void baselinesAreUpToDate() throws IOException {
         Stream<String> facts = Stream.of(Fact.values())
-                .map(fact -> row(code(fact.json()), fact.isCircumstance() ? "circumstance" : "mechanism", fact.description()));
+                .map(fact -> row(
+                        code(fact.json()), fact.isCircumstance() ? "circumstance" : "mechanism", fact.description()));
         Stream<String> entries = Baseline.kafka().entries().stream()
                 .map(entry -> row(
                         entry.ticket(),

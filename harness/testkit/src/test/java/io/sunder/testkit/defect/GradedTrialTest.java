@@ -51,8 +51,10 @@ class GradedTrialTest {
     }
 
     private static GradedTrial graded(String anomaly, boolean affected, Verdict verdict) {
-        TrialResult result =
-                TrialResult.of(new TrialKey("s", 1), ExpectedVerdict.VALID, new ScenarioRun.Result(RunDirectory.of(Path.of("run")), verdict, List.of()));
+        TrialResult result = TrialResult.of(
+                new TrialKey("s", 1),
+                ExpectedVerdict.VALID,
+                new ScenarioRun.Result(RunDirectory.of(Path.of("run")), verdict, List.of()));
         return GradedTrial.of(result, new PlantedDefect("id", "", anomaly, "", "").symptom(), affected);
     }
 

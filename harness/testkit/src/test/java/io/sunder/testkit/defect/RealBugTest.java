@@ -24,7 +24,10 @@ class RealBugTest {
             assertNotEquals(bug.version(true), bug.version(false));
             assertEquals(bug.unaffected(), bug.version(false));
             assertDoesNotThrow(() -> Target.parse(bug.scenario(false).target()));
-            assertTrue(Baseline.kafka().entries().stream().anyMatch(entry -> entry.ticket().equals(bug.id())), bug.id());
+            assertTrue(
+                    Baseline.kafka().entries().stream()
+                            .anyMatch(entry -> entry.ticket().equals(bug.id())),
+                    bug.id());
         }
     }
 

@@ -528,7 +528,8 @@ final class ReferenceChecker {
                 all.stream()
                         .filter(o -> seen(o) < record.invoked() && o.offset() > record.offset())
                         .min(Comparator.comparingInt(this::seen).thenComparingLong(Occurrence::offset))
-                        .ifPresentOrElse(o -> reordered(AnomalyKind.REALTIME_REORDER, o, record), () -> belowEndOffset(record));
+                        .ifPresentOrElse(
+                                o -> reordered(AnomalyKind.REALTIME_REORDER, o, record), () -> belowEndOffset(record));
             }
         }
         // A decrease within one transaction is not compared here, but it is a violation that can explain others.
@@ -547,7 +548,8 @@ final class ReferenceChecker {
         if (!record.sendSucceeded()
                 && !record.duplicated()
                 && !story.sharesOffset(record)
-                && story.answers.stream().anyMatch(a -> a.endOffset() > record.offset() && a.event() < record.invoked())) {
+                && story.answers.stream()
+                        .anyMatch(a -> a.endOffset() > record.offset() && a.event() < record.invoked())) {
             judge(record, false);
             addAnomaly(AnomalyKind.REALTIME_REORDER, false, record.offset(), record.value());
         }

@@ -152,7 +152,8 @@ final class CommittedContent {
                             log.observed,
                             records.lastRead(row),
                             marker.offset(),
-                            "offset " + marker.offset() + " of " + partition.name() + " holds " + log.describe(marker.offset())
+                            "offset " + marker.offset() + " of " + partition.name() + " holds "
+                                    + log.describe(marker.offset())
                                     + ", but consumers read value " + partition.value(row) + " of that transaction ("
                                     + partition.at(records.lastRead(row)) + ")"));
                 }

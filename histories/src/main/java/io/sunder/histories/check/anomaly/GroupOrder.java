@@ -221,7 +221,12 @@ public final class GroupOrder {
                 move.to(),
                 row -> isCandidate(row, received),
                 row -> partition
-                        .skip(row, () -> partition.losses().ofPosition(from, positionEvent, move.event()), move.to(), Gaps.Kind.BETWEEN_POLLS, move.event())
+                        .skip(
+                                row,
+                                () -> partition.losses().ofPosition(from, positionEvent, move.event()),
+                                move.to(),
+                                Gaps.Kind.BETWEEN_POLLS,
+                                move.event())
                         .or(() -> reset));
         if (strictest.isEmpty()) {
             return;

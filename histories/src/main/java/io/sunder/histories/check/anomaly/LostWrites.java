@@ -221,7 +221,10 @@ public final class LostWrites {
                 partition.evidence().acks(row) == Acks.LEADER
                         && !partition.losses().wasCommitted(row, read.requestEvent())
                         && !lostByAllReplicas
-                        && partition.losses().ofRecord(row, read.responseEvent()).isForbidden(),
+                        && partition
+                                .losses()
+                                .ofRecord(row, read.responseEvent())
+                                .isForbidden(),
                 "acks=1: a record is acknowledged before it is replicated, but is visible only afterwards");
     }
 

@@ -64,7 +64,11 @@ public final class MinIsrCommits {
         replicas.stream()
                 .flatMapToLong(nodes::stopAndResumeEvents)
                 .forEach(event -> few.put(
-                        event, replicas.stream().filter(node -> !nodes.wasStopped(node, event, event)).count() < minimum));
+                        event,
+                        replicas.stream()
+                                        .filter(node -> !nodes.wasStopped(node, event, event))
+                                        .count()
+                                < minimum));
         return few;
     }
 

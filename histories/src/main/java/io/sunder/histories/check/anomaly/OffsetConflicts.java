@@ -152,7 +152,8 @@ public final class OffsetConflicts {
     private Ruling removalOfCopies(IntList rows, long detectedEvent) {
         return IntStream.range(1, rows.size())
                 .boxed()
-                .flatMap(i -> rows.subList(0, i).intStream()
+                .flatMap(i -> rows.subList(0, i)
+                        .intStream()
                         .mapToObj(earlier -> partition.losses().ofEither(earlier, rows.getInt(i), detectedEvent)))
                 .reduce((strictest, next) -> next.isStricterThan(strictest) ? next : strictest)
                 .orElseThrow();

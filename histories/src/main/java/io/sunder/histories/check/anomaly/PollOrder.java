@@ -74,7 +74,14 @@ public final class PollOrder {
                         gaps.to(gap),
                         partition::isConsistent,
                         row -> partition.skip(
-                                row, () -> partition.losses().ofPolledPosition(gaps.process(gap), position, gaps.before(gap), gaps.completed(gap)), gaps.to(gap), gaps.kind(gap), gaps.completed(gap)))
+                                row,
+                                () -> partition
+                                        .losses()
+                                        .ofPolledPosition(
+                                                gaps.process(gap), position, gaps.before(gap), gaps.completed(gap)),
+                                gaps.to(gap),
+                                gaps.kind(gap),
+                                gaps.completed(gap)))
                 .ifPresent(skipped -> skipped(gap, skipped));
     }
 
@@ -133,7 +140,10 @@ public final class PollOrder {
         }
         found.addAnomaly(
                 AnomalyKind.NONMONOTONIC_POLL,
-                partition.losses().ofPolledPosition(step.process(), step.previousOffset() + 1, step.previousEvent(), step.event()),
+                partition
+                        .losses()
+                        .ofPolledPosition(
+                                step.process(), step.previousOffset() + 1, step.previousEvent(), step.event()),
                 () -> regression(step, " (" + partition.at(step.previousEvent()) + ")", ""));
     }
 

@@ -219,7 +219,9 @@ public final class Processing {
                                             && !partition.reportedRecords().skipped(progress, records.offset(r))
                                             && !consumedBy(uncertain, records.offset(r)),
                                     r -> partition.skip(
-                                            r, () -> partition.losses().ofPosition(position, detectedEvent, detectedEvent), consumption.from(),
+                                            r,
+                                            () -> partition.losses().ofPosition(position, detectedEvent, detectedEvent),
+                                            consumption.from(),
                                             Gaps.Kind.BETWEEN_POLLS,
                                             detectedEvent))
                             .ifPresent(record -> lost(found, progress, consumption, record));

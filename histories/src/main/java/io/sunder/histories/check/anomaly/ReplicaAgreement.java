@@ -251,9 +251,8 @@ public final class ReplicaAgreement {
             return false;
         }
         long committedEvent = partition.evidence().committedEvent(row);
-        boolean removed = position == Records.NONE
-                && (partition.rules().cleanup().mayCompact(row)
-                        || mayHaveHoles(log));
+        boolean removed =
+                position == Records.NONE && (partition.rules().cleanup().mayCompact(row) || mayHaveHoles(log));
         long detectedEvent = Math.max(committedEvent, log.event());
         return committedEvent != EventIndex.NEVER
                 && !removed

@@ -126,7 +126,8 @@ public final class SendOrder {
                         records.offset(row),
                         row,
                         "a consumer received end offset " + response.offset() + " of " + partition.name() + " ("
-                                + partition.at(response.event()) + "), and value " + partition.value(row) + ", sent after that ("
+                                + partition.at(response.event()) + "), and value " + partition.value(row)
+                                + ", sent after that ("
                                 + partition.at(records.invoked(row)) + "), was read at offset " + records.offset(row),
                         response.event(),
                         records.invoked(row),

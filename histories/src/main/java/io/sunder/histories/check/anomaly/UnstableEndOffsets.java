@@ -30,7 +30,7 @@ public final class UnstableEndOffsets {
         LongOpenHashSet reportedEvents = new LongOpenHashSet();
         for (int row = 0; row < records.size(); row++) {
             boolean committed = records.ackedWithOffset(row)
- || (records.wasRead(row) && !records.failed(row) && records.offset(row) != Event.UNKNOWN_OFFSET);
+                    || (records.wasRead(row) && !records.failed(row) && records.offset(row) != Event.UNKNOWN_OFFSET);
             if (records.inTransaction(row) && committed) {
                 long commitEvent = partition.transactions().commitInvoked(records.operation(row));
                 Optional<RisingOffsets.Entry> early =

@@ -57,7 +57,8 @@ public final class Gaps {
 
     /** Returns whether a reader ever skipped an offset. */
     public boolean wasSkipped(long reader, long offset) {
-        return IntStream.range(0, size()).anyMatch(gap -> process(gap) == reader && from(gap) < offset && offset < to(gap));
+        return IntStream.range(0, size())
+                .anyMatch(gap -> process(gap) == reader && from(gap) < offset && offset < to(gap));
     }
 
     public int size() {

@@ -35,7 +35,6 @@ public final class HistoryIndex implements HistoryVisitor {
     private final ValueIds values = new ValueIds();
     private final List<PartitionIndex> byPartition = new ArrayList<>();
 
-
     private final EventTimes times = new EventTimes();
     private final ClusterTimeline cluster = new ClusterTimeline();
     private final Faults faults = cluster.faults();
@@ -49,12 +48,6 @@ public final class HistoryIndex implements HistoryVisitor {
     private final ReadIndexer reads = new ReadIndexer(this::partition, transactions, groups, finalReads);
     private final ProgressTracker progress = new ProgressTracker(partitionIds);
     private Map<Integer, List<StalledService>> stalls = Map.of();
-
-
-
-
-
-
 
     private ReadSummary summary = new ReadSummary(0, Optional.empty(), List.of());
 
@@ -86,8 +79,10 @@ public final class HistoryIndex implements HistoryVisitor {
         index.byPartition.forEach(partition -> partition.windows().end(index.times.lastTime()));
         if (index.requiresProgress()) {
             index.stalls = index.progress.stalls().stream()
- .map(stall -> index.cluster.wasLeaderFenced(stall.firstEvent(), stall.lastEvent()) ? stall.unattributed() : stall)
- .collect(Collectors.groupingBy(StalledService::partition));
+                    .map(stall -> index.cluster.wasLeaderFenced(stall.firstEvent(), stall.lastEvent())
+                            ? stall.unattributed()
+                            : stall)
+                    .collect(Collectors.groupingBy(StalledService::partition));
         }
         index.progress
                 .stableOffsets()
@@ -111,15 +106,13 @@ public final class HistoryIndex implements HistoryVisitor {
         times.add(event.index(), event.time());
         if (event.kind().sends()) {
             sends.invoked(event, operation);
-            
+
         } else if (event.kind() == OperationKind.END_OFFSETS) {
             reads.invokedEndOffsets(event, operation);
         } else if (event.kind() == OperationKind.COMMIT) {
             groups.commitInvoked(event, operation);
         }
     }
-
-
 
     @Override
     public void completed(Event event, OpenOperation operation) {
@@ -146,34 +139,6 @@ public final class HistoryIndex implements HistoryVisitor {
             groups.terminated(event.process(), event.index()); // a new process replaces it
         }
     }
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
 
     @Override
     public void crashed(Event event) {
@@ -220,8 +185,6 @@ public final class HistoryIndex implements HistoryVisitor {
         }
         return byPartition.get(id);
     }
-
-
 
     /** Returns the summary of reading the file. */
     public ReadSummary summary() {

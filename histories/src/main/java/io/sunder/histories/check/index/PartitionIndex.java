@@ -61,7 +61,8 @@ public final class PartitionIndex {
      * @param pollEvent index of the poll that returned {@code firstOffset}
      * @param highestOffset the highest offset that the read reached
      */
-    public record Beginning(long process, long seekEvent, long pollEvent, long firstOffset, LongSupplier highestOffset) {}
+    public record Beginning(
+            long process, long seekEvent, long pollEvent, long firstOffset, LongSupplier highestOffset) {}
 
     PartitionIndex(String name) {
         this.name = name;
@@ -114,8 +115,6 @@ public final class PartitionIndex {
     public boolean hasTransactions() {
         return hasTransactions;
     }
-
-
 
     /** Returns the reads from the beginning that received a record, in event order. */
     public List<Beginning> beginnings() {

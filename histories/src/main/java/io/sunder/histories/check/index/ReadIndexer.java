@@ -22,7 +22,8 @@ final class ReadIndexer {
     private boolean inGroups;
     private long okPolls;
 
-    ReadIndexer(IntFunction<PartitionIndex> partitions, Transactions transactions, Groups groups, FinalReads finalReads) {
+    ReadIndexer(
+            IntFunction<PartitionIndex> partitions, Transactions transactions, Groups groups, FinalReads finalReads) {
         this.partitions = partitions;
         this.transactions = transactions;
         this.groups = groups;
@@ -35,7 +36,10 @@ final class ReadIndexer {
 
     void invokedEndOffsets(Event event, OpenOperation operation) {
         for (int i = 0; i < event.partitionCount(); i++) {
-            operation.note(event.partition(i), Records.NONE, partitions.apply(event.partition(i)).knownEndOffset());
+            operation.note(
+                    event.partition(i),
+                    Records.NONE,
+                    partitions.apply(event.partition(i)).knownEndOffset());
         }
     }
 
@@ -74,7 +78,8 @@ final class ReadIndexer {
 
     private void indexEpochStarts(Event event) {
         for (int i = 0; i < event.leaderEpochs(); i++) {
-            partitions.apply(event.leaderEpochPartition(i))
+            partitions
+                    .apply(event.leaderEpochPartition(i))
                     .epochStarts()
                     .add(new PartitionIndex.EpochStart(
                             event.process(), event.index(), event.leaderEpoch(i), event.leaderEpochOffset(i)));
@@ -163,7 +168,8 @@ final class ReadIndexer {
 
     void readComplete(Event event, OpenOperation operation) {
         for (int i = 0; event.type() == EventType.OK && i < event.partitionCount(); i++) {
-            partitions.apply(event.partition(i))
+            partitions
+                    .apply(event.partition(i))
                     .completeRead(new PartitionIndex.CompleteRead(operation.invokeIndex(), event.index()));
         }
     }
@@ -192,7 +198,9 @@ final class ReadIndexer {
     }
 
     List<FinalReads.Reread> rereads() {
-        return readers.values().stream().flatMap(reader -> reader.reread().stream()).toList();
+        return readers.values().stream()
+                .flatMap(reader -> reader.reread().stream())
+                .toList();
     }
 
     long firstAssignmentEvent(long process) {

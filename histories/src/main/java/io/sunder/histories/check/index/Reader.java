@@ -195,7 +195,9 @@ final class Reader {
         long highestOffset = inGroup && withinPoll ? at.highestInPoll : at.highestOffset;
         boolean fromBeginning = at.start == Start.BEGINNING;
         if (fresh && fromBeginning) {
-            index.beginnings().add(new PartitionIndex.Beginning(process, at.startedAt, event.index(), offset, () -> at.highestOffset));
+            index.beginnings()
+                    .add(new PartitionIndex.Beginning(
+                            process, at.startedAt, event.index(), offset, () -> at.highestOffset));
         }
         if (!fresh && offset <= at.last) {
             if (offset > at.rewindOffset && !withinPoll) {

@@ -191,7 +191,9 @@ public final class ReplicaIndex {
 
     /** Returns the highest high watermark that reads of one replica returned before an event, or 0. */
     public long highWatermarkBefore(int replica, long event) {
-        return highWatermarksByReplica.getOrDefault(replica, new RisingOffsets()).highestBefore(event);
+        return highWatermarksByReplica
+                .getOrDefault(replica, new RisingOffsets())
+                .highestBefore(event);
     }
 
     /** Returns whether a replica's log was read from offset 0 between two events. */

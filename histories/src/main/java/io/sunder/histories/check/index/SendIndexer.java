@@ -21,7 +21,11 @@ final class SendIndexer {
     private boolean any;
     private long acknowledged;
 
-    SendIndexer(IntFunction<PartitionIndex> partitions, PartitionIds partitionIds, ValueIds values, Transactions transactions) {
+    SendIndexer(
+            IntFunction<PartitionIndex> partitions,
+            PartitionIds partitionIds,
+            ValueIds values,
+            Transactions transactions) {
         this.partitions = partitions;
         this.partitionIds = partitionIds;
         this.values = values;
@@ -31,7 +35,8 @@ final class SendIndexer {
     /** A setting that the header claims takes precedence over the settings in the events. */
     void header(HistoryHeader header) {
         acksClaimed = header.judgedBy().acks() != header.contract().acks();
-        idempotenceClaimed = header.judgedBy().idempotence() != header.contract().idempotence();
+        idempotenceClaimed =
+                header.judgedBy().idempotence() != header.contract().idempotence();
     }
 
     void invoked(Event event, OpenOperation operation) {

@@ -110,7 +110,8 @@ public final class CommittedPrefix {
     /** Returns the end of the records that were acknowledged or read before an event and survived until the final read. */
     long writtenSurvivingEndOffset(long beforeEvent) {
         if (writtenSurvivors == null) {
-            writtenSurvivors = survivors(row -> records.ackedWithOffset(row) ? records.firstSeen(row) : records.firstRead(row));
+            writtenSurvivors =
+                    survivors(row -> records.ackedWithOffset(row) ? records.firstSeen(row) : records.firstRead(row));
         }
         return writtenSurvivors.highestBefore(beforeEvent);
     }
@@ -122,7 +123,8 @@ public final class CommittedPrefix {
             int row = rows.row(i);
             if (partition.survived(row)) {
                 // Until its send completes, a retry can write a truncated record to the same offset again.
-                survivors.addHigher(records.offset(row) + 1, Math.max(evidenceEvent.applyAsLong(row), records.completed(row)));
+                survivors.addHigher(
+                        records.offset(row) + 1, Math.max(evidenceEvent.applyAsLong(row), records.completed(row)));
             }
         }
         return survivors;

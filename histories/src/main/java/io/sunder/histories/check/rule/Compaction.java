@@ -64,7 +64,8 @@ final class Compaction {
             for (int row = 0; row < records.size(); row++) {
                 if (records.wasRead(row) && !partition.history().values().isTombstone(records.value(row))) {
                     for (long event : new long[] {records.firstRead(row), records.lastRead(row)}) {
-                        valuesByPoll.merge(new PolledKey(event, recordKeys.applyAsLong(row)), records.offset(row), Math::min);
+                        valuesByPoll.merge(
+                                new PolledKey(event, recordKeys.applyAsLong(row)), records.offset(row), Math::min);
                     }
                 }
             }

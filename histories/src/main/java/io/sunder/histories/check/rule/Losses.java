@@ -63,7 +63,7 @@ public final class Losses {
                 && partition.nodes().wasStopped(election.from(), records.invoked(row), records.completed(row));
         return truncation.covers(offset(row), records.invoked(row), detectedEvent)
                 && !writtenBySuccessor
- && !isReplacedBefore(election, row)
+                && !isReplacedBefore(election, row)
                 && (truncation.reversible()
                         || !(partition.survived(row) || partition.wasFetchedAfter(row, truncation.servedUntilEvent())));
     }
@@ -140,8 +140,10 @@ public final class Losses {
                 && !partition.mayHaveInvisibleOffsets()
                 && contract.cleanupPolicy() == CleanupPolicy.DELETE
                 && (gaps.kind(gap) == Gaps.Kind.WITHIN_POLL
-                        || retention.ofRecord(row, gaps.completed(gap))
-                                .or(() -> ofPolledPosition(gaps.process(gap), gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap)))
+                        || retention
+                                .ofRecord(row, gaps.completed(gap))
+                                .or(() -> ofPolledPosition(
+                                        gaps.process(gap), gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap)))
                                 .isForbidden());
         return hole ? Ruling.FORBIDDEN : ofVisibleRecord(row, gaps.completed(gap));
     }
@@ -167,7 +169,9 @@ public final class Losses {
         return loss.isForbidden()
                         || !partition.history().expectations().complete()
                         || IntStream.range(row + 1, records.size())
-                                .anyMatch(later -> records.inTransaction(later) && !records.failed(later) && records.invoked(later) < readEvent)
+                                .anyMatch(later -> records.inTransaction(later)
+                                        && !records.failed(later)
+                                        && records.invoked(later) < readEvent)
                 ? loss
                 : Ruling.FORBIDDEN;
     }
@@ -202,7 +206,9 @@ public final class Losses {
         }
         int[] rows = records.rowsAt(position - 1)
                 .intStream()
-                .filter(row -> records.wasRead(row) && records.firstRead(row) <= positionEvent && records.lastRead(row) >= readSinceEvent)
+                .filter(row -> records.wasRead(row)
+                        && records.firstRead(row) <= positionEvent
+                        && records.lastRead(row) >= readSinceEvent)
                 .toArray();
         Ruling ofRecords = Ruling.anyOf(Arrays.stream(rows).mapToObj(row -> ofRecord(row, detectedEvent)));
         // The consumer may also have passed markers and aborted records.
@@ -340,7 +346,8 @@ public final class Losses {
     /** Returns an event that preceded the write of the offset before an end offset, if all logs agree on that offset. */
     long writtenAfter(long endOffset) {
         return truncations.lossy().isEmpty()
-                ? records.rowsAt(endOffset - 1).intStream()
+                ? records.rowsAt(endOffset - 1)
+                        .intStream()
                         .filter(row -> partition.committedEvent(row) != EventIndex.NEVER)
                         .mapToLong(records::invoked)
                         .min()

@@ -74,36 +74,41 @@ final class LossyElections {
                 .filter(phase -> phase.state().hasLeader())
                 .map(phase -> phase.state().isr())
                 .orElse(List.of());
-        boolean inSync = !affectedNodes(unobserved, Effect.DATA_LOSS, Effect.CORRUPTION).containsAll(isr)
-                && (!mayElectUncleanly() || isr.size() >= contract.replicationFactor());
+        boolean inSync =
+                !affectedNodes(unobserved, Effect.DATA_LOSS, Effect.CORRUPTION).containsAll(isr)
+                        && (!mayElectUncleanly() || isr.size() >= contract.replicationFactor());
         return inSync ? unobserved.earliestEvent() : EventIndex.NONE;
     }
 
     private boolean mayElectUncleanly() {
-        return contract.replicationFactor() > 1 && (contract.uncleanLeaderElection() || requests().findAny().isPresent());
+        return contract.replicationFactor() > 1
+                && (contract.uncleanLeaderElection() || requests().findAny().isPresent());
     }
 
     private long inSyncUntil(Election election) {
         return (election.afterMissedEpochs() ? timeline.replicas().stream() : Stream.of(election.to()))
-                .mapToLong(node ->
-                        timeline.mayBeRecovering(node, election.observedEvent(), election.observedEvent()) ? EventIndex.NONE : timeline.inSyncUntil(node, election))
+                .mapToLong(node -> timeline.mayBeRecovering(node, election.observedEvent(), election.observedEvent())
+                        ? EventIndex.NONE
+                        : timeline.inSyncUntil(node, election))
                 .min()
                 .orElse(EventIndex.NONE);
     }
 
-
-
     /** A leader that lost data has left the ISR if the partition went offline, and is not eligible either (KIP-966). */
     private boolean isUnclean(Election election) {
-        return election.unclean() || (election.afterOffline() && lostData(election.to(), election).isPresent());
+        return election.unclean()
+                || (election.afterOffline() && lostData(election.to(), election).isPresent());
     }
 
     /** An unclean leader starts with an ISR of its own. The observer may have missed that it had left the old ISR. */
     private boolean mayBeUnclean(Election election) {
-        return isUnclean(election) || election.afterMissedEpochs()
+        return isUnclean(election)
+                || election.afterMissedEpochs()
                 || (!timeline.isComplete()
                         && election.changesLeader()
- && (!timeline.isCurrent() || election.after().isr().size() <= 1 || timeline.mayHaveFallenBehind(election)));
+                        && (!timeline.isCurrent()
+                                || election.after().isr().size() <= 1
+                                || timeline.mayHaveFallenBehind(election)));
     }
 
     private Ruling unclean(Election election) {
@@ -114,7 +119,8 @@ final class LossyElections {
         String clause = contract.uncleanLeaderElection()
                 ? "unclean-leader-election=true: "
                 : "an unclean election was requested: ";
-        return isUnclean(election) ? Ruling.permitted(clause + election.describe())
+        return isUnclean(election)
+                ? Ruling.permitted(clause + election.describe())
                 : Ruling.undecided(
                         clause + election.describe() + ", and the history does not show the ISR at that moment");
     }
@@ -131,7 +137,8 @@ final class LossyElections {
         return request.beginIndex() < election.observedEvent()
                 && (election.observedEvent() < request.endEventOrNever()
                         || timeline.elections().stream()
-                                .filter(earlier -> earlier.unclean() || election.earliestEvent() > request.endEventOrNever())
+                                .filter(earlier ->
+                                        earlier.unclean() || election.earliestEvent() > request.endEventOrNever())
                                 // That election may be the result of an earlier request instead.
                                 .filter(earlier -> earlier.earliestEvent() > request.beginIndex()
                                         || requests().noneMatch(other -> other.beginIndex() < request.beginIndex()))
@@ -141,7 +148,9 @@ final class LossyElections {
 
     private Ruling allCopiesLost(int leader, Election election) {
         // An offline partition waits for an eligible replica, which may fail at any time before the election.
-        long returnedEvent = election.afterOffline() ? EventIndex.NEVER : lostData(leader, election).orElseThrow().endEventOrNever();
+        long returnedEvent = election.afterOffline()
+                ? EventIndex.NEVER
+                : lostData(leader, election).orElseThrow().endEventOrNever();
         Set<Integer> lost = new TreeSet<>();
         Set<Integer> failed = new TreeSet<>();
         for (int node : timeline.replicas()) {
@@ -215,8 +224,6 @@ final class LossyElections {
                                 || (timeline.replicas().contains(node) && !recovered(node, fault, unobserved))))
                 .collect(Collectors.toSet());
     }
-
-
 
     private int failuresNeeded() {
         return contract.eligibleLeaderReplicas() ? contract.effectiveMinIsr() : 1;

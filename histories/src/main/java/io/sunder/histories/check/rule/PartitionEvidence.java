@@ -85,7 +85,9 @@ public record PartitionEvidence(
      * read: a record may be deleted until the reader reaches it.
      */
     long deletedBy(long detectedEvent) {
-        return finalRead.filter(read -> read.responseEvent() == detectedEvent).isPresent() ? EventIndex.NEVER : detectedEvent;
+        return finalRead.filter(read -> read.responseEvent() == detectedEvent).isPresent()
+                ? EventIndex.NEVER
+                : detectedEvent;
     }
 
     /** Returns the first record of each leader epoch in the final read, in order. */
@@ -111,7 +113,8 @@ public record PartitionEvidence(
         Records records = records();
         return (survived(row) && survived(other))
                 || (records.wasRead(row)
-                        && (records.firstRead(row) == records.firstRead(other) || records.lastRead(row) == records.lastRead(other)));
+                        && (records.firstRead(row) == records.firstRead(other)
+                                || records.lastRead(row) == records.lastRead(other)));
     }
 
     /** Returns whether a consumer fetched only from leaders, and only after an event. */
@@ -136,8 +139,6 @@ public record PartitionEvidence(
     public boolean mayHaveInvisibleOffsets() {
         return index.hasTransactions() || !history.recordsSends();
     }
-
-
 
     /** Returns a record's value for a message. */
     public RecordValue value(int row) {

@@ -60,7 +60,8 @@ final class Retention {
         }
         long deadlineEvent = partition.deletedBy(detectedEvent);
         Ruling keptElsewhere = keptByAnotherReplica(offset, sendEvent, detectedEvent);
-        Ruling byLimits = partition.contract()
+        Ruling byLimits = partition
+                .contract()
                 .retentionLimits()
                 .map(limits -> bySize(limits, offset, deadlineEvent).or(() -> byTime(limits, sendEvent, deadlineEvent)))
                 .orElse(Ruling.permitted("retention=limited: the oldest records may have been deleted"));

@@ -44,7 +44,7 @@ public final class Retries {
         return retried(row, "a retry may be written after later sends")
                 .or(() -> Ruling.permittedIf(
                         (!records.acked(row) || partition.acks(row) == Acks.NONE) && !isIdempotent(row),
- "idempotence=false: a request without a response may arrive after later ones"));
+                        "idempotence=false: a request without a response may arrive after later ones"));
     }
 
     private Ruling retried(int row, String effect) {

@@ -104,7 +104,8 @@ final class Truncations {
     private boolean isLinear(int position) {
         return !timeline.elections().get(position).afterMissedEpochs()
                 && IntStream.range(0, timeline.elections().size())
-                        .noneMatch(other -> other != position && mayEscape(Math.max(other, position), Math.min(other, position)));
+                        .noneMatch(other ->
+                                other != position && mayEscape(Math.max(other, position), Math.min(other, position)));
     }
 
     private boolean mayRestore(int position, int earlierPosition) {

@@ -46,8 +46,6 @@ public final class ClusterTimeline {
         precision = Precision.of(header);
     }
 
-
-
     /** Adds an event of the observer. */
     public void onObserved(Event event) {
         if (event.f().equals("node")) {
@@ -156,7 +154,8 @@ public final class ClusterTimeline {
                         name,
                         observed.getOrDefault(name, new ObservedPartition()),
                         replicas.inEventOrder(name),
-                        nodes(), precision));
+                        nodes(),
+                        precision));
     }
 
     /**
@@ -166,8 +165,11 @@ public final class ClusterTimeline {
     public boolean wasLeaderFenced(long fromEvent, long toEvent) {
         return observed.keySet().stream()
                 .flatMap(name -> partition(name).elections().stream())
-                .filter(election -> election.wasObserved() && election.earliestEvent() > fromEvent && election.observedEvent() < toEvent)
-                .anyMatch(election -> election.afterOffline() || !election.after().isr().contains(election.from()));
+                .filter(election -> election.wasObserved()
+                        && election.earliestEvent() > fromEvent
+                        && election.observedEvent() < toEvent)
+                .anyMatch(election ->
+                        election.afterOffline() || !election.after().isr().contains(election.from()));
     }
 
     /** Returns the observed partitions of a topic, sorted by name. */

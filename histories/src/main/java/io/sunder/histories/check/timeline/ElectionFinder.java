@@ -26,12 +26,11 @@ final class ElectionFinder {
             leaderRestart(fault, phases, elections).ifPresent(elections::add);
         }
         beforeFirstReport(partition, phases.get(0), nodes).ifPresent(elections::add);
-        afterLastReport(partition, phases.get(phases.size() - 1), observed.lastEvent(), nodes).ifPresent(elections::add);
+        afterLastReport(partition, phases.get(phases.size() - 1), observed.lastEvent(), nodes)
+                .ifPresent(elections::add);
         elections.sort(Comparator.comparingLong(Election::observedEvent));
         return elections;
     }
-
-
 
     /** A fault before the first report may have deposed an earlier leader, unless that report shows epoch 0. */
     private static Optional<Election> beforeFirstReport(String partition, Phase first, NodeTimeline nodes) {
@@ -43,16 +42,19 @@ final class ElectionFinder {
     }
 
     /** A fault that outlasts the last report can still depose the leader, unless it has caused its election. */
-    private static Optional<Election> afterLastReport(String partition, Phase last, long lastEvent, NodeTimeline nodes) {
+    private static Optional<Election> afterLastReport(
+            String partition, Phase last, long lastEvent, NodeTimeline nodes) {
         ObservedState state = last.state();
         return nodes.faults().stream()
                 .filter(fault -> fault.endEventOrNever() > lastEvent)
                 .filter(fault -> !state.hasLeader()
                         || (fault.beginIndex() > last.observedEvent() && elects(fault.effects(), partition))
                         || (fault.beginIndex() > last.earliestEvent()
-                                && DEPOSING.stream().anyMatch(effect -> fault.effects().on(state.leader(), effect))))
+                                && DEPOSING.stream()
+                                        .anyMatch(effect -> fault.effects().on(state.leader(), effect))))
                 .findFirst()
-                .map(fault -> Election.unobserved(Math.max(fault.beginIndex(), last.earliestEvent()), EventIndex.NEVER));
+                .map(fault ->
+                        Election.unobserved(Math.max(fault.beginIndex(), last.earliestEvent()), EventIndex.NEVER));
     }
 
     private static List<Election> inPhases(List<Phase> phases, ObservedPartition observed) {
@@ -110,7 +112,8 @@ final class ElectionFinder {
                 .filter(phase -> !phase.state().hasLeader() && phase.state().epoch() >= 0 && !phase.afterMissedEpochs())
                 .isPresent();
         return phases.stream()
-                .filter(phase -> !elected && !stayedOffline && fault.endIndex().isPresent() && phase.observedEvent() < endEvent)
+                .filter(phase ->
+                        !elected && !stayedOffline && fault.endIndex().isPresent() && phase.observedEvent() < endEvent)
                 .reduce((earlier, later) -> later)
                 .map(Phase::state)
                 .filter(state -> fault.effects().on(state.leader(), Effect.DATA_LOSS, Effect.CORRUPTION))

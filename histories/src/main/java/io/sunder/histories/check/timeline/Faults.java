@@ -370,8 +370,6 @@ public final class Faults {
         return stopsCoordinator || fault.effects().partitionsClients();
     }
 
-
-
     /** Returns all faults in order of injection. */
     public List<RecordedFault> all() {
         List<RecordedFault> all = new ArrayList<>(ended);

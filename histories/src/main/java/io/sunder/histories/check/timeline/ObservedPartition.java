@@ -35,7 +35,9 @@ final class ObservedPartition {
         }
         List<Observation> source = ofController ? fromController : fromBrokers;
         int last = source.size() - 1;
-        if (last >= 0 && (ofController || precision == Precision.LAGGING) && source.get(last).isRepeatedBy(observation)) {
+        if (last >= 0
+                && (ofController || precision == Precision.LAGGING)
+                && source.get(last).isRepeatedBy(observation)) {
             source.set(last, source.get(last).confirmedAsOf(observation.asOfEvent()));
         } else {
             source.add(observation);

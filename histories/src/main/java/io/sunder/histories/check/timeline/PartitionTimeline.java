@@ -29,7 +29,8 @@ public final class PartitionTimeline {
             String name,
             ObservedPartition observed,
             List<ReplicaReport> reports,
-            NodeTimeline nodes, Precision precision) {
+            NodeTimeline nodes,
+            Precision precision) {
         this.name = name;
         this.observed = observed;
         this.reports = reports;
@@ -213,7 +214,8 @@ public final class PartitionTimeline {
                 .orElse(EventIndex.NONE);
         return nodes.faults().stream()
                 .filter(fault -> fault.overlaps(reportEvent, election.observedEvent()))
-                .anyMatch(fault -> fault.effects().on(election.to(), Effect.values()) || cutsOff(fault.effects(), election.to()));
+                .anyMatch(fault ->
+                        fault.effects().on(election.to(), Effect.values()) || cutsOff(fault.effects(), election.to()));
     }
 
     /** Returns whether a leader may have committed records without a node, between an election and an event. */
@@ -296,7 +298,8 @@ public final class PartitionTimeline {
     /** The controller removes a restarted broker from the ISR when it fences it, which is also when it elects a leader. */
     private boolean isElectedAfterHeal(int position, int node) {
         Phase phase = phases.get(position);
-        return mayHaveRejoinedIn(phase, node) && phase.state().leader() != phases.get(position - 1).state().leader();
+        return mayHaveRejoinedIn(phase, node)
+                && phase.state().leader() != phases.get(position - 1).state().leader();
     }
 
     /**

@@ -36,6 +36,8 @@ public record Phase(
                 observedEvent,
                 observedNanos,
                 Math.min(currentEvent, reportEvent),
-                Math.max(confirmedEvent, untilEvent), afterMissedEpochs, healed);
+                Math.max(confirmedEvent, untilEvent),
+                afterMissedEpochs,
+                healed);
     }
 }

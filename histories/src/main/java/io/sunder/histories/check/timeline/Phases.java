@@ -23,7 +23,11 @@ final class Phases {
     private long previousEvent = EventIndex.NONE;
     private int generation;
 
-    private Phases(ObservedPartition observed, ReplicaEpochs epochs, Set<Integer> replicas, NavigableMap<Long, FaultEffects> heals) {
+    private Phases(
+            ObservedPartition observed,
+            ReplicaEpochs epochs,
+            Set<Integer> replicas,
+            NavigableMap<Long, FaultEffects> heals) {
         this.heals = heals;
         this.observed = observed;
         this.epochs = epochs;
@@ -32,7 +36,11 @@ final class Phases {
 
     /** Returns the phases; {@code heals} has the faults whose effects the reports can miss, by their end events. */
     static List<Phase> of(
-            ObservedPartition observed, ReplicaEpochs epochs, Set<Integer> replicas, Precision precision, NavigableMap<Long, FaultEffects> heals) {
+            ObservedPartition observed,
+            ReplicaEpochs epochs,
+            Set<Integer> replicas,
+            Precision precision,
+            NavigableMap<Long, FaultEffects> heals) {
         Phases builder = new Phases(observed, epochs, replicas, heals);
         List<Observation> controller = observed.fromController();
         int firstEpoch = controller.isEmpty()
@@ -59,7 +67,9 @@ final class Phases {
         ObservedState state = observation.state();
         long confirmedEvent = current ? observation.asOfEvent() : EventIndex.NONE;
         long currentEvent = current ? observation.event() : EventIndex.NEVER;
-        List<FaultEffects> healed = List.copyOf(heals.subMap(Math.min(previousEvent, observation.event()), observation.event()).values());
+        List<FaultEffects> healed =
+                List.copyOf(heals.subMap(Math.min(previousEvent, observation.event()), observation.event())
+                        .values());
         previousEvent = observation.event();
         int previousGeneration = generation;
         generation = observed.generation(observation.event());
@@ -70,7 +80,9 @@ final class Phases {
                     observation.event(),
                     observation.timeNanos(),
                     currentEvent,
-                    confirmedEvent, false, List.of()));
+                    confirmedEvent,
+                    false,
+                    List.of()));
             return;
         }
         Phase last = phases.get(phases.size() - 1);
@@ -98,7 +110,9 @@ final class Phases {
                     observation.event(),
                     observation.timeNanos(),
                     currentEvent,
-                    confirmedEvent, missed, healed));
+                    confirmedEvent,
+                    missed,
+                    healed));
         }
     }
 
