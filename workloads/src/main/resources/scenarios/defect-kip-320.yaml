@@ -15,8 +15,9 @@ workload: {name: log, producers: 8, in-flight: 64, consumers: 0, rate: 400, prod
 time-limit: 26s
 min-acknowledged: 50
 faults:
-  # Each metadata fetch takes 6 s, so the two elections arrive separately.
-  - {id: third-learns-late, at: 3s, delay: {from: 3, to: controller, api: Fetch, message: response, count: all, latency: 6s}, for: 15s}
+  # Each metadata fetch takes 6 s, so the two elections arrive separately: the second fetch is served
+  # at about 8 s, midway between them.
+  - {id: third-learns-late, at: 2s, delay: {from: 3, to: controller, api: Fetch, message: response, count: all, latency: 6s}, for: 16s}
   - {id: second-leads, at: 6s, elect: {partition: orders-0, leader: 2}}
   # The controller fences broker 2 and elects broker 1, while broker 2 continues in its old epoch.
   - {id: second-alone, at: 8s, blackhole: {from: 2, to: controller}, for: 12s}
