@@ -227,7 +227,7 @@ final class ReferenceChecker {
      * reads first.
      */
     boolean deleted(boolean within, Occurrence record, int shown) {
-        return (contract.cleanupPolicy() == CleanupPolicy.COMPACT && mayCompact(record))
+        return (contract.cleanupPolicy() == CleanupPolicy.COMPACT && mayCompact(record, shown))
                 || (contract.retention() == RecordRetention.LIMITED
                         && !within
                         && !startFoundAtOrBelow(record.offset(), shown));
@@ -235,6 +235,7 @@ final class ReferenceChecker {
 
     boolean startFoundAtOrBelow(long offset, int shown) {
         return IntStream.range(0, story.sessions.size())
+                .filter(s -> !contract.followerReads()) // each replica applies retention by itself
                 .filter(s -> story.sessions.get(s).fromBeginning()
                         && story.sessions.get(s).began() > shown)
                 .anyMatch(s -> story.reads.stream()
@@ -244,11 +245,12 @@ final class ReferenceChecker {
                         .isPresent());
     }
 
-    private boolean mayCompact(Occurrence record) {
+    private boolean mayCompact(Occurrence record, int shown) {
+        boolean ofFinalRead = finalComplete && finalAnswer.event() == shown;
         return !record.hasOffset()
                 || (record.inTransaction() && !record.sendSucceeded())
                 || story.occurrences.stream()
-                        .filter(other -> !other.failed())
+                        .filter(other -> !other.failed() && (ofFinalRead || other.invoked() < shown))
                         .anyMatch(other -> other.hasOffset()
                                 ? other.offset() > record.offset()
                                 : !finalComplete
