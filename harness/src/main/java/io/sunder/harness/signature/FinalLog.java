@@ -50,6 +50,12 @@ final class FinalLog {
         return Optional.ofNullable(transactionalByValue.get(value));
     }
 
+    /** Returns the batches and markers of transactions. */
+    Stream<DumpedBatch> transactional() {
+        return byFirstOffset.values().stream()
+                .filter(batch -> !batch.transaction().isEmpty());
+    }
+
     /** Returns the earlier batches and markers of a batch's producer, the latest first, as far as there is no gap. */
     Stream<DumpedBatch> before(DumpedBatch batch) {
         return ofProducer(batch)

@@ -4,6 +4,7 @@ import io.sunder.harness.evidence.ReplicaDump;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.finding.AnomalyLocations;
 import io.sunder.histories.check.finding.AnomalyLocations.FindingPlace;
+import io.sunder.histories.check.index.GroupProgress.Consumption;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.EventIndex;
@@ -21,6 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,8 +37,10 @@ public final class Signatures {
     private final ProducerFacts producers;
     private final ReplicationFacts replication;
     private final TransactionFacts transactions;
+    private final Function<String, Signatures> partitions;
 
-    private Signatures(ViolatedPartition partition) {
+    private Signatures(ViolatedPartition partition, Function<String, Signatures> partitions) {
+        this.partitions = partitions;
         this.partition = partition;
         this.producers = new ProducerFacts(partition);
         this.replication = new ReplicationFacts(partition);
@@ -51,14 +56,13 @@ public final class Signatures {
      */
     public static List<ViolationGroup> of(CheckedHistory checked, Optional<Path> run) {
         Map<Signature, ViolationGroup> groups = new LinkedHashMap<>();
-        Map<String, Signatures> partitions = new HashMap<>();
+        Map<String, Signatures> opened = new HashMap<>();
         for (Findings found : checked.verdict().violations()) {
             Map<String, Long> unlocated = new TreeMap<>(found.byPartition());
             for (AnomalyLocations locations : checked.locations()) {
                 if (locations.kind() == found.kind() && locations.anomalyClass() == AnomalyClass.VIOLATION) {
                     String name = locations.partition();
-                    Signatures signatures =
-                            partitions.computeIfAbsent(name, unused -> open(checked.history(), name, run));
+                    Signatures signatures = open(checked.history(), name, run, opened);
                     locations.places().forEach(place -> {
                         unlocated.merge(name, -1L, Long::sum);
                         signatures.derive(found.kind(), place).forEach(signature -> add(groups, signature, 1, name));
@@ -82,7 +86,16 @@ public final class Signatures {
         }
     }
 
-    private static Signatures open(HistoryIndex history, String name, Optional<Path> run) {
+    private static Signatures open(
+            HistoryIndex history, String name, Optional<Path> run, Map<String, Signatures> opened) {
+        return opened.computeIfAbsent(
+                name,
+                unused -> new Signatures(
+                        ViolatedPartition.of(history, name, longestDump(name, run)),
+                        other -> open(history, other, run, opened)));
+    }
+
+    private static ReplicaDump longestDump(String name, Optional<Path> run) {
         ReplicaDump longest = NO_DUMP;
         try {
             Map<String, SortedMap<Integer, Path>> files = run.isPresent() ? ReplicaDump.files(run.get()) : Map.of();
@@ -93,7 +106,7 @@ public final class Signatures {
         } catch (IOException | SunderException e) {
             LOG.warn("the replica dumps of {} cannot be read", name, e);
         }
-        return new Signatures(ViolatedPartition.of(history, name, longest));
+        return longest;
     }
 
     private Stream<Signature> derive(AnomalyKind kind, FindingPlace place) {
@@ -138,6 +151,28 @@ public final class Signatures {
         if (!loss.isEmpty()) {
             return List.of(loss);
         }
+        if (violation.kind() == AnomalyKind.LOST_PROCESSING || violation.kind() == AnomalyKind.TWICE_PROCESSED) {
+            return List.of(ofProcessing(violation));
+        }
         return List.of(violation.isLowEndOffset() ? replication.ofEndOffset(violation) : transactions.of(violation));
+    }
+
+    /**
+     * A transaction's offsets share the outcome of its output. A record is skipped if an aborted transaction that consumed
+     * it was committed, and is consumed again if a committed one was aborted.
+     */
+    private Set<Fact> ofProcessing(Violation violation) {
+        HistoryIndex history = partition.history();
+        boolean wronglyCommitted = violation.kind() == AnomalyKind.LOST_PROCESSING;
+        return partition.index().groups().stream()
+                .flatMap(group -> group.consumptions().stream())
+                .filter(consumed -> consumed.from() <= violation.offset() && violation.offset() < consumed.to())
+                .map(Consumption::transaction)
+                .filter(wronglyCommitted ? history.transactions()::aborted : history.transactions()::committed)
+                .flatMap(transaction -> IntStream.range(0, history.partitionCount())
+                        .mapToObj(id -> partitions.apply(history.partition(id).name()))
+                        .flatMap(output -> output.transactions.ofRepeatedMarker(transaction, wronglyCommitted)))
+                .findFirst()
+                .orElse(Set.of());
     }
 }

@@ -5,8 +5,11 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Phase;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -17,6 +20,7 @@ final class TransactionFacts {
     private final ViolatedPartition partition;
     private final Transactions transactions;
     private final FinalLog log;
+    private final Map<Integer, List<DumpedBatch>> batchesByTransaction = new HashMap<>();
 
     TransactionFacts(ViolatedPartition partition) {
         this.partition = partition;
@@ -32,11 +36,32 @@ final class TransactionFacts {
                 .orElse(Set.of());
     }
 
-    private Set<Fact> of(DumpedBatch batch, int transaction) {
-        Set<Fact> facts = EnumSet.noneOf(Fact.class);
-        Optional<DumpedBatch> next = log.after(batch)
+    /** Returns the facts for each batch of a transaction that a repeated marker with this outcome has ended. */
+    Stream<Set<Fact>> ofRepeatedMarker(int transaction, boolean commits) {
+        if (batchesByTransaction.isEmpty()) {
+            log.transactional().forEach(batch -> transactionOf(batch)
+                    .ifPresent(id -> batchesByTransaction
+                            .computeIfAbsent(id, unused -> new ArrayList<>())
+                            .add(batch)));
+        }
+        return batchesByTransaction.getOrDefault(transaction, List.of()).stream()
+                .filter(batch -> firstAfter(batch, transaction)
+                        .filter(next -> next.commits() == commits)
+                        .isPresent())
+                .map(batch -> of(batch, transaction))
+                .filter(facts -> facts.contains(Fact.ENDED_BY_REPEATED_MARKER));
+    }
+
+    /** Returns the producer's first marker, or batch of another transaction, after a batch. */
+    private Optional<DumpedBatch> firstAfter(DumpedBatch batch, int transaction) {
+        return log.after(batch)
                 .filter(later -> later.isMarker() || !transactionOf(later).equals(Optional.of(transaction)))
                 .findFirst();
+    }
+
+    private Set<Fact> of(DumpedBatch batch, int transaction) {
+        Set<Fact> facts = EnumSet.noneOf(Fact.class);
+        Optional<DumpedBatch> next = firstAfter(batch, transaction);
         // From transaction version 2 on, a marker has the epoch after that of its transaction.
         boolean missing = next.map(later -> !later.isMarker() || later.producerEpoch() > batch.producerEpoch() + 1)
                 .orElseGet(() -> log.isCompleteAfter(batch));

@@ -48,7 +48,7 @@ findings:
   - ticket: KAFKA-17754
     about: With transaction version 1, a delayed EndTxn request ends the producer's next transaction.
     versions: {kafka: ..4.4.0}
-    anomalies: [G1a, precommitted-read, lost-write, torn-txn]
+    anomalies: [G1a, precommitted-read, lost-write, torn-txn, lost-processing, twice-processed]
     facts: [ended-by-repeated-marker, producer-epoch-shared]
 
   - ticket: KAFKA-18991

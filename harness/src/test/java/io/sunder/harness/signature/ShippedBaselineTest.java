@@ -1,10 +1,12 @@
 package io.sunder.harness.signature;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.evidence.ReplicaDump.DumpedBatch;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,16 +39,17 @@ class ShippedBaselineTest {
     }
 
     private String ticket(String header, List<DumpedBatch> log) {
+        return groups(header, log).get(0).ticket().orElse("new");
+    }
+
+    private List<ViolationGroup> groups(String header, List<DumpedBatch> log) {
         CheckedHistory checked =
                 SyntheticRun.write(directory, (header + String.join("", rows)).replace('\'', '"'), log);
         return Baseline.kafka()
                 .classify(
                         Signatures.of(checked, Optional.of(directory)),
                         "synthetic",
-                        checked.verdict().provenance())
-                .get(0)
-                .ticket()
-                .orElse("new");
+                        checked.verdict().provenance());
     }
 
     /** A batch is {@code value:producerEpoch}, with {@code COMMIT} or {@code ABORT} as the value of a marker. */
@@ -65,6 +68,13 @@ class ShippedBaselineTest {
                 true,
                 marker ? parts[0] + " marker" : "open",
                 marker ? Map.of() : Map.of(offset, Long.valueOf(parts[0])));
+    }
+
+    private static List<DumpedBatch> dump(String log) {
+        String[] batches = log.split(" ", -1);
+        return IntStream.range(0, batches.length)
+                .mapToObj(i -> batch(i, batches[i]))
+                .toList();
     }
 
     /** One producer commits value 1, aborts value 2 and commits value 3. A consumer reads value 2. */
@@ -89,10 +99,43 @@ class ShippedBaselineTest {
         add(1, "ok", "txn", "[['send','orders-0',[" + (batches.size() - 2) + ",3]]]");
         poll("[[0,1],[2,2]]");
 
-        List<DumpedBatch> dump = IntStream.range(0, batches.size())
-                .mapToObj(i -> batch(i, batches.get(i)))
-                .toList();
-        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), dump), name);
+        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), dump(log)), name);
+    }
+
+    /**
+     * Transaction {@code n} of one producer writes value {@code n}. Each is given as its outcome and the offset that it
+     * consumed.
+     */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            a late commit    | ok:0 fail:1 ok:2 | 1:0 COMMIT:0 2:0 COMMIT:0 3:0 COMMIT:0 | LOST_PROCESSING  | KAFKA-17754
+            an abort         | ok:0 fail:1 ok:2 | 1:0 COMMIT:0 2:0 ABORT:0 3:0 COMMIT:0  | LOST_PROCESSING  | new
+            of another input | ok:0 fail:0 ok:2 | 1:0 COMMIT:0 2:0 COMMIT:0 3:0 COMMIT:0 | LOST_PROCESSING  | new
+            a late abort     | fail:0 ok:0 ok:0 | 1:0 ABORT:0 2:0 ABORT:0 3:0 COMMIT:0   | TWICE_PROCESSED  | KAFKA-17754
+            a commit         | fail:0 ok:0 ok:0 | 1:0 ABORT:0 2:0 COMMIT:0 3:0 COMMIT:0  | TWICE_PROCESSED  | new
+            """)
+    void theMarkersOfTheOutputExplainHowTheInputWasProcessed(
+            String name, String transactions, String log, AnomalyKind anomaly, String expected) {
+        for (int offset = 0; offset < 3; offset++) {
+            add(2, "invoke", "send", "[['send','input-0',1" + offset + "]]");
+            add(2, "ok", "send", "[['send','input-0',[" + offset + ",1" + offset + "]]]");
+        }
+        add(20, "invoke", "poll", "[['poll']]");
+        add(20, "ok", "poll", "[['poll',{'input-0':[[0,10],[1,11],[2,12]]}]]");
+        int value = 0;
+        for (String transaction : transactions.split(" ", -1)) {
+            String[] parts = transaction.split(":", -1);
+            int consumed = Integer.parseInt(parts[1]);
+            String send = "[['poll'],['send','orders-0'," + ++value + "]]";
+            add(1, "invoke", "txn", send);
+            add(1, parts[0], "txn", send + ",'consumed':{'group':'g','input-0':" + List.of(consumed, consumed + 1) + "}");
+        }
+
+        assertThat(groups(SyntheticRun.header("3.9.1"), dump(log)))
+                .as(name)
+                .filteredOn(group -> group.signature().anomaly() == anomaly)
+                .extracting(group -> group.ticket().orElse("new"))
+                .containsExactly(expected);
     }
 
     /** Broker 2 leads in epoch 1 from offset 3, and in epoch 3 from offset 6. Broker 3 then loses offset 5, and leads. */
