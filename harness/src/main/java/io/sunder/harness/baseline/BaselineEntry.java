@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * @param about a description for the reader; may be empty
  * @param versions the affected versions by the name of a broker or a client; all must have been tested
  * @param anomalies the anomalies that it causes
- * @param facts a violation must have exactly the mechanism among these facts, and at least the circumstances
+ * @param facts a violation must have exactly the mechanism among these facts, and at least the circumstances; without
+ *     any, the entry matches only violations without any
  * @param scenario the only scenario in which it is known, if there is such a limit
  */
 public record BaselineEntry(
@@ -67,6 +68,7 @@ public record BaselineEntry(
     /** Returns whether a signature is that of this bug, whatever was tested. */
     boolean describes(Signature signature) {
         return anomalies.contains(signature.anomaly())
+                && signature.facts().isEmpty() == facts.isEmpty()
                 && signature.facts().containsAll(facts)
                 && facts.containsAll(signature.mechanism());
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.signature.Fact;
+import io.sunder.harness.signature.Signature;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.io.IOException;
@@ -89,5 +90,17 @@ class BaselineFileTest {
 
         assertThatThrownBy(() -> BaselineFile.withEntries(file, List.of(ENTRY)))
                 .hasMessageContaining("add this manually");
+    }
+
+    @Test
+    void anEntryWithoutFactsDoesNotHideItsWholeAnomaly() {
+        BaselineEntry entry = BaselineFile.parse(
+                        "a", "findings: [{ticket: A-1, versions: {kafka: any}, anomalies: lost-write, scenario: hunt}]")
+                .get(0);
+
+        assertThat(entry.describes(new Signature(AnomalyKind.LOST_WRITE, Set.of())))
+                .isTrue();
+        assertThat(Fact.values())
+                .noneMatch(fact -> entry.describes(new Signature(AnomalyKind.LOST_WRITE, Set.of(fact))));
     }
 }
