@@ -3,6 +3,7 @@ package io.sunder.harness.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -37,6 +38,12 @@ final class LegacyArguments {
             Map.entry("bench brokers --folder", "--scratch"),
             Map.entry("bench check --folder", "--scratch"),
             Map.entry("bench recorder --folder", "--scratch"));
+
+    /** What to do instead of an option that cannot be translated. */
+    private static final Map<String, String> REMOVED_OPTIONS = Map.of(
+            "--known",
+            "use --baseline, which accepts a finding by its cause: '--baseline kafka' for the known bugs of Kafka, or"
+                    + " a file that 'sunder baseline add' writes");
 
     /** The options of {@code explain} and {@code report serve} that have no value. */
     private static final Set<String> FLAGS = Set.of("--debug", "--help", "--json", "--version");
@@ -85,6 +92,15 @@ final class LegacyArguments {
         }
         translatePositional(arguments);
         return arguments.toArray(String[]::new);
+    }
+
+    /** Returns advice if an argument that no command accepted is an option of an earlier version. */
+    static Optional<String> adviceFor(List<String> unmatched) {
+        return unmatched.stream()
+                .map(argument -> argument.split("=", 2)[0])
+                .filter(REMOVED_OPTIONS::containsKey)
+                .findFirst()
+                .map(name -> name + " was removed; " + REMOVED_OPTIONS.get(name));
     }
 
     /** Translates {@code explain [dump] RUN PARTITION} and {@code report serve STORE}, which now use options. */

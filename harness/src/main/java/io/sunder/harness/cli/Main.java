@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -226,8 +227,10 @@ public final class Main implements Runnable {
 
     private static int usage(ParameterException error) {
         CommandLine line = error.getCommandLine();
-        System.err.println("sunder: " + error.getMessage());
-        if (!UnmatchedArgumentException.printSuggestions(error, System.err)) {
+        Optional<String> advice = LegacyArguments.adviceFor(
+                error instanceof UnmatchedArgumentException unmatched ? unmatched.getUnmatched() : List.of());
+        System.err.println("sunder: " + advice.orElse(error.getMessage()));
+        if (advice.isPresent() || !UnmatchedArgumentException.printSuggestions(error, System.err)) {
             System.err.println("        try: " + line.getCommandSpec().qualifiedName() + " --help");
         }
         return ExitCode.USAGE;

@@ -188,7 +188,11 @@ public record TrialResult(
             boolean accepted = findings.expectedAnomalies().isEmpty()
                     || (findings.groups().stream().anyMatch(findings::isExpected)
                             && findings.cover(violations, group -> group.isKnown() || findings.isExpected(group)));
-            return accepted ? Category.AS_EXPECTED : Category.FAILED;
+            if (!accepted) {
+                return Category.FAILED;
+            }
+            // Like known violations, expected ones do not hide what else went wrong, such as a failed heal.
+            return findings.undecided().isEmpty() ? Category.AS_EXPECTED : Category.UNKNOWN;
         }
         if (statusWithoutKnown() == expected) {
             return Category.AS_EXPECTED;
@@ -237,6 +241,9 @@ public record TrialResult(
                     "; ",
                     Stream.concat(Stream.of("matches " + String.join(", ", tickets())), findings.undecided().stream())
                             .toList());
+        }
+        if (status == Status.INVALID && category() == Category.UNKNOWN) {
+            return String.join("; ", findings.undecided());
         }
         return newFindings().isEmpty()
                         || newFindings().size() == findings.groups().size()

@@ -140,6 +140,12 @@ class BaselineCommandTest {
     }
 
     @Test
+    void theOptionThatBaselinesReplacedPointsToThem() {
+        sunder("hunt --known duplicate").expect(ExitCode.USAGE, "--known was removed; use --baseline");
+        sunder("hunt --known=duplicate").expect(ExitCode.USAGE, "--known was removed; use --baseline");
+    }
+
+    @Test
     void aKnownBugInAnotherVersionIsNew() {
         night(new SyntheticRun(SyntheticRun.KAFKA_15591).version("4.5.0"));
 
@@ -178,6 +184,21 @@ class BaselineCommandTest {
 
         assertEquals(category, file.read().get(0).category());
         assertEquals(scenario, ScenarioFile.parse("a", ScenarioWriter.text(scenario)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"invalid, UNKNOWN", "'{invalid: [duplicate]}', UNKNOWN", "'{invalid: [lost-write]}', FAILED"})
+    void anExpectedViolationDoesNotHideAFailedHeal(String expect, TrialResult.Category category) {
+        Scenario scenario = ScenarioFile.parse("a", "name: a\nexpect: " + expect);
+        TrialResult found = result(1, new SyntheticRun(SyntheticRun.LAST_BATCH_REJECTED), scenario.expected());
+        TrialResult unhealed = found.withFindings(new TrialFindings(
+                found.findings().groups(),
+                List.of("the fault was not healed"),
+                found.findings().expectedAnomalies()));
+
+        assertEquals(category, unhealed.category());
+        assertEquals(category == TrialResult.Category.UNKNOWN, unhealed.reason().endsWith("was not healed"));
+        assertEquals(category == TrialResult.Category.UNKNOWN, found.category() == TrialResult.Category.AS_EXPECTED);
     }
 
     @Test
