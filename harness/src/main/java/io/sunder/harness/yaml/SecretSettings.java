@@ -38,7 +38,9 @@ public final class SecretSettings {
             Pattern.compile("://[^\\s/:@]*+:(?!\\d++/)([^\\s\"']+)@"),
             Pattern.compile("(?<![\\w/])\\w++:([^\\s\"'@]++)@(?:tcp|unix)\\("),
             Pattern.compile("(?i)https?://([^\\s/:@\"']++)@"),
-            Pattern.compile("(?<!\\S)(?:-u|--user)[ =][\"']?[A-Za-z][^\\s:]*+:([^\\s\"']++)"),
+            // Two short numbers are the user and the group of a container.
+            Pattern.compile("(?<!\\S)(?:-[uU] *+|--(?:proxy-)?user(?: ++|=))[\"']?+(?!\\d{1,5}:\\d{1,5}(?![^\\s\"']))"
+                    + "[^\\s:]*+:(?!//)([^\\s\"']++)"),
             Pattern.compile("(?s)(-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*-----|\\z))"));
 
     private SecretSettings() {}

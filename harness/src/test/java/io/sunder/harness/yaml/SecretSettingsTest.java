@@ -108,6 +108,11 @@ class SecretSettingsTest {
                 "PGPASSWORD=%s ./stop-broker 2",
                 "./adapter --api-key %s --verbose",
                 "curl -u admin:%s localhost",
+                "curl -u 1001:%s localhost",
+                "curl -u '_svc:%s' localhost",
+                "curl -u :%s localhost",
+                "curl -uadmin:%s localhost",
+                "curl --proxy-user 7:%s localhost",
                 "curl -H 'Authorization: Bearer %s' localhost",
                 "config: {brokers: all, set: {ssl.key.password: %s}}",
                 "\tssl.key.password = %s"
@@ -126,6 +131,8 @@ class SecretSettingsTest {
             strings = {
                 "PGPASSWORD=$DB_PASSWORD ./stop --token \"${TOKEN}\" --password=$(cat file)",
                 "docker run -u 1000:1000 --key orders image",
+                "docker exec --user \"$UID:$GID\" broker true",
+                "git fetch -u https://host/repository",
                 "test -e token && rm secret",
                 "ssh me@host:22 kill"
             })
