@@ -102,13 +102,23 @@ public final class PropertyNames {
         });
     }
 
+    /** In a name of three or more words, the words may also have a slip. */
     private static boolean isReorderedOrLacksOneWord(List<String> typed, List<String> known) {
         List<String> remaining = new ArrayList<>(known);
         for (String word : typed) {
-            if (!remaining.remove(word)) {
+            if (!remaining.remove(word) && (typed.size() < 3 || !removeSimilar(remaining, word))) {
                 return false;
             }
         }
         return remaining.size() <= 1;
+    }
+
+    private static boolean removeSimilar(List<String> words, String typed) {
+        return typed.length() > MAX_EDITS + 1
+                && words.stream()
+                        .filter(word -> EDITS.apply(typed, word) == 1)
+                        .findFirst()
+                        .map(words::remove)
+                        .orElse(false);
     }
 }

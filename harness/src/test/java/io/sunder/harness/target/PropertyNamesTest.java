@@ -26,6 +26,9 @@ class PropertyNamesTest {
             replica.lag.time.max,                      replica.lag.time.max.ms
             unclean.leader.election.enabled@2,         unclean.leader.election.enable
             unclean.leader.election,                   unclean.leader.election.enable
+            unclean.leader.elections,                  unclean.leader.election.enable
+            replicas.lag.time.max,                     replica.lag.time.max.ms
+            auto.create.topic,                         auto.create.topics.enable
             min.in.sync.replicas,                      min.insync.replicas
             MIN_INSYNC_REPLICAS,                       min.insync.replicas
             minInsyncReplicas,                         min.insync.replicas
