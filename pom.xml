@@ -20,6 +20,7 @@
     <module>histories</module>
     <module>workloads</module>
     <module>target-broker</module>
+    <module>harness/simulator</module>
     <module>harness</module>
     <module>harness/junit</module>
     <module>harness/testkit</module>
@@ -103,6 +104,16 @@
         <groupId>io.sunder</groupId>
         <artifactId>sunder-workloads</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-tree</artifactId>
+        <version>9.9</version>
       </dependency>
       <dependency>
         <groupId>org.apache.kafka</groupId>

@@ -20,6 +20,10 @@
       <groupId>io.sunder</groupId>
       <artifactId>sunder-workloads</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-simulator</artifactId>
+    </dependency>
     <!-- Only the generated classes of the metadata records are used. They need nothing but kafka-clients. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

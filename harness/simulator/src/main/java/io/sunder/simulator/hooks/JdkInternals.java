@@ -1,0 +1,63 @@
+package io.sunder.simulator.hooks;
+
+import java.util.Random;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+import org.jspecify.annotations.Nullable;
+
+/** The members of the JDK that the simulator needs and that are not public. See {@link Internal}. */
+public final class JdkInternals {
+    private JdkInternals() {}
+
+    @Internal(value = "java/lang/Thread.fiber", added = true)
+    static native @Nullable Fiber fiber(Thread thread);
+
+    @Internal(value = "java/lang/Thread.fiber", added = true)
+    static native void setFiber(Thread thread, Fiber fiber);
+
+    @Internal(value = "java/util/Random.unseeded", added = true)
+    static native boolean isUnseeded(Random random);
+
+    @Internal(value = "java/util/Random.unseeded", added = true)
+    static native void setUnseeded(Random random, boolean unseeded);
+
+    @Internal("java/lang/Thread.interrupted")
+    static native void setInterrupted(Thread thread, boolean interrupted);
+
+    @Internal("java/lang/Thread.currentCarrierThread()Ljava/lang/Thread;")
+    static native Thread carrier();
+
+    @SwitchesThread
+    @Internal("java/lang/Thread.setCurrentThread(Ljava/lang/Thread;)V")
+    static native void setCurrentThread(Thread carrier, Thread thread);
+
+    @Internal("java/lang/Thread.sleepNanos0(J)V")
+    static native void sleep(long nanos) throws InterruptedException;
+
+    @Internal("jdk/internal/misc/Unsafe.park(ZJ)V")
+    static native void park(Object unsafe, boolean absolute, long time);
+
+    @Internal("jdk/internal/misc/Unsafe.unpark(Ljava/lang/Object;)V")
+    static native void unpark(Object unsafe, Object thread);
+
+    @Internal("jdk/internal/misc/VM.getNanoTimeAdjustment(J)J")
+    static native long nanoTimeAdjustment(long offsetSeconds);
+
+    @Internal("jdk/internal/vm/ContinuationScope.<init>(Ljava/lang/String;)V")
+    static native Object newScope(String name);
+
+    @Internal("jdk/internal/vm/Continuation.<init>(Ljdk/internal/vm/ContinuationScope;Ljava/lang/Runnable;)V")
+    static native Object newContinuation(Object scope, Runnable body);
+
+    @Internal("jdk/internal/vm/Continuation.run()V")
+    static native void runContinuation(Object continuation);
+
+    @Internal("jdk/internal/vm/Continuation.yield(Ljdk/internal/vm/ContinuationScope;)Z")
+    static native boolean yieldContinuation(Object scope);
+
+    @Internal("jdk/internal/vm/Continuation.getStackTrace()[Ljava/lang/StackTraceElement;")
+    static native StackTraceElement[] stackTrace(Object continuation);
+
+    /** Returns the thread that holds a lock exclusively, or null. */
+    @Internal("java/util/concurrent/locks/AbstractOwnableSynchronizer.exclusiveOwnerThread")
+    public static native @Nullable Thread owner(AbstractOwnableSynchronizer lock);
+}

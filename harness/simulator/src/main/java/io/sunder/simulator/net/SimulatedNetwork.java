@@ -1,0 +1,88 @@
+package io.sunder.simulator.net;
+
+import io.sunder.simulator.kernel.RandomStreams;
+import io.sunder.simulator.kernel.SimulatedProcess;
+import io.sunder.simulator.kernel.Simulation;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.channels.UnresolvedAddressException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The network of one simulation. It never loses or reorders data. Its latency is drawn from the seed. */
+public final class SimulatedNetwork {
+    private static final long MIN_LATENCY_NANOS = 250_000;
+    private static final long MAX_LATENCY_NANOS = 4_000_000;
+    private static final long SAME_PROCESS_LATENCY_NANOS = 10_000;
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
+    private static final int EPHEMERAL_PORTS = 28_000;
+
+    private final Simulation simulation;
+    private final long latencyNanos;
+    private final Map<InetSocketAddress, SimulatedServerChannel> listeners = new HashMap<>();
+    private final Map<InetAddress, Integer> usedPorts = new HashMap<>();
+
+    private SimulatedNetwork(Simulation simulation) {
+        this.simulation = simulation;
+        this.latencyNanos =
+                RandomStreams.logUniform(simulation.streams().next("latency"), MIN_LATENCY_NANOS, MAX_LATENCY_NANOS);
+    }
+
+    /** Returns the network of a simulation. */
+    public static SimulatedNetwork of(Simulation simulation) {
+        return simulation.service(SimulatedNetwork.class, SimulatedNetwork::new);
+    }
+
+    /** Returns the mean one-way latency between two processes. Each packet takes between half and 1.5 times as long. */
+    public Duration latency() {
+        return Duration.ofNanos(latencyNanos);
+    }
+
+    /** Returns whether a socket listens on an address. */
+    public boolean isListening(InetSocketAddress address) {
+        return listeners.containsKey(address);
+    }
+
+    Simulation simulation() {
+        return simulation;
+    }
+
+    long meanLatencyNanos(SimulatedProcess from, InetSocketAddress to) {
+        boolean local = listener(to).filter(server -> server.process().equals(from)).isPresent();
+        return local ? SAME_PROCESS_LATENCY_NANOS : latencyNanos;
+    }
+
+    Optional<SimulatedServerChannel> listener(InetSocketAddress address) {
+        return Optional.ofNullable(listeners.get(address));
+    }
+
+    void listen(InetSocketAddress address, SimulatedServerChannel server) {
+        listeners.put(address, server);
+    }
+
+    void stopListening(InetSocketAddress address) {
+        listeners.remove(address);
+    }
+
+    /** Returns the address that a socket gets: the process's own for a wildcard, and a free port for port zero. */
+    InetSocketAddress bind(SimulatedProcess process, @Nullable SocketAddress requested) throws BindException {
+        InetSocketAddress wanted = requested == null ? new InetSocketAddress(0) : (InetSocketAddress) requested;
+        if (wanted.isUnresolved()) {
+            throw new UnresolvedAddressException();
+        }
+        InetAddress host = wanted.getAddress().isAnyLocalAddress() ? process.spec().address() : wanted.getAddress();
+        int port = wanted.getPort() != 0
+                ? wanted.getPort()
+                : FIRST_EPHEMERAL_PORT + usedPorts.merge(host, 1, Integer::sum) % EPHEMERAL_PORTS;
+        InetSocketAddress address = new InetSocketAddress(host, port);
+        if (isListening(address)) {
+            throw new BindException("Address already in use");
+        }
+        return address;
+    }
+}
