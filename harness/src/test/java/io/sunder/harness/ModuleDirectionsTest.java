@@ -48,6 +48,8 @@ class ModuleDirectionsTest {
                 .definedBy("io.sunder.harness.cluster")
                 .layer("docker")
                 .definedBy("io.sunder.harness.docker")
+                .layer("simulation")
+                .definedBy("io.sunder.harness.simulation")
                 .layer("fault")
                 .definedBy("io.sunder.harness.fault")
                 .layer("nemesis")
@@ -94,6 +96,8 @@ class ModuleDirectionsTest {
                 .mayOnlyAccessLayers("yaml", "link", "target")
                 .whereLayer("docker")
                 .mayOnlyAccessLayers("toxiproxy", "link", "target", "cluster")
+                .whereLayer("simulation")
+                .mayOnlyAccessLayers("yaml", "link", "target", "cluster")
                 .whereLayer("fault")
                 .mayOnlyAccessLayers("yaml", "toxiproxy", "link", "target", "cluster")
                 .whereLayer("nemesis")
@@ -115,12 +119,7 @@ class ModuleDirectionsTest {
                         "link",
                         "metadata",
                         "target",
-                        "cluster",
-                        "docker",
-                        "fault",
-                        "scenario",
-                        "nemesis",
-                        "evidence",
+                        "cluster", "docker", "simulation", "fault", "scenario", "nemesis", "evidence",
                         "report",
                         "yaml")
                 .whereLayer("trial")
@@ -185,9 +184,13 @@ class ModuleDirectionsTest {
                 .definedBy("io.sunder.histories..")
                 .layer("workloads")
                 .definedBy("io.sunder.workloads..")
+                .layer("simulator")
+                .definedBy("io.sunder.simulator..")
                 .layer("harness")
                 .definedBy("io.sunder.harness..")
                 .whereLayer("histories")
+                .mayNotAccessAnyLayer()
+                .whereLayer("simulator")
                 .mayNotAccessAnyLayer()
                 .whereLayer("workloads")
                 .mayOnlyAccessLayers("histories")
@@ -199,7 +202,7 @@ class ModuleDirectionsTest {
     void topLevelTypeNamesAreUniqueAcrossModules() throws IOException {
         Map<String, List<Path>> types = new TreeMap<>();
         for (String module :
-                List.of("histories", "workloads", "target-broker", "harness", "harness/junit", "harness/testkit")) {
+                List.of("histories", "workloads", "target-broker", "harness", "harness/junit", "harness/simulator", "harness/testkit")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
                 files.filter(file -> file.toString().endsWith(".java"))
                         .filter(file -> !file.endsWith("package-info.java"))

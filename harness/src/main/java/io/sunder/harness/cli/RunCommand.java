@@ -142,7 +142,8 @@ final class RunCommand implements Callable<Integer> {
                     "--toxiproxy container requires nodes in containers; add --runtime docker, or give a"
                             + " toxiproxy-server executable");
         }
-        if (options.runtime.kind != RunSettings.RuntimeKind.PROCESS && server) {
+        boolean containers = options.runtime.kind == RunSettings.RuntimeKind.DOCKER || options.runtime.kind == RunSettings.RuntimeKind.AUTO;
+        if (containers && server) {
             throw new UsageException(
                     "--toxiproxy names a server on this machine, which containers cannot reach; give its image with"
                             + " --image toxiproxy=IMAGE");

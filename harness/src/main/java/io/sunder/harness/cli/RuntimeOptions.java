@@ -21,8 +21,9 @@ final class RuntimeOptions {
     @Option(
             names = "--runtime",
             paramLabel = "RUNTIME",
-            description = "Where nodes run: process (local processes), docker (containers), or auto (containers if"
-                    + " Docker is reachable and has the images, otherwise processes). Default: process.")
+            description = "Where nodes run: process (local processes), docker (containers), auto (containers if"
+                    + " Docker is reachable and has the images, otherwise processes), or simulation (one JVM in virtual"
+                    + " time, which a seed replays exactly; needs a JDK 25). Default: process.")
     RuntimeKind kind = RuntimeKind.PROCESS;
 
     /** Returns the settings of a run, or throws {@link IllegalArgumentException} if its images are invalid. */

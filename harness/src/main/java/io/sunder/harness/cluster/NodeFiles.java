@@ -27,7 +27,8 @@ public record NodeFiles(Path directory) {
         return new NodeFiles(runDirectory.resolve("nodes").resolve(node.name()));
     }
 
-    Path properties() {
+    /** Returns the server's settings. */
+    public Path properties() {
         return directory.resolve("server.properties");
     }
 

@@ -28,7 +28,8 @@ public final class NodeJar {
 
     private NodeJar() {}
 
-    static synchronized Path in(Path cacheDirectory) {
+    /** Returns the jar in the cache directory, and writes it if necessary. */
+    public static synchronized Path in(Path cacheDirectory) {
         byte[] content = content();
         CRC32 sum = new CRC32();
         sum.update(content);

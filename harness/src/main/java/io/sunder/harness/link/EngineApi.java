@@ -1,21 +1,22 @@
 package io.sunder.harness.link;
 
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.nio.charset.StandardCharsets;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import io.sunder.harness.toxiproxy.EngineAddress;
 import io.sunder.harness.toxiproxy.EngineMetrics;
 import io.sunder.harness.toxiproxy.ToxiproxyServer;
 import java.io.IOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A client of one engine. It uses the Toxiproxy client for proxies, and plain HTTP for counters and toxics. */
 final class EngineApi {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int TIMEOUT_MILLIS = 10_000;
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
@@ -24,8 +25,7 @@ final class EngineApi {
     private final EngineSockets sockets;
     private final Optional<ToxiproxyServer> inProcess;
     private final ToxiproxyClient client;
-    private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+
 
     /** Creates a client of an engine in another process. */
     EngineApi(EngineAddress address, EngineSockets sockets) {
@@ -70,22 +70,19 @@ final class EngineApi {
         if (inProcess.isPresent()) {
             return inProcess.get().metrics();
         }
-        HttpResponse<String> response = send("metrics", HttpRequest.newBuilder());
+        ApiResponse response = send("GET", "metrics", "");
         return response.statusCode() == OK ? EngineMetrics.parse(response.body()) : EngineMetrics.NONE;
     }
 
     boolean hasToxic(String proxy, String name) throws IOException {
-        return send("proxies/" + proxy + "/toxics/" + name, HttpRequest.newBuilder())
-                        .statusCode()
+        return send("GET", "proxies/" + proxy + "/toxics/" + name, "").statusCode()
                 == OK;
     }
 
     void addToxic(String proxy, String name, String stream, LinkEffect.LinkToxic toxic) throws IOException {
         String body = JSON.writeValueAsString(
                 Map.of("name", name, "type", toxic.type(), "stream", stream, "attributes", toxic.attributes()));
-        HttpResponse<String> response = send(
-                "proxies/" + proxy + "/toxics",
-                HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.ofString(body)));
+        ApiResponse response = send("POST", "proxies/" + proxy + "/toxics", body);
         if (response.statusCode() != OK) {
             throw new IOException("the engine rejected the toxic " + toxic.type()
                     + (toxic.type().startsWith("kafka_") ? ", which only the embedded engine supports: " : ": ")
@@ -95,22 +92,32 @@ final class EngineApi {
 
     /** Removes a toxic if it exists. */
     void removeToxic(String proxy, String name) throws IOException {
-        HttpResponse<String> response = send(
-                "proxies/" + proxy + "/toxics/" + name, HttpRequest.newBuilder().DELETE());
+        ApiResponse response = send("DELETE", "proxies/" + proxy + "/toxics/" + name, "");
         if (response.statusCode() / 100 != 2 && response.statusCode() != NOT_FOUND) {
             throw new IOException("the engine failed to remove the toxic " + name + ": "
                     + response.body().strip());
         }
     }
 
-    private HttpResponse<String> send(String path, HttpRequest.Builder request) throws IOException {
-        try {
-            return http.send(
-                    request.uri(address.root().resolve(path)).timeout(TIMEOUT).build(),
-                    HttpResponse.BodyHandlers.ofString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while waiting for the engine at " + address, e);
+    private record ApiResponse(int statusCode, String body) {}
+
+    /** Uses the same HTTP client as the Toxiproxy client. It has no threads of its own, so it also runs in a simulation. */
+    private ApiResponse send(String method, String path, String body) throws IOException {
+        HttpURLConnection http = (HttpURLConnection) address.root().resolve(path).toURL().openConnection(Proxy.NO_PROXY);
+        http.setConnectTimeout(TIMEOUT_MILLIS);
+        http.setReadTimeout(TIMEOUT_MILLIS);
+        http.setRequestMethod(method);
+        if (!body.isEmpty()) {
+            byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+            http.setDoOutput(true);
+            http.setRequestProperty("Content-Type", "application/json");
+            try (OutputStream out = http.getOutputStream()) {
+                out.write(bytes);
+            }
+        }
+        int status = http.getResponseCode();
+        try (InputStream in = status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
+            return new ApiResponse(status, in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
 }

@@ -30,7 +30,7 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
             return Optional.empty();
         }
         return switch (settings.containers().runtime()) {
-            case PROCESS -> Optional.empty();
+            case PROCESS, SIMULATION -> Optional.empty();
             case DOCKER -> Optional.of(required(settings, console));
             case AUTO ->
                 settings.engine() instanceof LinkEngine.Container

@@ -86,7 +86,11 @@ public final class Interruption {
         private static final long serialVersionUID = 1L;
 
         StoppedException() {
-            super("stopped before the workload started; there is nothing to check");
+            this("stopped before the workload started; there is nothing to check");
+        }
+
+        StoppedException(String message) {
+            super(message);
         }
     }
 }

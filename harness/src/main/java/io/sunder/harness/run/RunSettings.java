@@ -80,10 +80,12 @@ public record RunSettings(
         /** The nodes are containers. */
         DOCKER,
         /** In containers if a daemon is available and has the images, otherwise as local processes. */
-        AUTO;
+        AUTO,
+        /** The nodes, the links and the clients run in a deterministic simulation. */
+        SIMULATION;
 
         /**
-         * Parses {@code process}, {@code docker} or {@code auto}.
+         * Parses {@code process}, {@code docker}, {@code auto} or {@code simulation}.
          *
          * @throws IllegalArgumentException with a user-facing message for any other text
          */
@@ -93,12 +95,17 @@ public record RunSettings(
                     return kind;
                 }
             }
-            throw new IllegalArgumentException("'" + text + "' is not a runtime; expected process, docker or auto");
+            throw new IllegalArgumentException("'" + text + "' is not a runtime; expected process, docker, auto or simulation");
         }
     }
 
     /** The requested runtime of the cluster, and the images that the user specified. */
     public record Containers(RuntimeKind runtime, ImageSettings images) {}
+
+    /** Returns whether the runtime is the simulator. */
+    public boolean isSimulated() {
+        return containers.runtime() == RuntimeKind.SIMULATION;
+    }
 
     /** Returns these settings for another scenario and its YAML. */
     public RunSettings withScenario(Scenario scenario, String text) {
@@ -142,6 +149,9 @@ public record RunSettings(
      */
     public void requireRunnable() {
         requireKnownProperties();
+        if (isSimulated()) {
+            SimulatedRun.requireSupported(this);
+        }
         RunWorkload.requireWorkloadSupported(scenario);
         new TargetFit(scenario).require();
         RunClients.requireWorkloadSupported(scenario);

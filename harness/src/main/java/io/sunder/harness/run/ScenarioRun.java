@@ -56,6 +56,9 @@ public final class ScenarioRun {
 
     private final RunSettings settings;
     private final Scenario scenario;
+    /** The scenario before its random faults were drawn. */
+    private final Scenario written;
+
     private final String text;
     private final Console console;
     private final Interruption stop;
@@ -66,6 +69,7 @@ public final class ScenarioRun {
     public ScenarioRun(RunSettings settings, Console console, Interruption stop, Clock clock) {
         this.settings = settings.withRandomFaults(clock);
         this.scenario = this.settings.scenario();
+        this.written = settings.scenario();
         this.text = settings.scenarioFile();
         this.console = console;
         this.stop = stop;
@@ -97,30 +101,50 @@ public final class ScenarioRun {
         return execute(now, new ScheduleEnd(scenario));
     }
 
-    /** Executes the run with a listener that decides when the workload ends and may inject faults manually. */
+    /**
+     * Executes the run with a listener that decides when the workload ends and may inject faults manually. A simulation
+     * runs in another JVM and follows only its scenario, so it calls only {@link RunListener#created}.
+     */
     public Result execute(Instant now, RunListener listener) throws InterruptedException {
         settings.requireRunnable();
         RunDirectory directory = createDirectory(now, listener);
-        RunLog log = new RunLog(directory.log());
         directory.showLive(List.of("starting the cluster"));
+        try {
+            if (settings.isSimulated()) {
+                SimulatedRun.record(context(directory), written);
+            } else {
+                record(directory, listener);
+            }
+        } catch (RuntimeException e) {
+            if (e instanceof StoppedException || settings.isSimulated()) {
+                condense(directory, List.of());
+                throw e;
+            }
+            return salvage(directory, e);
+        } finally {
+            directory.endLive();
+        }
+        console.progress("checking " + directory.history());
+        return conclude(directory, HistoryCheck.examine(directory.history()));
+    }
+
+    /** Starts a cluster, records the history of the scenario on it, and stops it. */
+    void record(RunDirectory directory, RunListener listener) throws InterruptedException {
+        RunLog log = new RunLog(directory.log());
         try {
             RunClients.checkHandshake(context(directory));
             try (TestBed bed = TestBed.setUp(context(directory))) {
                 console.print("bootstrap " + bed.cluster().bootstrapServers());
                 runOn(bed, new RunTopics(bed.brokers()), directory, listener);
-            } catch (FailedStartException e) {
-                e.record(settings, directory, console, clock);
-            } catch (StoppedException e) {
-                condense(directory, List.of());
-                throw e;
-            } catch (RuntimeException e) {
-                LOG.error("the run was aborted", e);
-                return salvage(directory, e);
             }
-            console.progress("checking " + directory.history());
-            return conclude(directory, HistoryCheck.examine(directory.history()));
+        } catch (FailedStartException e) {
+            e.record(settings, directory, console, clock);
+        } catch (StoppedException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            LOG.error("the run was aborted", e);
+            throw e;
         } finally {
-            directory.endLive();
             log.close();
         }
     }

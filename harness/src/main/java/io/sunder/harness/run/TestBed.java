@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.simulation.SimulatedCluster;
 import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.cluster.AttachedCluster;
 import io.sunder.harness.cluster.BrokerCluster;
@@ -128,7 +129,9 @@ final class TestBed implements AutoCloseable {
             BrokerCluster cluster = spec.target()
                     .existingCluster()
                     .<BrokerCluster>map(running -> new AttachedCluster(running, spec, mesh))
-                    .orElseGet(() -> ProcessCluster.create(spec, run.directory().path(), run.console()::progress));
+                    .orElseGet(() -> run.settings().isSimulated()
+                            ? SimulatedCluster.create(spec, run.directory().path())
+                            : ProcessCluster.create(spec, run.directory().path(), run.console()::progress));
             cluster.disableShutdownHook();
             run.stop().onForce(cluster::close);
             return new TestBed(run, mesh, cluster, Optional.empty());

@@ -1,0 +1,141 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.fault.CommandFault;
+import io.sunder.harness.report.Console;
+import io.sunder.harness.run.Interruption.StoppedException;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.simulation.SimulationRecord;
+import io.sunder.harness.simulation.SimulationWorker;
+import io.sunder.harness.simulation.WorkerInstallation;
+import io.sunder.harness.simulation.WorkerInstallation.NodeClassPath;
+import io.sunder.harness.simulation.WorkerMessage;
+import io.sunder.harness.simulation.WorkerMessage.SimulationTotals;
+import io.sunder.harness.simulation.WorkerRequest;
+import io.sunder.harness.target.Target;
+import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.harness.yaml.SecretSettings;
+import io.sunder.simulator.shim.ProcessLog.LogLevel;
+import io.sunder.workloads.workload.Workload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Has a worker record a run in a simulation. See {@link SimulationMain} for the other side. */
+final class SimulatedRun {
+    /** Covers the phases of a run that the scenario's limits do not: each has a timeout far below this. */
+    private static final Duration TIME_LIMIT_MARGIN = Duration.ofHours(1);
+
+    private SimulatedRun() {}
+
+    /** Throws a {@link ScenarioException} that names everything which the simulator cannot run. */
+    static void requireSupported(RunSettings settings) {
+        Scenario scenario = settings.scenario();
+        List<String> problems = new ArrayList<>();
+        for (Target target : settings.cluster().targets()) {
+            if (target.jvm().isEmpty()) {
+                problems.add((target.existingCluster().isPresent() ? "the existing cluster " : "the target file ") + target);
+            }
+        }
+        String client = scenario.workload().get(Workload.CLIENT);
+        if (!client.equals(Workload.CLIENT.defaultValue())) {
+            problems.add("the client adapter '" + SecretSettings.maskedText(client) + "'");
+        }
+        scenario.faults().stream()
+                .filter(spec -> spec.fault() instanceof CommandFault)
+                .forEach(spec -> problems.add("the command of " + TargetFit.describe(spec)));
+        if (!(settings.engine() instanceof LinkEngine.Auto || settings.engine() instanceof LinkEngine.Embedded)) {
+            problems.add("a real Toxiproxy");
+        }
+        if (!problems.isEmpty()) {
+            throw new ScenarioException(
+                    scenario.name(),
+                    "cannot be simulated, because a simulation cannot contain " + String.join(", ", problems)
+                            + "; use --runtime process");
+        }
+    }
+
+    /**
+     * Runs the simulation, which writes the history and the nodes' files.
+     *
+     * @param written the scenario before its random faults were drawn
+     * @throws RunException if the harness or the simulator fails; the history then proves nothing
+     * @throws StoppedException if a stop is requested
+     */
+    static void record(RunContext run, Scenario written) {
+        Console console = run.console();
+        WorkerInstallation installation = WorkerInstallation.get(console::progress);
+        Map<String, String> builds = new HashMap<>(installation.builds());
+        Map<String, List<String>> classPaths = new HashMap<>();
+        for (Target target : run.settings().cluster().targets()) {
+            NodeClassPath classPath = installation.classPath(target.jvm().orElseThrow(), console::progress);
+            classPaths.put(target.toString(), classPath.jars());
+            builds.put(target.toString(), classPath.build());
+        }
+        WorkerMessage result = simulate(run, installation, request(run, written, classPaths));
+        if (run.stop().isRequested()) {
+            throw new StoppedException("the simulation was stopped; the same seed repeats it");
+        }
+        switch (result.kind()) {
+            case FINISHED -> save(run, JsonMapper.shared().readValue(result.text(), SimulationTotals.class), builds);
+            case REFUSED -> throw new ScenarioException("simulation", result.text());
+            default -> throw new RunException(result.text());
+        }
+    }
+
+    private static WorkerRequest request(RunContext run, Scenario written, Map<String, List<String>> classPaths) {
+        Duration readyTimeout = run.settings().readyTimeout();
+        Duration timeLimit = written.limits().time().plus(written.limits().recovery().multipliedBy(4)).plus(readyTimeout).plus(TIME_LIMIT_MARGIN);
+        return new WorkerRequest(
+                ScenarioWriter.textWithSecrets(written.withTarget(run.settings().cluster().target().toString())),
+                written.seed(),
+                run.directory().path().toString(),
+                readyTimeout.toMillis(),
+                timeLimit.toMillis(),
+                classPaths,
+                LogLevel.valueOf(System.getProperty("sunder.simulation.log", "INFO")));
+    }
+
+    /** A simulation has nothing to clean up, so a stop request kills it at once. */
+    private static WorkerMessage simulate(RunContext run, WorkerInstallation installation, WorkerRequest request) {
+        List<String> options = new ArrayList<>(run.settings().jvmOptions());
+        options.addAll(Pattern.compile("\\s+").splitAsStream(System.getenv().getOrDefault("SUNDER_WORKER_OPTIONS", "")).filter(option -> !option.isEmpty()).toList());
+        try (SimulationWorker worker = SimulationWorker.acquire(installation.command(SimulationMain.class, options))) {
+            run.stop().onForce(worker::kill);
+            run.stop().starting(true);
+            try {
+                if (run.stop().isRequested()) {
+                    worker.kill();
+                }
+                return worker.simulate(request, message -> show(message, run.console()));
+            } finally {
+                run.stop().starting(false);
+                run.stop().onForce(() -> {});
+            }
+        }
+    }
+
+    private static void show(WorkerMessage message, Console console) {
+        if (message.kind() == WorkerMessage.Kind.PROGRESS) {
+            console.progress(message.text());
+        } else {
+            console.print(message.text());
+        }
+    }
+
+    private static void save(RunContext run, SimulationTotals totals, Map<String, String> builds) {
+        RunDirectory directory = run.directory();
+        RunException.wrapIo(
+                directory.path() + " cannot be written",
+                () -> SimulationRecord.of(run.scenario().seed(), totals, directory.history(), builds).write(directory.path()));
+        run.console().print(String.format(
+                Locale.ROOT,
+                "simulated %.1f s in %,d steps, network latency %.1f ms, trace %s",
+                totals.virtualMillis() / 1e3, totals.steps(), totals.latencyMicros() / 1e3, totals.traceHash()));
+    }
+}

@@ -1,0 +1,62 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.docker.ImageSettings;
+import io.sunder.harness.report.Console;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.simulation.WorkerLoop;
+import io.sunder.harness.simulation.WorkerRequest;
+import io.sunder.workloads.client.Clock;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** The main class of a simulation worker. Inside each simulation, it records a run as on any other runtime. */
+public final class SimulationMain {
+    private SimulationMain() {}
+
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        WorkerLoop.serve(SimulationMain::run);
+    }
+
+    private static void run(WorkerRequest request, PrintStream out, Consumer<String> progress) throws InterruptedException {
+        Scenario scenario = ScenarioFile.parse("scenario.yaml", request.scenario());
+        RunSettings settings = new RunSettings(
+                scenario,
+                request.scenario(),
+                WorkerLoop.RUN_DIRECTORY,
+                new LinkEngine.Embedded(),
+                Duration.ofMillis(request.readyTimeoutMillis()),
+                new RunSettings.Containers(RunSettings.RuntimeKind.SIMULATION, ImageSettings.none()));
+        new ScenarioRun(settings, new Console(out, false, false, Integer.MAX_VALUE), new Interruption(), Clock.system())
+                .record(RunDirectory.of(WorkerLoop.RUN_DIRECTORY), new ReportingProgress(scenario, progress));
+    }
+
+    /** Reports the virtual time instead of the live status, which would scroll by too fast to be read. */
+    private static final class ReportingProgress extends ScheduleEnd {
+        private final Duration limit;
+        private final Consumer<String> progress;
+        private long reportedSeconds;
+
+        ReportingProgress(Scenario scenario, Consumer<String> progress) {
+            super(scenario);
+            this.limit = scenario.limits().time();
+            this.progress = progress;
+        }
+
+        @Override
+        public boolean isOver(Duration elapsed) {
+            if (elapsed.toSeconds() > reportedSeconds) {
+                reportedSeconds = elapsed.toSeconds();
+                progress.accept("simulated " + Console.clock(elapsed) + " of " + Console.clock(limit));
+            }
+            return super.isOver(elapsed);
+        }
+
+        @Override
+        public boolean showsProgress() {
+            return false;
+        }
+    }
+}

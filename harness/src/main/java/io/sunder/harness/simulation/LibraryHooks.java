@@ -1,0 +1,38 @@
+package io.sunder.harness.simulation;
+
+import io.sunder.simulator.hooks.Hook;
+import io.sunder.simulator.kernel.StaticFields;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** What the simulator must know about Kafka and Netty: the static state that processes must not share. */
+public final class LibraryHooks {
+    /**
+     * The static variables and counters that are restored before each simulation. Netty's other counters number static
+     * fields, and must keep counting.
+     */
+    static final Predicate<String> RESTORED_FIELDS = Pattern.compile(
+                    "(kafka|org\\.apache\\.kafka|io\\.sunder)\\..*|io\\.netty\\..*\\.(nextSequence|poolId)")
+            .asMatchPredicate();
+
+    private LibraryHooks() {}
+
+    /** Singletons with threads or state that depends on time. */
+    @Hook({
+        "org/apache/kafka/server/metrics/KafkaYammerMetrics.INSTANCE",
+        "org/apache/kafka/common/record/CompressionRatioEstimator.COMPRESSION_RATIO",
+        "org/apache/kafka/common/record/internal/CompressionRatioEstimator.COMPRESSION_RATIO",
+        "io/netty/util/concurrent/GlobalEventExecutor.INSTANCE"
+    })
+    public static Object perProcess(Object shared) {
+        return StaticFields.perProcess(shared);
+    }
+
+    /** Signal handlers would belong to the whole JVM, and a simulated process has no JMX clients to report to. */
+    @Hook({
+        "org/apache/kafka/common/utils/LoggingSignalHandler.register()V",
+        "org/apache/kafka/common/utils/internals/LoggingSignalHandler.register()V",
+        "org/apache/kafka/server/metrics/FilteringJmxReporter.start()V"
+    })
+    public static void skip(Object receiver) {}
+}

@@ -1,0 +1,75 @@
+package io.sunder.harness.simulation;
+
+import io.sunder.harness.cluster.Addresses;
+import io.sunder.harness.cluster.BrokerCluster;
+import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
+import io.sunder.harness.cluster.LoopbackAddresses;
+import io.sunder.harness.cluster.MeshCheck;
+import io.sunder.harness.cluster.NodeFiles;
+import io.sunder.harness.link.LinkEndpoint;
+import io.sunder.harness.target.ClusterException;
+import io.sunder.simulator.kernel.Simulation;
+import io.sunder.simulator.net.SimulatedNetwork;
+import io.sunder.simulator.net.SimulatedSocketChannel;
+import java.nio.channels.Channel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A cluster whose nodes are processes of the current simulation. They have the same files, addresses and main class as
+ * local processes.
+ */
+public final class SimulatedCluster extends BrokerCluster {
+    /** A simulation has a network of its own, so every cluster has the same addresses. */
+    private static final int CLUSTER_NUMBER = 2;
+
+    private static final int FIRST_PORT = 9092;
+
+    private final List<SimulatedNode> members;
+
+    private SimulatedCluster(ClusterSpec spec, Addresses addresses, List<SimulatedNode> members) {
+        super(spec, addresses, members);
+        this.members = members;
+    }
+
+    /** Writes the nodes' files, without starting the cluster. Must be called by a thread of a worker's simulation. */
+    public static SimulatedCluster create(ClusterSpec spec, Path runDirectory) {
+        spec.target().requireControllers(spec.controllers());
+        Addresses addresses = new LoopbackAddresses(CLUSTER_NUMBER, FIRST_PORT, spec.topology());
+        List<SimulatedNode> members = spec.topology().hosts().stream()
+                .map(node -> new SimulatedNode(node, NodeFiles.of(runDirectory, node), spec, addresses))
+                .toList();
+        return new SimulatedCluster(spec, addresses, members);
+    }
+
+    @Override
+    protected void requireLinks() {
+        for (LinkEndpoint link : links()) {
+            if (!SimulatedNetwork.of(Simulation.current()).isListening(link.listen())) {
+                throw new ClusterException("nothing listens for the link " + link.id());
+            }
+        }
+    }
+
+    @Override
+    protected List<MeshCheck.NodeConnections> connections() {
+        return members.stream()
+                .map(member -> new MeshCheck.NodeConnections(member.node(), "", connections(member)))
+                .toList();
+    }
+
+    private static List<TcpConnection> connections(SimulatedNode member) {
+        List<TcpConnection> connections = new ArrayList<>();
+        for (Channel channel : member.simulated().channels()) {
+            if (channel instanceof SimulatedSocketChannel socket && socket.isConnected()) {
+                connections.add(new TcpConnection(socket.getLocalAddress(), socket.getRemoteAddress()));
+            }
+        }
+        return connections;
+    }
+
+    @Override
+    protected void release(boolean allExited) {}
+}

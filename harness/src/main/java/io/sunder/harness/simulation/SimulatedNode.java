@@ -1,0 +1,169 @@
+package io.sunder.harness.simulation;
+
+import io.sunder.harness.cluster.Addresses;
+import io.sunder.harness.cluster.ClusterNode;
+import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.cluster.NodeFiles;
+import io.sunder.harness.cluster.NodeJar;
+import io.sunder.harness.target.ClusterException;
+import io.sunder.harness.target.JvmTarget;
+import io.sunder.harness.target.Node;
+import io.sunder.harness.target.NodeLayout;
+import io.sunder.harness.target.NodeRecipe;
+import io.sunder.simulator.kernel.Preemption;
+import io.sunder.simulator.kernel.ProcessSpec;
+import io.sunder.simulator.kernel.SimulatedProcess;
+import io.sunder.simulator.kernel.Simulation;
+import io.sunder.simulator.shim.ProcessLog;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.reflect.InvocationTargetException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A node that runs as a simulated process. */
+final class SimulatedNode extends ClusterNode {
+    /** Every simulation preempts a little, as every machine does. The holds are far shorter than Kafka's timeouts. */
+    private static final Preemption.Intensity BACKGROUND_PREEMPTION =
+            new Preemption.Intensity(0.01, Duration.ofMillis(20));
+
+    /** These print all settings, which are in {@code server.properties}. */
+    private static final Set<String> QUIET_LOGGERS =
+            Set.of("org.apache.kafka.common.config.AbstractConfig", "kafka.server.KafkaConfig");
+
+    private final Addresses addresses;
+    private final NodeLayout layout;
+    private @Nullable SimulatedProcess process;
+    private Duration clockSkew = Duration.ZERO;
+
+    SimulatedNode(Node node, NodeFiles files, ClusterSpec spec, Addresses addresses) {
+        super(node, files, spec, Optional.empty());
+        this.addresses = addresses;
+        this.layout = addresses.layout(node, files.data().toString());
+        files.write(spec.target().jvm().orElseThrow().files(layout, spec.propertiesOf(node)), addresses.hosts(node));
+    }
+
+    /** Returns the current process, or the last one if it has exited. */
+    SimulatedProcess simulated() {
+        return Objects.requireNonNull(process, "the node was never started");
+    }
+
+    @Override
+    protected void launch() {
+        JvmTarget program = target().jvm().orElseThrow();
+        WorkerContext worker = WorkerContext.current();
+        ClassLoader classes = worker.classLoader(program);
+        List<String> arguments = new ArrayList<>(
+                List.of(program.server().mainClass(), files().properties().toString(), files().data().toString()));
+        arguments.addAll(program.formatArguments(layout, "simulation"));
+        ProcessSpec spec =
+                new ProcessSpec(node().name(), addresses.bindAddress(node()), hosts(), append(files().log()), classes, true);
+        process = Simulation.current().start(spec, () -> runMain(classes, arguments));
+        process.setClockOffset(clockSkew);
+        process.preemption().setIntensity(BACKGROUND_PREEMPTION);
+        ProcessLog.configure(process, QUIET_LOGGERS, worker.logLevel(), worker.detailedLog(files()));
+    }
+
+    private static void runMain(ClassLoader classes, List<String> arguments) throws Exception {
+        try {
+            classes.loadClass(NodeJar.MAIN_CLASS)
+                    .getMethod("main", String[].class)
+                    .invoke(null, (Object) arguments.toArray(String[]::new));
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw (Exception) e.getCause();
+        }
+    }
+
+    private Map<String, InetAddress> hosts() {
+        Map<String, InetAddress> hosts = new HashMap<>(Map.of("localhost", InetAddress.getLoopbackAddress()));
+        addresses.hosts(node()).forEach((name, literal) -> hosts.put(name, new InetSocketAddress(literal, 0).getAddress()));
+        return hosts;
+    }
+
+    static PrintStream append(Path log) {
+        return ClusterException.wrapIo(
+                log + " cannot be written",
+                () -> new PrintStream(new FileOutputStream(log.toFile(), true), false, StandardCharsets.UTF_8));
+    }
+
+    @Override
+    protected NodeState processState() {
+        if (!simulated().isAlive()) {
+            return NodeState.STOPPED;
+        }
+        return simulated().isPaused() ? NodeState.PAUSED : NodeState.RUNNING;
+    }
+
+    @Override
+    protected void sendKill() {
+        simulated().kill();
+    }
+
+    @Override
+    protected void sendTerminate() {
+        simulated().terminate();
+        simulated().resume();
+    }
+
+    @Override
+    protected void freeze() {
+        simulated().pause();
+    }
+
+    @Override
+    protected void thaw() {
+        simulated().resume();
+    }
+
+    @Override
+    protected String process() {
+        return "simulated process " + startCount();
+    }
+
+    @Override
+    protected OptionalInt exitStatus() {
+        return simulated().exitStatus();
+    }
+
+    @Override
+    protected <T> T change(DataChange<T> change) throws IOException {
+        return change.apply(files().data());
+    }
+
+    @Override
+    protected void setClock(Duration skew) {
+        clockSkew = skew;
+        if (process != null) {
+            process.setClockOffset(skew);
+        }
+    }
+
+    @Override
+    protected Duration reportedClockSkew() {
+        return clockSkew;
+    }
+
+    @Override
+    protected Optional<NodeRecipe> recipe() {
+        return Optional.empty();
+    }
+
+    @Override
+    protected void release() {}
+}

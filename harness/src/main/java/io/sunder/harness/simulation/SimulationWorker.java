@@ -1,0 +1,193 @@
+package io.sunder.harness.simulation;
+
+import org.apache.commons.io.FileUtils;
+import io.sunder.harness.simulation.WorkerMessage.Kind;
+import io.sunder.harness.target.CacheDirectory;
+import io.sunder.harness.target.ClusterException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A worker JVM, as the harness sees it. A worker runs one simulation at a time. Idle workers are kept until this JVM
+ * exits, because a warm worker is several times as fast as a new one.
+ */
+public final class SimulationWorker implements AutoCloseable {
+    /** The system property that turns off a worker's watchdog, so that a debugger can suspend it. */
+    public static final String DEBUGGER_PROPERTY = "sunder.simulation.debugger";
+
+    /** Bounds the memory of workers that no caller may need again. */
+    private static final int MAX_IDLE = Math.max(2, Runtime.getRuntime().availableProcessors());
+
+    /** A terminal sends these signals to all its processes, but the harness decides when a worker ends. */
+    private static final List<String> IGNORE_TERMINAL_SIGNALS =
+            List.of("/bin/sh", "-c", "trap '' INT HUP QUIT; exec \"$@\"", "sunder-worker");
+
+    private static final int MAX_LOG_LINES = 10;
+    private static final int EXIT_TIMEOUT_SECONDS = 10;
+
+    /** The most recently used first. */
+    private static final Deque<SimulationWorker> IDLE = new ArrayDeque<>();
+
+    private static final Set<SimulationWorker> RUNNING = ConcurrentHashMap.newKeySet();
+
+    static {
+        Runtime.getRuntime().addShutdownHook(new Thread(SimulationWorker::stopAll, "sunder-workers-end"));
+    }
+
+    private final List<String> command;
+    private final Path directory;
+    private final Process process;
+    private final BufferedReader replies;
+    private volatile boolean reusable = true;
+
+    private SimulationWorker(List<String> command, Path parent) throws IOException {
+        this.command = command;
+        this.directory = Files.createTempDirectory(parent, ProcessHandle.current().pid() + "-");
+        List<String> all = new ArrayList<>(IGNORE_TERMINAL_SIGNALS);
+        all.addAll(List.of(command.get(0), "-Djava.io.tmpdir=" + directory));
+        all.addAll(command.subList(1, command.size()));
+        ProcessBuilder builder = new ProcessBuilder(all).directory(directory.toFile()).redirectError(log().toFile());
+        List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS").forEach(builder.environment()::remove);
+        this.process = builder.start();
+        this.replies = process.inputReader(StandardCharsets.UTF_8);
+        RUNNING.add(this);
+    }
+
+    /** Returns an idle worker that was started with this command, or else a new one. Close it after use. */
+    public static SimulationWorker acquire(List<String> command) {
+        synchronized (IDLE) {
+            for (SimulationWorker worker : IDLE) {
+                if (worker.command.equals(command) && worker.process.isAlive()) {
+                    IDLE.remove(worker);
+                    return worker;
+                }
+            }
+        }
+        return ClusterException.wrapIo("a simulation worker cannot be started", () -> {
+            Path parent = Files.createDirectories(CacheDirectory.find().resolve("workers"));
+            deleteAbandonedDirectories(parent);
+            return new SimulationWorker(command, parent);
+        });
+    }
+
+    private static synchronized void deleteAbandonedDirectories(Path parent) throws IOException {
+        try (DirectoryStream<Path> directories = Files.newDirectoryStream(parent, "[0-9]*-*")) {
+            for (Path directory : directories) {
+                String owner = directory.getFileName().toString().split("-", 2)[0];
+                if (ProcessHandle.of(Long.parseLong(owner)).isEmpty()) {
+                    FileUtils.deleteQuietly(directory.toFile());
+                }
+            }
+        }
+    }
+
+    /**
+     * Runs a simulation.
+     *
+     * @param listener receives the output and the progress
+     * @return the message that ended the simulation; a worker that exits or is killed gives {@link Kind#FAILED}
+     */
+    public WorkerMessage simulate(WorkerRequest request, Consumer<WorkerMessage> listener) {
+        reusable = false;
+        try {
+            Writer requests = process.outputWriter(StandardCharsets.UTF_8);
+            requests.write(JsonMapper.shared().writeValueAsString(request) + "\n");
+            requests.flush();
+            for (String line = replies.readLine(); line != null; line = replies.readLine()) {
+                WorkerMessage message = parse(line, request.directory());
+                if (message.kind() != Kind.OUTPUT && message.kind() != Kind.PROGRESS) {
+                    reusable = message.kind() == Kind.FINISHED;
+                    return message;
+                }
+                listener.accept(message);
+            }
+        } catch (IOException e) {
+            return new WorkerMessage(Kind.FAILED, "the simulation worker has exited: " + e.getMessage() + logTail());
+        }
+        return new WorkerMessage(Kind.FAILED, "the simulation worker has exited" + logTail());
+    }
+
+    /** The JVM itself prints some lines to standard output, such as the port of the debugger. */
+    private static WorkerMessage parse(String line, String runDirectory) {
+        WorkerMessage message = line.startsWith("{")
+                ? JsonMapper.shared().readValue(line, WorkerMessage.class)
+                : new WorkerMessage(Kind.OUTPUT, "worker    " + line);
+        return new WorkerMessage(message.kind(), message.text().replace(WorkerLoop.RUN_DIRECTORY.toString(), runDirectory));
+    }
+
+    private Path log() {
+        return directory.resolve("worker.log");
+    }
+
+    private String logTail() {
+        try {
+            return Files.readAllLines(log()).stream().limit(MAX_LOG_LINES).map(line -> "\n    " + line).collect(Collectors.joining());
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** Kills the worker, which ends its simulation. Thread-safe. */
+    public void kill() {
+        reusable = false;
+        process.destroyForcibly();
+    }
+
+    /** Keeps the worker for the next simulation if its last one finished, and otherwise stops it. */
+    @Override
+    public void close() {
+        SimulationWorker surplus = this;
+        if (reusable) {
+            synchronized (IDLE) {
+                IDLE.addFirst(this);
+                surplus = IDLE.size() > MAX_IDLE ? IDLE.removeLast() : null;
+            }
+        }
+        if (surplus != null) {
+            surplus.stop();
+        }
+    }
+
+    /** Stops the idle workers, so that the next simulation runs in a new JVM. */
+    public static void stopIdle() {
+        synchronized (IDLE) {
+            IDLE.forEach(SimulationWorker::stop);
+            IDLE.clear();
+        }
+    }
+
+    /** Returns the processes of all workers of this JVM, for measurements. */
+    public static List<ProcessHandle> processes() {
+        return RUNNING.stream().map(worker -> worker.process.toHandle()).toList();
+    }
+
+    private static void stopAll() {
+        RUNNING.forEach(SimulationWorker::stop);
+    }
+
+    private void stop() {
+        kill();
+        try {
+            process.waitFor(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        FileUtils.deleteQuietly(directory.toFile());
+        RUNNING.remove(this);
+    }
+}

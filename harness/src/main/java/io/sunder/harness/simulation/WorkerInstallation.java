@@ -1,0 +1,173 @@
+package io.sunder.harness.simulation;
+
+import io.sunder.harness.cluster.NodeJar;
+import io.sunder.harness.target.CacheDirectory;
+import io.sunder.harness.target.ClusterException;
+import io.sunder.harness.target.ClusterProgress;
+import io.sunder.harness.target.JvmTarget;
+import io.sunder.harness.target.ProgramFiles;
+import io.sunder.harness.target.Target;
+import java.util.stream.Stream;
+import io.sunder.histories.history.HistoryRecorder;
+import io.sunder.simulator.RewriteCache;
+import io.sunder.simulator.SimulatorJdk;
+import io.sunder.simulator.SimulatorJvm;
+import io.sunder.simulator.rewrite.MissingHookPointException;
+import io.sunder.simulator.shim.ProcessLog;
+import io.sunder.workloads.workload.Workload;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.metadata.PartitionRecord;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The JDK and the rewritten jars with which workers run. They are prepared once in a JVM, and cached on disk between
+ * JVMs. Thread-safe.
+ */
+public final class WorkerInstallation {
+    /** One class of each library that a run uses. The JVM's class path may be a test's, with many other jars. */
+    private static final List<Class<?>> LIBRARIES = List.of(
+            WorkerInstallation.class,
+            HistoryRecorder.class,
+            Workload.class,
+            KafkaProducer.class,
+            PartitionRecord.class,
+            ch.qos.logback.classic.Logger.class,
+            ch.qos.logback.core.Appender.class,
+            com.fasterxml.jackson.annotation.JsonProperty.class,
+            com.github.luben.zstd.Zstd.class,
+            com.google.gson.Gson.class,
+            eu.rekawek.toxiproxy.ToxiproxyClient.class,
+            io.netty.buffer.ByteBuf.class,
+            io.netty.channel.Channel.class,
+            io.netty.handler.codec.ByteToMessageDecoder.class,
+            io.netty.handler.codec.http.HttpServerCodec.class,
+            io.netty.resolver.AddressResolver.class,
+            io.netty.util.AsciiString.class,
+            it.unimi.dsi.fastutil.Hash.class,
+            org.HdrHistogram.Histogram.class,
+            org.apache.commons.io.IOUtils.class,
+            org.apache.commons.lang3.StringUtils.class,
+            org.apache.commons.text.WordUtils.class,
+            org.slf4j.Logger.class,
+            org.snakeyaml.engine.v2.api.Load.class,
+            tools.jackson.core.JsonParser.class,
+            JsonMapper.class);
+
+    /** The compression libraries that only Kafka's clients use, which are not on the class path at compile time. */
+    private static final List<String> CODECS = List.of("net.jpountz.lz4.LZ4Factory", "org.xerial.snappy.SnappyCodec");
+
+    /** The simulator replaces the logging library of the nodes. */
+    private static final Pattern LOGGING_JARS = Pattern.compile("(log4j-(core|slf4j.*|1\\.2-api)|slf4j-(reload4j|log4j12))-.*");
+
+    private static final List<String> OPTIONS = List.of(
+            "-Xms256m",
+            "-Xmx1g",
+            "-XX:+UseSerialGC",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:ReservedCodeCacheSize=240m",
+            "-XX:-UsePerfData",
+            "-Dsunder.node.container=true", // a node has no pipe to the harness, and no terminal
+            // Netty's pools outlive threads and depend on garbage collection, and its ids come from the machine.
+            "-Dio.netty.allocator.type=unpooled",
+            "-Dio.netty.noPreferDirect=true",
+            "-Dio.netty.leakDetection.level=disabled",
+            "-Dio.netty.recycler.maxCapacityPerThread=0",
+            "-Dio.netty.processId=1",
+            "-Dio.netty.machineId=02:00:00:00:00:01");
+
+    private static @Nullable WorkerInstallation shared;
+
+    private final SimulatorJdk jdk;
+    private final Path cacheDirectory;
+    private final RewriteCache cache;
+    private final List<String> command;
+    private final String harnessBuild;
+    private final Map<Target, NodeClassPath> targets = new HashMap<>();
+    private ClusterProgress progress;
+
+    /** The rewritten jars of a target, and a checksum of the originals. */
+    public record NodeClassPath(List<String> jars, String build) {}
+
+    private WorkerInstallation(ClusterProgress progress) throws IOException {
+        this.progress = progress;
+        this.jdk = SimulatorJdk.find()
+                .orElseThrow(() -> new ClusterException("--runtime simulation needs a JDK " + SimulatorJdk.FEATURE + ": " + SimulatorJdk.advice()));
+        this.cacheDirectory = CacheDirectory.find(progress);
+        this.cache = new RewriteCache(cacheDirectory.resolve("simulation"), step -> this.progress.step(step));
+        List<Path> classPath = Stream.concat(LIBRARIES.stream(), CODECS.stream().flatMap(WorkerInstallation::load))
+                .map(RewriteCache::location)
+                .distinct()
+                .toList();
+        this.command = SimulatorJvm.command(jdk, cache, cache.rewritten(classPath, List.of(LibraryHooks.class), false));
+        this.harnessBuild = ProgramFiles.checksum(
+                Stream.concat(Stream.of(RewriteCache.location(SimulatorJvm.class)), classPath.stream()).toList());
+    }
+
+    private static Stream<Class<?>> load(String name) {
+        try {
+            return Stream.of(Class.forName(name, false, WorkerInstallation.class.getClassLoader()));
+        } catch (ClassNotFoundException excluded) {
+            return Stream.empty();
+        }
+    }
+
+    /**
+     * Returns the installation, and prepares it on first use.
+     *
+     * @throws ClusterException if there is no suitable JDK, or the cache cannot be written
+     */
+    public static synchronized WorkerInstallation get(ClusterProgress progress) {
+        if (shared == null) {
+            try {
+                shared = ClusterException.wrapIo("the simulator cannot be prepared", () -> new WorkerInstallation(progress));
+            } catch (MissingHookPointException e) {
+                throw new ClusterException(e.getMessage() + "; set " + SimulatorJdk.HOME_VARIABLE + " to another JDK " + SimulatorJdk.FEATURE, e);
+            }
+        }
+        return shared;
+    }
+
+    /** Returns the command that starts a worker. {@code options} take precedence over the defaults. */
+    public List<String> command(Class<?> mainClass, List<String> options) {
+        List<String> all = new ArrayList<>(command);
+        all.addAll(OPTIONS);
+        // The worker runs in a private directory, but a scenario's relative paths refer to the user's.
+        all.add("-Duser.dir=" + Path.of("").toAbsolutePath());
+        for (String property : List.of("sunder.home", "user.home")) {
+            Optional.ofNullable(System.getProperty(property)).ifPresent(value -> all.add("-D" + property + "=" + value));
+        }
+        all.addAll(options);
+        all.add(mainClass.getName());
+        return all;
+    }
+
+    /** Returns the class path of a target's nodes, and downloads and rewrites its jars on first use. */
+    public synchronized NodeClassPath classPath(JvmTarget target, ClusterProgress steps) {
+        progress = steps;
+        return targets.computeIfAbsent(target, unused -> {
+            List<Path> jars = target.jars(cacheDirectory, steps);
+            List<Path> used = Stream.concat(Stream.of(NodeJar.in(cacheDirectory)), jars.stream())
+                    .filter(jar -> !LOGGING_JARS.matcher(jar.getFileName().toString()).matches())
+                    .toList();
+            List<Path> rewritten = ClusterException.wrapIo(
+                    target + " cannot be prepared for simulation",
+                    () -> cache.rewritten(used, List.of(LibraryHooks.class, ProcessLog.class), true));
+            return new NodeClassPath(rewritten.stream().map(Path::toString).toList(), ProgramFiles.checksum(jars));
+        });
+    }
+
+    /** Returns the builds for which a seed holds, apart from the targets: Sunder with its libraries, and the JDK. */
+    public Map<String, String> builds() {
+        return Map.of("sunder", harnessBuild, "jdk", jdk.version());
+    }
+}

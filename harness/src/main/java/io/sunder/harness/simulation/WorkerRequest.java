@@ -1,0 +1,23 @@
+package io.sunder.harness.simulation;
+
+import io.sunder.simulator.shim.ProcessLog.LogLevel;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One simulation for a worker to run. It is sent as a line of JSON.
+ *
+ * @param scenario the YAML of the scenario, with its secrets
+ * @param directory the absolute path of the run directory
+ * @param timeLimitMillis the virtual time after which the simulation counts as stuck
+ * @param classPaths the rewritten jars of each target that the nodes may run
+ * @param logLevel below INFO, each node also writes a {@code debug.log}
+ */
+public record WorkerRequest(
+        String scenario,
+        long seed,
+        String directory,
+        long readyTimeoutMillis,
+        long timeLimitMillis,
+        Map<String, List<String>> classPaths,
+        LogLevel logLevel) {}
