@@ -3,7 +3,6 @@ package io.sunder.harness.campaign;
 import io.sunder.harness.campaign.Campaign.RunConfigurer;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.RunSettings.Containers;
-import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
@@ -81,7 +80,7 @@ final class CampaignSources {
         boolean isRelease =
                 Target.parse(settings.scenario().target()).expectedVersion().isPresent()
                         && containers.images().kafka().isEmpty();
-        if (containers.runtime() != RuntimeKind.PROCESS && !isRelease) {
+        if (containers.runtime().mayUseContainers() && !isRelease) {
             programs.add("the nodes' image");
         }
         return programs;
@@ -122,6 +121,9 @@ final class CampaignSources {
     private void put(String location, String text) {
         RunSettings settings = configurer.settings(location, text, store);
         settings.requireKnownProperties();
+        if (settings.isSimulated()) {
+            settings.requireRunnable();
+        }
         String name = settings.scenario().name();
         if (byName.putIfAbsent(name, new Source(location, text, settings)) != null) {
             throw new ScenarioException(location, "a second scenario with the name '" + name + "'");

@@ -55,7 +55,7 @@ final class SettingsFile {
                 new StringJoiner(", ").add(Target.parse(scenario.target()).toString());
         parts.add("build " + TestedBuild.of(scenario).checksum());
         parts.add("runtime " + runtime.name().toLowerCase(Locale.ROOT)
-                        + (runtime == RuntimeKind.PROCESS ? "" : " with " + containers.images()))
+                        + (runtime.mayUseContainers() ? " with " + containers.images() : ""))
                 .add("brokers " + cluster.brokers())
                 .add("controllers " + cluster.controllers());
         new TreeMap<>(SecretSettings.masked(cluster.properties()))

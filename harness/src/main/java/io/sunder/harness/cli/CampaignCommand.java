@@ -6,6 +6,7 @@ import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.trial.TimeBudget;
@@ -115,7 +116,7 @@ final class CampaignCommand implements Callable<Integer> {
         }
         CommandSpec run = command.parent().subcommands().get("run").getCommandSpec();
         Campaign campaign = new Campaign(sources, seeds, directory)
-                .jobs(jobs.count())
+                .jobs(jobs.count(runtime.kind))
                 .budget(budget)
                 .shard(shard)
                 .baseline(baseline.read())
@@ -125,6 +126,9 @@ final class CampaignCommand implements Callable<Integer> {
         compare.directory.ifPresent(campaign::compareWith);
 
         Console console = StandardOutput.console();
+        if (runtime.kind == RunSettings.RuntimeKind.SIMULATION) {
+            SimulatedRun.prepare(console);
+        }
         try (GracefulShutdown shutdown = new GracefulShutdown()) {
             CampaignReport report = campaign.run(
                     new TrialRunner(shutdown.runs()),

@@ -6,6 +6,8 @@ import io.sunder.harness.hunt.Hunt;
 import io.sunder.harness.hunt.HuntSettings;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.RunException;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.histories.history.IoReason;
@@ -26,13 +28,14 @@ import picocli.CommandLine.Option;
         description = {
             "Searches for unknown bugs with many short episodes of random faults.",
             "It reuses clusters, and prefers faults that led to new situations. Run the command again to resume.",
-            "Each job has its own cluster, and needs about one CPU.",
+            "Each job has its own cluster or simulation worker, and needs about one CPU.",
             ""
         },
         footer = {
             "",
             "Examples:",
             "  sunder hunt --budget 1h --baseline kafka",
+            "  sunder hunt --runtime simulation --budget 10m --baseline kafka --folder store/simulated",
             "  sunder hunt --defect RP-3003 --budget 3m --folder store/try",
             "  sunder hunt --target kafka-home:build --corpus corpus --folder tonight",
             "",
@@ -107,6 +110,13 @@ final class HuntCommand implements Callable<Integer> {
                     "Run shard K of N, such as 3/10; 'sunder merge' joins the shards. A shard only reads --corpus, and writes its own corpus in --folder.")
     private Optional<WorkShard> shard = Optional.empty();
 
+    @Option(
+            names = "--runtime",
+            paramLabel = "RUNTIME",
+            description = "Where nodes run: process, or simulation (each episode in virtual time, replayed exactly by its"
+                    + " seed; no code coverage; needs a JDK 25). Default: process.")
+    private RuntimeKind runtime = RuntimeKind.PROCESS;
+
     @Override
     public Integer call() throws InterruptedException {
         HuntSettings settings = new HuntSettings(
@@ -115,15 +125,19 @@ final class HuntCommand implements Callable<Integer> {
                 NameValue.map(properties),
                 faults,
                 budget,
-                jobs.count(),
+                jobs.count(runtime),
                 seed,
                 !unguided,
                 baseline.read(),
                 first,
                 folder,
                 corpus,
-                shard);
+                shard,
+                runtime);
         Console console = StandardOutput.console();
+        if (runtime == RuntimeKind.SIMULATION) {
+            SimulatedRun.prepare(console);
+        }
         try (GracefulShutdown shutdown = new GracefulShutdown();
                 Hunt hunt = Hunt.open(settings, shutdown.runs(), console)) {
             shutdown.exitWith(ExitCode.worse(CampaignOutput.exitCode(hunt.run(), 1), ExitCode.UNKNOWN));

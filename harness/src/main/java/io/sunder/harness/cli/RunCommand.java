@@ -142,8 +142,7 @@ final class RunCommand implements Callable<Integer> {
                     "--toxiproxy container requires nodes in containers; add --runtime docker, or give a"
                             + " toxiproxy-server executable");
         }
-        boolean containers = options.runtime.kind == RunSettings.RuntimeKind.DOCKER || options.runtime.kind == RunSettings.RuntimeKind.AUTO;
-        if (containers && server) {
+        if (options.runtime.kind.mayUseContainers() && server) {
             throw new UsageException(
                     "--toxiproxy names a server on this machine, which containers cannot reach; give its image with"
                             + " --image toxiproxy=IMAGE");

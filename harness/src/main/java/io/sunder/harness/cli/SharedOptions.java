@@ -2,11 +2,15 @@ package io.sunder.harness.cli;
 
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.baseline.BaselineFile;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.trial.UsageException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Mixins for the options that several commands have. See also {@link StoreOption} and {@link RunOptions}. */
 public final class SharedOptions {
@@ -17,8 +21,11 @@ public final class SharedOptions {
         @Option(
                 names = "--jobs",
                 paramLabel = "N",
-                description = "Number of parallel runs (default: ${DEFAULT-VALUE}).")
+                description = "Number of parallel runs (default: ${DEFAULT-VALUE}; in simulation, one for each core).")
         private int count;
+
+        @Spec(Spec.Target.MIXEE)
+        private CommandSpec command = CommandSpec.create();
 
         public Jobs(int defaultCount) {
             count = defaultCount;
@@ -27,6 +34,12 @@ public final class SharedOptions {
         /** Returns the number of jobs, or throws a usage error if it is not positive. */
         public int count() {
             return UsageException.requireAtLeast(1, "--jobs", count);
+        }
+
+        /** Like {@link #count()}, but the default depends on the runtime. */
+        int count(RuntimeKind runtime) {
+            boolean given = command.commandLine().getParseResult().hasMatchedOption("--jobs");
+            return runtime == RuntimeKind.SIMULATION && !given ? SimulatedRun.parallelism() : count();
         }
     }
 

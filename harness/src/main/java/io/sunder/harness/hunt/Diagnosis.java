@@ -34,6 +34,9 @@ record Diagnosis(Verdict verdict, TrialResult result, Optional<String> symptom) 
     static Diagnosis of(TrialKey key, ScenarioRun.Result run, Baseline baseline) {
         Verdict verdict = run.verdict();
         TrialResult result = TrialResult.of(key, ExpectedVerdict.VALID, run).against(baseline);
+        if (verdict.unknown().stream().anyMatch(reason -> reason.kind() == UnknownReason.Kind.CLUSTER_NOT_READY)) {
+            return new Diagnosis(verdict, result, Optional.of(NEVER_READY));
+        }
         if (!isInconclusive(verdict)) {
             // An episode that reaches a known bug has tested enough, even if some of its faults had no effect.
             result = result.withFindings(
@@ -42,12 +45,6 @@ record Diagnosis(Verdict verdict, TrialResult result, Optional<String> symptom) 
         Optional<String> symptom = symptomOf(verdict, result);
         boolean failed = symptom.isEmpty() && verdict.hasUnknown(UnknownReason.Category.HARNESS);
         return new Diagnosis(verdict, failed ? result.withStatus(Status.HARNESS_ERROR) : result, symptom);
-    }
-
-    /** Diagnoses an episode whose cluster never became ready. */
-    static Diagnosis ofFailedStart(TrialKey key, ScenarioRun.Result run, Baseline baseline) {
-        TrialResult result = TrialResult.of(key, ExpectedVerdict.VALID, run).against(baseline);
-        return new Diagnosis(run.verdict(), result, Optional.of(NEVER_READY));
     }
 
     /** Returns whether only known violations were found, and nothing else is wrong. */

@@ -39,6 +39,7 @@ import java.util.stream.Stream;
 final class EpisodeGenerator {
     static final int MAX_FAULTS = 8;
     static final String DEFAULT_TOPIC = "orders";
+    static final Duration LOAD_AFTER_LAST_HEAL = Duration.ofMillis(150);
 
     /** The faults of a plan at normal pace start before this time. */
     private static final int START_WINDOW_MS = EpisodePlan.MAX_START_MS / 2;
@@ -56,16 +57,28 @@ final class EpisodeGenerator {
 
     private final String target;
     private final ClusterSettings cluster;
+    private final Limits limits;
     private final List<CustomFault> customFaults;
 
     /** Throws {@link UsageException} if a custom fault is invalid, or the target does not support it. */
     EpisodeGenerator(HuntSettings settings) {
         target = settings.target();
         cluster = settings.cluster();
+        // A simulation follows only its scenario. On processes, the executor ends the episode.
+        limits = settings.isSimulated() ? LIMITS.endingAfterLastHeal(LOAD_AFTER_LAST_HEAL) : LIMITS;
         customFaults = settings.faults().stream().map(CustomFault::new).toList();
         EpisodeLoad load = new EpisodeLoad(Clients.TRANSACTIONS, Set.of());
+        requireRunnable(new EpisodePlan(load, List.of()), settings);
         for (CustomFault fault : customFaults) {
-            fault.validate(planned -> scenario(new EpisodePlan(load, List.of(planned)), DEFAULT_TOPIC, 1));
+            fault.validate(planned -> requireRunnable(new EpisodePlan(load, List.of(planned)), settings));
+        }
+    }
+
+    /** Refuses now what a simulation cannot contain. Its episodes would otherwise be skipped as unsupported. */
+    private void requireRunnable(EpisodePlan plan, HuntSettings settings) {
+        Scenario scenario = scenario(plan, DEFAULT_TOPIC, 1);
+        if (settings.isSimulated()) {
+            settings.episode(scenario, List.of()).requireRunnable();
         }
     }
 
@@ -201,7 +214,7 @@ final class EpisodeGenerator {
                 cluster,
                 topics,
                 load,
-                LIMITS,
+                limits,
                 seed,
                 Map.of(),
                 faults,

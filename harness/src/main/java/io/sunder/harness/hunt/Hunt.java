@@ -117,7 +117,7 @@ public final class Hunt implements AutoCloseable {
             HuntShards.mergeCorpora(corpusPath, settings.corpus().stream().toList(), console);
         }
         corpus = new Corpus(corpusPath, console);
-        coverage = settings.guided() ? Coverage.of(settings.target(), corpusPath) : Optional.empty();
+        coverage = settings.guided() && !settings.isSimulated() ? Coverage.of(settings.target(), corpusPath) : Optional.empty();
 
         HuntState state = saved.orElse(HuntState.EMPTY);
         earlierSeconds = state.seconds();
@@ -168,11 +168,11 @@ public final class Hunt implements AutoCloseable {
             throws InterruptedException, IOException {
         this.stopCondition = stopCondition;
         this.listener = listener;
-        return run(() -> new ReusedClusterExecutor(runs));
+        return run(() -> settings.isSimulated() ? new SimulatingExecutor(runs) : new ReusedClusterExecutor(runs));
     }
 
     List<TrialResult> run(Supplier<EpisodeExecutor> executors) throws InterruptedException, IOException {
-        console.print("hunt       on " + settings.target() + " for " + DurationText.format(settings.budget()) + ", in "
+        console.print("hunt       on " + settings.target() + (settings.isSimulated() ? " in simulation" : "") + " for " + DurationText.format(settings.budget()) + ", in "
                 + settings.directory());
         saveState();
         Path clusters = settings.directory().resolve(CLUSTERS);

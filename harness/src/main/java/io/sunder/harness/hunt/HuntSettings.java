@@ -3,6 +3,12 @@ package io.sunder.harness.hunt;
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.docker.ImageSettings;
+import io.sunder.harness.run.LinkEngine;
+import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.run.RunSettings.Containers;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.harness.target.PropertyNames;
@@ -11,6 +17,7 @@ import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.TestedBuild;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.SecretSettings;
+import io.sunder.harness.yaml.YamlValue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,13 +34,14 @@ import java.util.TreeMap;
  * @param properties node properties, which override the hunt's own
  * @param faults additional faults to draw, as {@code --fault} accepts them
  * @param budget no episode starts after this time
- * @param jobs the number of concurrent clusters
- * @param guided whether to mutate plans that reached something new; otherwise code coverage is not measured either
+ * @param jobs the number of concurrent clusters or simulations
+ * @param guided whether to mutate plans that reached something new; only then, and on processes, is code coverage measured
  * @param baseline the known findings, which are listed but do not fail the hunt
  * @param firstOnly whether to end at the first violation, without shrinking it
  * @param directory receives the results and the summaries
  * @param corpus the directory of the corpus, if not the default inside {@code directory}; a shard only reads it
  * @param shard this machine's share of the episodes, if the hunt runs on several machines
+ * @param runtime local processes, which are reused for many episodes, or one simulation for each episode
  */
 public record HuntSettings(
         String target,
@@ -48,7 +56,10 @@ public record HuntSettings(
         boolean firstOnly,
         Path directory,
         Optional<Path> corpus,
-        Optional<WorkShard> shard) {
+        Optional<WorkShard> shard,
+        RuntimeKind runtime) {
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+
     /** Three racks, and failover within a second. For each timeout, some faults are shorter and some are longer. */
     private static final Map<String, String> NODE_PROPERTIES = Map.ofEntries(
             Map.entry("broker.session.timeout.ms", "900"),
@@ -66,6 +77,9 @@ public record HuntSettings(
     /** Normalizes the target, and adds the properties that switch the defects on. */
     public HuntSettings {
         UsageException.requireAtLeast(1, "--jobs", jobs);
+        if (runtime != RuntimeKind.PROCESS && runtime != RuntimeKind.SIMULATION) {
+            throw new UsageException("a hunt runs on processes or in simulation, not with --runtime " + YamlValue.keyword(runtime));
+        }
         if (!defects.isEmpty() && !target.equals(BuiltInBroker.NAME)) {
             throw new UsageException("--defect needs --target " + BuiltInBroker.NAME);
         }
@@ -92,6 +106,40 @@ public record HuntSettings(
         faults = List.copyOf(faults);
     }
 
+    /** Creates the settings of a hunt on local processes. */
+    public HuntSettings(
+            String target,
+            List<String> defects,
+            Map<String, String> properties,
+            List<String> faults,
+            Duration budget,
+            int jobs,
+            long seed,
+            boolean guided,
+            Baseline baseline,
+            boolean firstOnly,
+            Path directory,
+            Optional<Path> corpus,
+            Optional<WorkShard> shard) {
+        this(target, defects, properties, faults, budget, jobs, seed, guided, baseline, firstOnly, directory, corpus, shard, RuntimeKind.PROCESS);
+    }
+
+    boolean isSimulated() {
+        return runtime == RuntimeKind.SIMULATION;
+    }
+
+    /** Returns how an episode is run. */
+    RunSettings episode(Scenario scenario, List<String> jvmOptions) {
+        return new RunSettings(
+                scenario,
+                "",
+                directory.resolve(Hunt.CLUSTERS),
+                new LinkEngine.Embedded(),
+                READY_TIMEOUT,
+                new Containers(runtime, ImageSettings.none()),
+                jvmOptions);
+    }
+
     /** Returns the cluster of every episode: three brokers and one controller. */
     ClusterSettings cluster() {
         Map<String, String> all = new HashMap<>(NODE_PROPERTIES);
@@ -107,6 +155,9 @@ public record HuntSettings(
     String describe() {
         StringBuilder text = new StringBuilder(target);
         text.append(", build ").append(TestedBuild.of(Target.parse(target)).checksum());
+        if (isSimulated()) {
+            text.append(", runtime ").append(YamlValue.keyword(runtime));
+        }
         text.append(", ").append(new TreeMap<>(SecretSettings.masked(properties)));
         faults.stream()
                 .map(fault -> ", fault " + fault.replaceFirst("(?s):.*", ""))

@@ -1,16 +1,11 @@
 package io.sunder.harness.hunt;
 
 import io.sunder.harness.cluster.InstrumentedJar;
-import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.hunt.Hunt.Disposition;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.run.FailedStartException;
-import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
-import io.sunder.harness.run.RunSettings;
-import io.sunder.harness.run.RunSettings.Containers;
-import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.run.Seal;
 import io.sunder.harness.scenario.Scenario;
@@ -37,7 +32,6 @@ import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -111,19 +105,14 @@ final class Hunter implements TrialSource {
         }
     }
 
+    /** A simulation has its own cluster, so its topic is new under any name. The name must not depend on the job. */
     private Scenario onNewTopic(EpisodePlan plan, long seed) {
-        return generator.scenario(plan, EpisodeGenerator.DEFAULT_TOPIC + ++topics, seed);
+        String suffix = settings.isSimulated() ? "" : Integer.toString(++topics);
+        return generator.scenario(plan, EpisodeGenerator.DEFAULT_TOPIC + suffix, seed);
     }
 
     private Trial trial(Scenario scenario) {
-        return Trial.of(new RunSettings(
-                scenario,
-                "",
-                settings.directory().resolve(Hunt.CLUSTERS),
-                new LinkEngine.Embedded(),
-                Duration.ofMinutes(2),
-                new Containers(RuntimeKind.PROCESS, ImageSettings.none()),
-                hunt.measuresCoverage() ? List.of(InstrumentedJar.OPTION) : List.of()));
+        return Trial.of(settings.episode(scenario, hunt.measuresCoverage() ? List.of(InstrumentedJar.OPTION) : List.of()));
     }
 
     @Override
@@ -136,7 +125,7 @@ final class Hunter implements TrialSource {
                 diagnosis = Optional.of(diagnose(trial, directory, checked));
             } catch (FailedStartException e) {
                 ScenarioRun.Result run = ScenarioRun.Result.of(directory, HistoryCheck.examine(directory.history()));
-                diagnosis = Optional.of(Diagnosis.ofFailedStart(trial.key(), run, settings.baseline()));
+                diagnosis = Optional.of(Diagnosis.of(trial.key(), run, settings.baseline()));
             } catch (ScenarioException e) {
                 unsupported = Optional.of(e);
                 throw e;

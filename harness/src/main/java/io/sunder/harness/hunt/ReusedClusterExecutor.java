@@ -22,7 +22,6 @@ final class ReusedClusterExecutor implements EpisodeExecutor {
     /** Bounds the disk space of a cluster. */
     private static final int MAX_EPISODES_PER_CLUSTER = 40;
 
-    private static final Duration LOAD_AFTER_LAST_HEAL = Duration.ofMillis(150);
 
     private final OngoingRuns runs;
     private @Nullable ReusableCluster cluster;
@@ -104,7 +103,7 @@ final class ReusedClusterExecutor implements EpisodeExecutor {
             LiveRun run = live.orElseThrow();
             boolean healed = run.nemesis()
                     .lastHeal()
-                    .filter(end -> elapsed.minus(end).compareTo(LOAD_AFTER_LAST_HEAL) > 0)
+                    .filter(end -> elapsed.minus(end).compareTo(EpisodeGenerator.LOAD_AFTER_LAST_HEAL) > 0)
                     .isPresent();
             return elapsed.compareTo(run.scenario().limits().time()) >= 0 || (healed && elapsed.toSeconds() >= 1);
         }

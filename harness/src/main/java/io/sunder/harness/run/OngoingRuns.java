@@ -1,6 +1,7 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.report.Console;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.workloads.client.Clock;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -39,6 +40,33 @@ public final class OngoingRuns {
         try {
             return new ScenarioRun(settings, silent(), stop, Clock.system())
                     .execute(Instant.now(), listener(settings, created));
+        } finally {
+            leave(stop);
+        }
+    }
+
+    /**
+     * Simulates a run in an existing directory and checks its history. It writes no verdict, dumps or report, which are
+     * a large part of the cost of a short run. Call {@link #conclude} if the run turns out to be worth keeping.
+     *
+     * @throws RunException if the harness or the simulator fails
+     * @throws StoppedException if {@link #stop} was called
+     */
+    public CheckedHistory simulate(RunSettings settings, RunDirectory directory) {
+        settings.requireRunnable();
+        Interruption stop = enter();
+        try {
+            return new ScenarioRun(settings, silent(), stop, Clock.system()).simulate(directory);
+        } finally {
+            leave(stop);
+        }
+    }
+
+    /** Completes the directory of a run that {@link #simulate} has checked. */
+    public ScenarioRun.Result conclude(RunSettings settings, RunDirectory directory, CheckedHistory checked) {
+        Interruption stop = enter();
+        try {
+            return new ScenarioRun(settings, silent(), stop, Clock.system()).conclude(directory, checked);
         } finally {
             leave(stop);
         }

@@ -8,10 +8,12 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.FileAppender;
 import io.sunder.harness.cluster.DirectoryTree;
+import io.sunder.harness.evidence.NodeData;
 import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.StateFile;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -216,6 +218,11 @@ public final class RunDirectory {
     /** Deletes the nodes' logs and data, or throws {@link RunException}. The history and derived files remain. */
     public void deleteNodes() {
         deleteTree(nodes());
+    }
+
+    /** Dumps the replicas of the partitions with violations, from which their signatures are derived. */
+    public void dumpViolated(Verdict verdict) throws IOException {
+        NodeData.dumpViolated(path, path, verdict.findings());
     }
 
     private static void deleteTree(Path root) {

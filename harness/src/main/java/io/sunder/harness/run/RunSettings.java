@@ -84,6 +84,11 @@ public record RunSettings(
         /** The nodes, the links and the clients run in a deterministic simulation. */
         SIMULATION;
 
+        /** Returns whether the nodes may run in containers, so that the images matter. */
+        public boolean mayUseContainers() {
+            return this == DOCKER || this == AUTO;
+        }
+
         /**
          * Parses {@code process}, {@code docker}, {@code auto} or {@code simulation}.
          *

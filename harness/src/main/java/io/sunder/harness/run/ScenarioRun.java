@@ -108,15 +108,15 @@ public final class ScenarioRun {
     public Result execute(Instant now, RunListener listener) throws InterruptedException {
         settings.requireRunnable();
         RunDirectory directory = createDirectory(now, listener);
+        if (settings.isSimulated()) {
+            return conclude(directory, simulate(directory));
+        }
+        Seal.ofThisUser().write(directory.scenario(), text);
         directory.showLive(List.of("starting the cluster"));
         try {
-            if (settings.isSimulated()) {
-                SimulatedRun.record(context(directory), written);
-            } else {
-                record(directory, listener);
-            }
+            record(directory, listener);
         } catch (RuntimeException e) {
-            if (e instanceof StoppedException || settings.isSimulated()) {
+            if (e instanceof StoppedException) {
                 condense(directory, List.of());
                 throw e;
             }
@@ -126,6 +126,22 @@ public final class ScenarioRun {
         }
         console.progress("checking " + directory.history());
         return conclude(directory, HistoryCheck.examine(directory.history()));
+    }
+
+    /** Records the run in a simulation, and checks its history. The history of a failed simulation proves nothing. */
+    CheckedHistory simulate(RunDirectory directory) {
+        Seal.ofThisUser().write(directory.scenario(), text);
+        directory.showLive(List.of("simulating"));
+        try {
+            SimulatedRun.record(context(directory), written);
+        } catch (RuntimeException e) {
+            condense(directory, List.of());
+            throw e;
+        } finally {
+            directory.endLive();
+        }
+        console.progress("checking " + directory.history());
+        return HistoryCheck.examine(directory.history());
     }
 
     /** Starts a cluster, records the history of the scenario on it, and stops it. */
@@ -153,7 +169,6 @@ public final class ScenarioRun {
         RunDirectory directory = RunDirectory.create(settings.store(), scenario.name(), now);
         console.print("run       " + directory.path());
         listener.created(directory);
-        Seal.ofThisUser().write(directory.scenario(), text);
         return directory;
     }
 

@@ -12,11 +12,13 @@ import io.sunder.harness.simulation.WorkerInstallation.NodeClassPath;
 import io.sunder.harness.simulation.WorkerMessage;
 import io.sunder.harness.simulation.WorkerMessage.SimulationTotals;
 import io.sunder.harness.simulation.WorkerRequest;
+import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import io.sunder.workloads.workload.Workload;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,11 +29,30 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Has a worker record a run in a simulation. See {@link SimulationMain} for the other side. */
-final class SimulatedRun {
+public final class SimulatedRun {
     /** Covers the phases of a run that the scenario's limits do not: each has a timeout far below this. */
     private static final Duration TIME_LIMIT_MARGIN = Duration.ofHours(1);
 
+    private static final long WORKER_MEMORY_BYTES = 1_500_000_000L;
+
     private SimulatedRun() {}
+
+    /**
+     * Prepares the simulator, so that a command with many runs fails once if that is impossible.
+     *
+     * @throws ClusterException if there is no suitable JDK, or the cache cannot be written
+     */
+    public static void prepare(Console console) {
+        WorkerInstallation.get(console::progress);
+    }
+
+    /** Returns how many simulations this machine can run at a time: one for each core, as far as the memory suffices. */
+    public static int parallelism() {
+        int cores = Runtime.getRuntime().availableProcessors();
+        return ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system
+                ? (int) Math.max(1, Math.min(cores, system.getTotalMemorySize() / WORKER_MEMORY_BYTES))
+                : cores;
+    }
 
     /** Throws a {@link ScenarioException} that names everything which the simulator cannot run. */
     static void requireSupported(RunSettings settings) {

@@ -98,6 +98,11 @@ public record Scenario(
             int minAcknowledged,
             Duration unavailable,
             Optional<Duration> maxUnavailable) {
+        /** Returns a copy whose workload ends this long after the last heal. */
+        public Limits endingAfterLastHeal(Duration delay) {
+            return new Limits(time, Optional.of(delay), recovery, minAcknowledged, unavailable, maxUnavailable);
+        }
+
         /** Returns a copy with another time limit. */
         public Limits withTime(Duration newTime) {
             return new Limits(newTime, afterLastHeal, recovery, minAcknowledged, unavailable, maxUnavailable);

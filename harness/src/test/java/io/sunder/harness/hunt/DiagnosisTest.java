@@ -98,8 +98,9 @@ class DiagnosisTest {
         Diagnosis diagnosis = diagnose(withoutViolation(), kind);
         UnknownReason.Category category = diagnosis.verdict().unknown().get(0).category();
 
+        String symptom = kind == UnknownReason.Kind.CLUSTER_NOT_READY ? "never-ready" : "no-recovery";
         assertEquals(
-                category == UnknownReason.Category.CLUSTER ? Optional.of("no-recovery") : Optional.empty(),
+                category == UnknownReason.Category.CLUSTER ? Optional.of(symptom) : Optional.empty(),
                 diagnosis.symptom());
         assertEquals(
                 category == UnknownReason.Category.HARNESS ? Status.HARNESS_ERROR : Status.UNKNOWN, status(diagnosis));

@@ -1,0 +1,53 @@
+package io.sunder.harness.hunt;
+
+import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Runs each episode in a simulation of its own, so that the episode's scenario file replays it exactly. */
+final class SimulatingExecutor implements EpisodeExecutor {
+    private record Simulated(RunSettings settings, RunDirectory directory, CheckedHistory checked) {}
+
+    private final OngoingRuns runs;
+
+    /** The last episode, unless it has failed. */
+    private Optional<Simulated> last = Optional.empty();
+
+    SimulatingExecutor(OngoingRuns runs) {
+        this.runs = runs;
+    }
+
+    @Override
+    public CheckedHistory execute(RunSettings episode, RunDirectory directory, Supplier<Optional<Scenario>> next) {
+        last = Optional.empty();
+        CheckedHistory checked = runs.simulate(episode, directory);
+        last = Optional.of(new Simulated(episode, directory, checked));
+        return checked;
+    }
+
+    @Override
+    public Path nodes() {
+        return last.orElseThrow().directory.nodes();
+    }
+
+    @Override
+    public void dumpViolated(RunDirectory directory) throws IOException {
+        directory.dumpViolated(last.orElseThrow().checked.verdict());
+    }
+
+    @Override
+    public void saveEvidence(RunDirectory directory, boolean stopCluster) {
+        last.ifPresent(episode -> runs.conclude(episode.settings, directory, episode.checked));
+    }
+
+    @Override
+    public void close() {
+        last = Optional.empty();
+    }
+}
