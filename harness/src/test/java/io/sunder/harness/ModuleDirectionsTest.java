@@ -111,7 +111,7 @@ class ModuleDirectionsTest {
                 .whereLayer("baseline")
                 .mayOnlyAccessLayers("yaml", "signature")
                 .whereLayer("report")
-                .mayOnlyAccessLayers("signature", "baseline", "evidence")
+                .mayOnlyAccessLayers("signature", "baseline", "simulation", "evidence")
                 .whereLayer("run")
                 .mayOnlyAccessLayers(
                         "signature",
@@ -123,7 +123,7 @@ class ModuleDirectionsTest {
                         "report",
                         "yaml")
                 .whereLayer("trial")
-                .mayOnlyAccessLayers("signature", "baseline", "yaml", "target", "cluster", "scenario", "run")
+                .mayOnlyAccessLayers("signature", "baseline", "yaml", "target", "cluster", "simulation", "scenario", "run")
                 .whereLayer("shrink")
                 .mayOnlyAccessLayers("report", "yaml", "target", "nemesis", "scenario", "run", "trial")
                 .whereLayer("summary")
@@ -160,6 +160,7 @@ class ModuleDirectionsTest {
                         "target",
                         "cluster",
                         "docker",
+                        "simulation",
                         "fault",
                         "nemesis",
                         "scenario",

@@ -4,6 +4,7 @@ import io.sunder.harness.campaign.Merge;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.report.Console.Colour;
 import io.sunder.harness.report.Console.ScreenLine;
+import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.summary.CampaignHtml;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.summary.GitHubNotes;
@@ -74,6 +75,9 @@ final class CampaignOutput implements TrialListener {
                         result.category() == Category.AS_EXPECTED && !result.hasOnlyKnownFindings()
                                 ? ""
                                 : "  " + message)));
+        result.directory()
+                .flatMap(run -> SimulationSummary.of(run.path(), !result.violations().isEmpty()))
+                .ifPresent(summary -> SimulationSummary.labelled("replayed", summary.replay()).forEach(console::print));
     }
 
     @Override

@@ -2,13 +2,22 @@ package io.sunder.harness.cli;
 
 import io.sunder.harness.cli.Converters.NameValue;
 import io.sunder.harness.report.Console;
+import io.sunder.harness.report.SimulationSummary;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.run.SimulatedRun;
+import io.sunder.harness.run.SimulationOptions.FollowUp;
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.trial.Reproduction;
 import io.sunder.harness.trial.SavedRun;
 import io.sunder.harness.trial.Trial;
+import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.UsageException;
+import io.sunder.histories.history.SunderException;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,6 +31,8 @@ import picocli.CommandLine.Parameters;
             "Repeats a run, and reports how often the same anomalies appear.",
             "It uses the run's schedule.yaml: the same target, defects and settings, replicas on the same brokers, and",
             "the faults that were injected. The rate comes with a 95 %% confidence interval.",
+            "A simulated run is replayed exactly, from its scenario.yaml and seed. With --runtime process, it is tried on",
+            "real nodes instead, and its report then says whether they have confirmed it.",
             ""
         },
         footer = {
@@ -29,11 +40,13 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  sunder replay latest",
             "  sunder replay store/quickstart/20261202T165412.878Z --times 20",
+            "  sunder replay latest --log-level debug",
+            "  sunder replay latest --runtime process --times 5",
             "  sunder replay latest --times 10 --json | jq .reproduced.rate",
             "",
             "RUN is a run directory, or its name in the store: latest, quickstart (its latest run), quickstart/2026...",
             "Exit code: that of the worst replay: 1 invalid, 255 harness error, 2 unknown or stopped, 0 valid;",
-            "           254 if there is no such run, or it needs --trust."
+            "           2 if an exact replay has diverged; 254 if there is no such run, or it needs --trust."
         })
 final class ReplayCommand implements Callable<Integer> {
     @Mixin
@@ -53,32 +66,65 @@ final class ReplayCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object at the end, and all other output to standard error.")
     private boolean json;
 
+    @Mixin
+    private DebugOptions debug = new DebugOptions();
+
     @Override
     public Integer call() throws InterruptedException {
         UsageException.requireAtLeast(1, "--times", times);
         SavedRun saved = options.open();
         Reproduction reproduction = new Reproduction(saved.outcome(), saved.select(options.anomalyNames), keepAll);
-        Trial trial = saved.trial(saved.scenario(options.exact), options.store.directory);
+        saved.exactScenario().ifPresent(scenario -> reproduction.expectExactly(saved.directory()));
+        trial(saved, 1).settings().requireRunnable();
         Console console = StandardOutput.console(json ? System.err : System.out);
         console.print("replay    " + saved.directory() + "  (" + saved.outcome().json() + "; looking for "
                 + reproduction.symptom() + ")");
+        options.prepare(saved, console);
+        debug.announce(console);
         try (GracefulShutdown shutdown = new GracefulShutdown()) {
             TrialRunner runner = new TrialRunner(shutdown.runs());
             for (int number = 1; number <= times && !runner.isStopped(); number++) {
                 console.progress("replay " + number + " of " + times);
-                console.print(reproduction.replay(runner, trial).isPresent() ? reproduction.lastRow(times) : "stopped");
+                Optional<TrialResult> replay = reproduction.replay(runner, trial(saved, number));
+                console.print(replay.isPresent() ? reproduction.lastRow(times) : "stopped");
+                replay.flatMap(reproduction::comparison)
+                        .ifPresent(comparison -> SimulationSummary.labelled("", comparison.lines()).forEach(console::print));
             }
             console.print(reproduction.summary());
+            showConfirmation(saved, reproduction, console);
             reproduction.kept().forEach(replay -> console.print("see        " + replay.runPath()));
             if (json) {
                 System.out.println(reproduction.json(saved.directory(), times));
             }
-            return shutdown.exitWith(reproduction.replays().stream()
-                    .map(replay -> ExitCode.of(replay.status()))
-                    .reduce(
-                            reproduction.replays().size() < times ? ExitCode.UNKNOWN : ExitCode.VALID,
-                            ExitCode::worse));
+            return shutdown.exitWith(exitCode(reproduction, times));
         }
+    }
+
+    /** A simulation that is not an exact replay gets another seed each time, because it would only repeat itself. */
+    private Trial trial(SavedRun saved, int number) {
+        Scenario scenario = saved.exactScenario().orElseGet(() -> saved.scenario(options.exact));
+        boolean variesSeed = saved.runtime() == RuntimeKind.SIMULATION && saved.exactScenario().isEmpty();
+        Trial trial = saved.trial(variesSeed ? scenario.withSeed(scenario.seed() + number - 1) : scenario, options.store.directory);
+        return Trial.of(debug.applyTo(trial.settings())).withFollowUp(FollowUp.REPORT);
+    }
+
+    private static void showConfirmation(SavedRun saved, Reproduction reproduction, Console console) {
+        try {
+            saved.recordConfirmation(reproduction.symptom(), reproduction.rate());
+        } catch (SunderException e) {
+            console.note("the result was not saved with the original run: " + e.getMessage());
+        }
+        SimulationSummary.of(saved.directory(), saved.outcome() == Outcome.INVALID)
+                .ifPresent(summary -> SimulationSummary.labelled("real nodes", summary.confirmation()).forEach(console::print));
+    }
+
+    /** A replay that has diverged says nothing about the original run, whatever its own verdict. */
+    static int exitCode(Reproduction reproduction, int times) {
+        List<TrialResult> replays = reproduction.replays();
+        boolean diverged = replays.stream().anyMatch(reproduction::hasDiverged);
+        return replays.stream()
+                .map(replay -> diverged && replay.hasVerdict() ? ExitCode.UNKNOWN : ExitCode.of(replay.status()))
+                .reduce(replays.size() < times ? ExitCode.UNKNOWN : ExitCode.VALID, ExitCode::worse);
     }
 
     /** The arguments that {@code replay} and {@code shrink} share. */
@@ -97,7 +143,7 @@ final class ReplayCommand implements Callable<Integer> {
 
         @Option(
                 names = "--exact",
-                description = "Use the recorded node ids and times instead of the planned roles and events.")
+                description = "Use the recorded node ids and times instead of the planned roles and events. An exact replay in simulation ignores it.")
         boolean exact;
 
         @Option(
@@ -110,8 +156,26 @@ final class ReplayCommand implements Callable<Integer> {
         @Mixin
         private TrustOption trust = new TrustOption();
 
+        @Option(
+                names = "--runtime",
+                paramLabel = "RUNTIME",
+                description = "Where nodes run: process, docker, auto or simulation (default: as in the run).")
+        private Optional<RuntimeKind> runtime = Optional.empty();
+
         SavedRun open() {
-            return SavedRun.open(run, store.directory, trust.policy()).withProperties(NameValue.map(properties));
+            SavedRun saved = SavedRun.open(run, store.directory, trust.policy()).withProperties(NameValue.map(properties));
+            return runtime.map(saved::on).orElse(saved);
+        }
+
+        /** Prepares the runtime, and says how the trials will differ from the run. */
+        void prepare(SavedRun saved, Console console) {
+            if (saved.modified() && saved.simulated().isPresent()) {
+                console.note("--property changes the scenario, so this neither replays the run exactly nor confirms it");
+            }
+            saved.omittedFaults().forEach(id -> console.note("the fault '" + id + "' is omitted: only a simulation can inject it"));
+            if (saved.runtime() == RuntimeKind.SIMULATION) {
+                SimulatedRun.prepare(console);
+            }
         }
     }
 }

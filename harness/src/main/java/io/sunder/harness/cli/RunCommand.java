@@ -3,6 +3,7 @@ package io.sunder.harness.cli;
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.cli.Converters.NameValue;
 import io.sunder.harness.report.Console;
+import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.run.Interruption;
 import io.sunder.harness.run.Interruption.StoppedException;
 import io.sunder.harness.run.LinkEngine;
@@ -100,6 +101,9 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     private SharedOptions.BaselineOption baseline = new SharedOptions.BaselineOption();
 
+    @Mixin
+    private DebugOptions debug = new DebugOptions();
+
     @Override
     public Integer call() throws InterruptedException {
         Baseline known = baseline.read();
@@ -107,7 +111,7 @@ final class RunCommand implements Callable<Integer> {
         Scenario asWritten = options.overrides.parse(scenario, text);
         Scenario effective = options.applyTo(asWritten);
         requireEngineFitsRuntime();
-        RunSettings settings = options.settings(effective, asRun(text), toxiproxy, NameValue.map(images));
+        RunSettings settings = debug.applyTo(options.settings(effective, asRun(text), toxiproxy, NameValue.map(images)));
         if (print) {
             settings.requireRunnable();
             // Prefer the original text, which has the author's comments.
@@ -120,6 +124,7 @@ final class RunCommand implements Callable<Integer> {
         options.overrides
                 .tooLate(asWritten)
                 .forEach(fault -> console.print("skipped   " + fault.id() + ": it would start after the time limit"));
+        debug.announce(console);
         Interruption stop = new Interruption();
         try (GracefulShutdown shutdown = new GracefulShutdown(stop)) {
             return execute(settings, known, console, stop, shutdown);
@@ -170,6 +175,7 @@ final class RunCommand implements Callable<Integer> {
                 FindingSummary.of(List.of(classified), known).lines().forEach(console::print);
             }
             RunDirectory run = result.directory();
+            SimulationSummary.of(run.path(), outcome == Outcome.INVALID).ifPresent(summary -> summary.lines().forEach(console::print));
             console.print("see        " + (Files.exists(run.report()) ? run.report() : run.path()));
             return shutdown.exitWith(ExitCode.of(classified.statusWithoutKnown()));
         } catch (StoppedException e) {

@@ -2,6 +2,7 @@ package io.sunder.harness.cli;
 
 import io.sunder.harness.cli.ReplayCommand.ReplayOptions;
 import io.sunder.harness.report.Console;
+import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.shrink.ShrinkDirectory;
 import io.sunder.harness.shrink.ShrinkListener;
 import io.sunder.harness.shrink.ShrinkReport;
@@ -42,7 +43,8 @@ import picocli.CommandLine.Option;
             "  sunder shrink store/my-scenario/20261202T165412.878Z --budget 2h --times 10",
             "",
             "RUN is a run directory, or its name in the store. A smaller scenario is kept if its rate is not lower than",
-            "the original's (Fisher's exact test, one-sided, level 0.5).",
+            "the original's (Fisher's exact test, one-sided, level 0.5). In simulation, it is kept if one of a few seeds",
+            "shows the anomaly, and the result is a scenario with a seed that replays exactly.",
             "Exit code: 0 the scenario is minimal; 2 the budget was used up, the command was stopped, or the anomaly was",
             "           not reproduced; 254 no such run, or the run has no anomaly; 255 harness error."
         })
@@ -59,7 +61,7 @@ final class ShrinkCommand implements Callable<Integer> {
             names = "--times",
             paramLabel = "N",
             description = "Number of trials of the original, and the maximum per candidate. The result is confirmed by"
-                    + " up to twice as many (default: ${DEFAULT-VALUE}).")
+                    + " up to twice as many. In simulation: the maximum number of seeds per candidate (default: ${DEFAULT-VALUE}).")
     private int times = 5;
 
     @Option(
@@ -78,6 +80,7 @@ final class ShrinkCommand implements Callable<Integer> {
         Console console = StandardOutput.console();
         console.print("shrink    " + task.run().directory());
         console.print("          minimizing for " + task.anomaly().json());
+        options.prepare(task.run(), console);
         try (GracefulShutdown shutdown = new GracefulShutdown()) {
             ShrinkReport report = task.shrink(
                     new TrialRunner(shutdown.runs()),
@@ -124,7 +127,7 @@ final class ShrinkCommand implements Callable<Integer> {
             throw new UsageException(
                     saved.directory() + " is " + saved.outcome().json() + ": there is no anomaly to reproduce");
         }
-        return new ShrinkTask(saved, anomalies.get(0), options.exact, times);
+        return new ShrinkTask(saved, anomalies.get(0), options.exact, times, SimulatedRun.parallelism());
     }
 
     private record ShrinkProgress(Console console) implements ShrinkListener {

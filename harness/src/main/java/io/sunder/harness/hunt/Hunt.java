@@ -7,6 +7,7 @@ import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.nemesis.RandomDraws;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.report.Console.Colour;
+import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.summary.CampaignPlan;
@@ -302,6 +303,14 @@ public final class Hunt implements AutoCloseable {
                 .add(finding.withDetails(Stream.concat(Stream.of(remark), finding.details().stream())
                         .toList()));
         console.print("           episode " + finding.key().seed() + ": " + remark);
+    }
+
+    /** Prints the result of an episode's automatic replay, if its finding is new or the replay has diverged. */
+    void showReplay(TrialResult finding, boolean isNew) {
+        SimulationSummary.of(Path.of(finding.runPath()), true)
+                .filter(summary -> isNew || summary.diverged())
+                .ifPresent(summary -> SimulationSummary.labelled("replayed", summary.replay())
+                        .forEach(line -> console.print(line + " (episode " + finding.key().seed() + ")")));
     }
 
     void note(String message) {

@@ -8,6 +8,7 @@ import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.RunSettings.Containers;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.run.SimulationOptions;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.target.BuiltInBroker;
@@ -137,7 +138,8 @@ public record HuntSettings(
                 new LinkEngine.Embedded(),
                 READY_TIMEOUT,
                 new Containers(runtime, ImageSettings.none()),
-                jvmOptions);
+                jvmOptions,
+                SimulationOptions.DEFAULT);
     }
 
     /** Returns the cluster of every episode: three brokers and one controller. */

@@ -48,6 +48,9 @@ final class Hunter implements TrialSource {
     /** The number of trials by which the shrinker measures a scenario. */
     private static final int SHRINK_TRIALS = 2;
 
+    /** The number of seeds with which the shrinker tries a scenario in simulation. */
+    private static final int SHRINK_SEEDS = 3;
+
     private record Episode(EpisodePlan plan, Trial trial) {}
 
     private final Hunt hunt;
@@ -174,6 +177,7 @@ final class Hunter implements TrialSource {
         if (disposition != Disposition.DELETE && result.directory().isPresent()) {
             // Repeated findings leave the cluster running, or restarts would dominate a hunt with a frequent bug.
             saveEvidence(result.directory().get(), broken || disposition == Disposition.NEW_FINDING);
+            hunt.showReplay(result, disposition == Disposition.NEW_FINDING);
         }
         if (broken) {
             cluster.close();
@@ -214,28 +218,33 @@ final class Hunter implements TrialSource {
             anomaly.ifPresent(kind -> new ShrinkDirectory(directory).writeHistory(directory, kind));
             Rerun rerun = candidate -> rerun(plan, candidate, finding);
             TimeBudget unlimited = new TimeBudget(TimeBudget.UNLIMITED);
-            ShrinkResult shrunk = new Shrinker(
-                            rerun,
-                            symptom,
-                            SHRINK_TRIALS,
-                            directory.resolve("shrink"),
-                            unlimited,
-                            new ShrinkListener() {})
-                    .shrinkFaults(original);
+            Path trials = directory.resolve("shrink");
+            Shrinker shrinker = settings.isSimulated()
+                    ? Shrinker.forSimulation(rerun, symptom, SHRINK_SEEDS, 1, trials, unlimited, new ShrinkListener() {})
+                    : new Shrinker(rerun, symptom, SHRINK_TRIALS, trials, unlimited, new ShrinkListener() {});
+            ShrinkResult shrunk = shrinker.shrinkFaults(original);
             smallest = shrunk.smallest().orElse(original);
-            summary = shrunk.originalRate().trials() == 0
-                    ? "the hunt ended before it could be rerun"
-                    : "reproduced on a fresh cluster in " + shrunk.originalRate();
-            if (smallest.faults().size() < original.faults().size()) {
-                summary += "; shrunk to " + smallest.faults().size() + " of "
-                        + original.faults().size() + " faults, reproduced in " + shrunk.rate();
-            }
+            summary = summarize(original, smallest, shrunk);
         } catch (SunderException e) {
             summary = "not shrunk: " + e.getMessage();
         }
         String heading = (finding.headline() + "\n" + summary).replaceAll("(?m)^", "# ");
         Seal.ofThisUser().write(directory.resolve(Hunt.SHRUNK), heading + "\n" + ScenarioWriter.text(smallest));
         hunt.annotate(finding, summary);
+    }
+
+    private String summarize(Scenario original, Scenario smallest, ShrinkResult shrunk) {
+        String faults = smallest.faults().size() + " of " + original.faults().size() + " faults";
+        if (shrunk.originalRate().trials() == 0) {
+            return "the hunt ended before it could be rerun";
+        }
+        if (settings.isSimulated()) {
+            return shrunk.rate().hits() == 0
+                    ? "not reproduced in simulation"
+                    : "shrunk to " + faults + "; reproduced with --runtime simulation and seed " + smallest.seed();
+        }
+        return "reproduced on a fresh cluster in " + shrunk.originalRate()
+                + (smallest.faults().size() < original.faults().size() ? "; shrunk to " + faults + ", reproduced in " + shrunk.rate() : "");
     }
 
     /** Runs the faults that are left in a candidate, on a new topic. Returns empty if the hunt is over. */
@@ -265,7 +274,7 @@ final class Hunter implements TrialSource {
     /** Saves a rerun that showed a violation which the original episode did not have. It is not shrunk in turn. */
     private void recordAsEpisode(TrialResult rerun, TrialResult original) {
         List<String> details = new ArrayList<>(rerun.details());
-        details.add("found in a rerun of episode " + original.key().seed() + ", with that episode's seed");
+        details.add("found in a rerun of episode " + original.key().seed() + (settings.isSimulated() ? "" : ", with that episode's seed"));
         TrialResult result =
                 rerun.withKey(new TrialKey(Hunt.NAME, hunt.nextEpisode())).withDetails(details);
         if (hunt.record(result, diagnosis) != Disposition.DELETE) {

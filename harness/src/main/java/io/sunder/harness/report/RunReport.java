@@ -26,6 +26,7 @@ import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -66,6 +67,7 @@ public final class RunReport {
     private final ReportRecords records;
     private final ReportSeries series;
     private final List<ViolationGroup> signatures;
+    private final Optional<SimulationSummary> simulation;
     private final List<String> omissions = new ArrayList<>();
 
     private RunReport(CheckedHistory checked, Path history, Optional<Path> run) {
@@ -73,6 +75,7 @@ public final class RunReport {
         this.index = checked.history();
         this.run = run;
         this.signatures = Signatures.of(checked, run);
+        this.simulation = run.flatMap(directory -> SimulationSummary.of(directory, verdict.outcome() == Outcome.INVALID));
         findings = verdict.findings().stream()
                 .sorted(Comparator.comparing(Findings::anomalyClass).reversed())
                 .toList();
@@ -147,6 +150,7 @@ public final class RunReport {
         model.put(
                 "changedSettings",
                 verdict.provenance().map(tested -> tested.settings().size()).orElse(0));
+        model.put("simulation", simulation.stream().toList());
         model.put("contract", ContractOverrides.all(checked).describe());
         model.put("topicContracts", topicContracts.toList());
         model.put("lead", firstViolation.toList());
@@ -308,7 +312,11 @@ public final class RunReport {
                 });
         commands.add(new NextCommand("List all anomalies as text", "check", " --limit 0"));
         if (run.isPresent()) {
-            commands.add(new NextCommand("Replay the run", "replay", ""));
+            commands.add(new NextCommand("Replay the run" + (simulation.isPresent() ? " exactly" : ""), "replay", ""));
+            if (simulation.isPresent()) {
+                commands.add(new NextCommand("Replay it with the nodes' DEBUG logs", "replay", " --log-level debug"));
+                commands.add(new NextCommand("Try it on real nodes", "replay", " --runtime process --times 5"));
+            }
             if (violationExamples().findAny().isPresent()) {
                 commands.add(new NextCommand("Find the smallest set of faults that reproduces it", "shrink", ""));
             }

@@ -7,6 +7,7 @@ import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.JvmTarget;
 import io.sunder.histories.history.IoReason;
+import io.sunder.simulator.SimulatorJdk;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -46,6 +47,7 @@ public record Requirement(Grade grade, String subject, String description) {
         List<Requirement> all = new ArrayList<>(List.of(java(), memory(), disk(store), loopback(), connections()));
         all.add(command("maven", List.of("mvn", "-version"), "needed to build Sunder", Grade.OPTIONAL));
         all.add(command("kill", List.of("/bin/sh", "-c", "command -v kill"), "needed to pause nodes", Grade.MISSING));
+        all.add(simulatorJdk());
         all.addAll(docker());
         String use = "optional, since Sunder has an embedded link engine";
         all.add(command("toxiproxy", List.of("toxiproxy-server", "-version"), use, Grade.OPTIONAL));
@@ -58,6 +60,12 @@ public record Requirement(Grade grade, String subject, String description) {
         return Runtime.version().feature() >= MIN_JAVA_VERSION
                 ? ok("java", details)
                 : missing("java", details + "; a JDK " + MIN_JAVA_VERSION + " or later is needed");
+    }
+
+    private static Requirement simulatorJdk() {
+        return SimulatorJdk.find()
+                .map(jdk -> ok("simulation", "JDK " + jdk.version() + " in " + jdk.home() + "; --runtime simulation can use it"))
+                .orElseGet(() -> optional("simulation", "needed only for --runtime simulation: " + SimulatorJdk.advice()));
     }
 
     private static Requirement memory() {

@@ -81,7 +81,8 @@ public final class RunProvenance {
                 client.equals(Workload.CLIENT.defaultValue()),
                 BuiltInBroker.defectsIn(scenario.cluster().properties()),
                 scenario.claim(),
-                ChangedSettings.of(settings, nodes.defaults(), nodes.configuration()));
+                ChangedSettings.of(settings, nodes.defaults(), nodes.configuration()),
+                settings.isSimulated());
     }
 
     private static Software broker(Target target, RunningNodes nodes) {

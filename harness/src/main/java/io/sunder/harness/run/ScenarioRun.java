@@ -9,6 +9,7 @@ import io.sunder.harness.report.RunReport;
 import io.sunder.harness.run.Interruption.StoppedException;
 import io.sunder.harness.run.RunDirectory.RunLog;
 import io.sunder.harness.run.RunProvenance.RunningNodes;
+import io.sunder.harness.run.SimulationOptions.FollowUp;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.signature.Signatures;
@@ -323,10 +324,16 @@ public final class ScenarioRun {
         return observer.view();
     }
 
-    /** Saves the verdict, the replica dumps and the HTML report. */
+    /** Saves the verdict, the replica dumps and the HTML report. A finding of a simulation is replayed first. */
     Result conclude(RunDirectory directory, CheckedHistory checked) {
         saveVerdict(directory, checked.verdict());
-        report(directory, checked);
+        FollowUp followUp = settings.isSimulated() ? settings.simulation().followUp() : FollowUp.REPORT;
+        if (followUp == FollowUp.REPORT_AND_REPLAY && checked.verdict().outcome() == Outcome.INVALID) {
+            saveEvidence("the replay", () -> FindingReplay.save(context(directory), replay -> SimulatedRun.record(replay, written)));
+        }
+        if (followUp != FollowUp.NONE) {
+            report(directory, checked);
+        }
         return Result.of(directory, checked);
     }
 

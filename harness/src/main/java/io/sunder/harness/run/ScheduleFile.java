@@ -139,7 +139,7 @@ public final class ScheduleFile {
                 engine(recorded),
                 DurationText.parse(recorded.getOrDefault("ready-timeout", ""))
                         .orElse(RunSettings.DEFAULT_READY_TIMEOUT),
-                new Containers(runtime(recorded.getOrDefault("runtime", "process")), images(recorded, scenario)));
+                new Containers(runtime(recorded), images(recorded, scenario)));
     }
 
     /** Returns the privileges of any replay of a recorded run. */
@@ -168,7 +168,9 @@ public final class ScheduleFile {
         }
     }
 
-    private static RuntimeKind runtime(String name) {
+    /** Returns the runtime among the entries of {@code run}, or throws {@link RunException} if it is unknown. */
+    public static RuntimeKind runtime(Map<String, String> recorded) {
+        String name = recorded.getOrDefault("runtime", "process");
         try {
             return RuntimeKind.of(name);
         } catch (IllegalArgumentException e) {

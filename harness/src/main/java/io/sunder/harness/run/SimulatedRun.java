@@ -16,7 +16,6 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
-import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import io.sunder.workloads.workload.Workload;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -119,12 +118,13 @@ public final class SimulatedRun {
                 readyTimeout.toMillis(),
                 timeLimit.toMillis(),
                 classPaths,
-                LogLevel.valueOf(System.getProperty("sunder.simulation.log", "INFO")));
+                run.settings().simulation().logLevel());
     }
 
     /** A simulation has nothing to clean up, so a stop request kills it at once. */
     private static WorkerMessage simulate(RunContext run, WorkerInstallation installation, WorkerRequest request) {
         List<String> options = new ArrayList<>(run.settings().jvmOptions());
+        options.addAll(run.settings().simulation().jvmOptions());
         options.addAll(Pattern.compile("\\s+").splitAsStream(System.getenv().getOrDefault("SUNDER_WORKER_OPTIONS", "")).filter(option -> !option.isEmpty()).toList());
         try (SimulationWorker worker = SimulationWorker.acquire(installation.command(SimulationMain.class, options))) {
             run.stop().onForce(worker::kill);

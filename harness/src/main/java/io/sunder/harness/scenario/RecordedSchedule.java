@@ -1,7 +1,6 @@
 package io.sunder.harness.scenario;
 
 import io.sunder.harness.yaml.YamlValue;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
@@ -42,12 +41,6 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
 
     /** Returns a copy with additional node properties, such as the secrets that the file omits. */
     public RecordedSchedule withProperties(Map<String, String> more) {
-        return new RecordedSchedule(withProperties(concrete, more), withProperties(planned, more), run);
-    }
-
-    private static Scenario withProperties(Scenario scenario, Map<String, String> more) {
-        Map<String, String> properties = new HashMap<>(scenario.cluster().properties());
-        properties.putAll(more);
-        return scenario.withCluster(scenario.cluster().withProperties(properties));
+        return new RecordedSchedule(concrete.withProperties(more), planned.withProperties(more), run);
     }
 }

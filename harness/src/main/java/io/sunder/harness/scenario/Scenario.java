@@ -11,6 +11,7 @@ import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -187,6 +188,13 @@ public record Scenario(
     public Scenario withCluster(ClusterSettings newCluster) {
         return new Scenario(
                 name, about, target, newCluster, topics, workload, limits, seed, claim, faults, nemesis, expected);
+    }
+
+    /** Returns a copy with additional node properties. */
+    public Scenario withProperties(Map<String, String> more) {
+        Map<String, String> properties = new HashMap<>(cluster.properties());
+        properties.putAll(more);
+        return withCluster(cluster.withProperties(properties));
     }
 
     public Scenario withWorkload(WorkloadSettings newWorkload) {

@@ -85,12 +85,14 @@ public final class ShrinkDirectory {
 
     /** Writes the smallest scenario, with the lines of {@code heading} as leading comments. */
     void writeScenario(Scenario smallest, String heading) {
-        String name = smallest.name();
-        Scenario renamed = name.endsWith("-shrunk") || name.length() > MAX_NAME_LENGTH
-                ? smallest
-                : smallest.withName(name + "-shrunk");
         String comments = heading.lines().map(line -> "# " + line + "\n").collect(Collectors.joining());
-        Seal.ofThisUser().write(scenario(), comments + ScenarioWriter.text(renamed));
+        Seal.ofThisUser().write(scenario(), comments + ScenarioWriter.text(renamed(smallest)));
+    }
+
+    /** Returns the smallest scenario with the name that it has in its file. */
+    static Scenario renamed(Scenario smallest) {
+        String name = smallest.name();
+        return name.endsWith("-shrunk") || name.length() > MAX_NAME_LENGTH ? smallest : smallest.withName(name + "-shrunk");
     }
 
     /**

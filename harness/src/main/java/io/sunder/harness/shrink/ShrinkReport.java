@@ -2,6 +2,7 @@ package io.sunder.harness.shrink;
 
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.report.HtmlTemplates;
+import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.shrink.ShrinkResult.Decision;
 import io.sunder.harness.yaml.DurationText;
@@ -29,15 +30,20 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
     /** Returns a few lines that compare the original with the smallest scenario. */
     public String summary() {
         String shows = "           shows " + task.anomaly().json() + ": ";
+        Scenario measured = result.decisions().stream().findFirst().map(Decision::candidate).orElseGet(task::original);
         List<String> lines = new ArrayList<>();
         lines.add("original   " + describe(task.original()));
         lines.add(shows
                 + (result.originalRate().trials() == 0
                         ? "no trial has finished yet"
-                        : result.originalRate() + (result.smallest().isEmpty() ? " so far" : "")));
+                        : task.describe(measured, result.originalRate()) + (result.smallest().isEmpty() ? " so far" : "")));
         result.smallest().ifPresent(smallest -> {
             lines.add("shrunk     " + describe(smallest));
-            lines.add(shows + result.rate());
+            lines.add(shows + task.describe(smallest, result.rate()));
+        });
+        result.run().filter(run -> task.isSimulated()).ifPresent(run -> {
+            SimulationSummary.of(run, true).ifPresent(summary -> lines.addAll(summary.lines()));
+            lines.add("its run    " + run);
         });
         result.unfinished().ifPresent(reason -> lines.add("unfinished " + reason));
         return String.join("\n", lines);

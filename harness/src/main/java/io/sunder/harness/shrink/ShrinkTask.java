@@ -1,6 +1,8 @@
 package io.sunder.harness.shrink;
 
 import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.run.SimulationOptions.FollowUp;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.shrink.ShrinkResult.Decision;
 import io.sunder.harness.trial.DirectoryLock;
@@ -14,10 +16,15 @@ import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Extent;
+import io.sunder.histories.verdict.Extent.Cause;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The task of shrinking a saved run.
@@ -25,9 +32,14 @@ import java.util.Optional;
  * @param run a run that shows the anomaly
  * @param anomaly the anomaly that every smaller scenario must show
  * @param exact whether to use the recorded node ids and times instead of the planned roles and events
- * @param times the number of trials of the original
+ * @param times the number of trials of the original; in simulation, the maximum number of seeds per candidate
+ * @param jobs the number of simulations that run at a time
  */
-public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int times) {
+public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int times, int jobs) {
+    boolean isSimulated() {
+        return run.runtime() == RuntimeKind.SIMULATION;
+    }
+
     /** Returns the scenario to start from. */
     public Scenario original() {
         return run.scenario(exact);
@@ -47,14 +59,48 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
             String build = TestedBuild.of(original()).checksum();
             directory.open(
                     run.directory() + ", " + anomaly.json() + ", " + times + " times" + (exact ? ", exact" : "")
-                            + ", build " + build,
+                            + (isSimulated() ? ", in simulation" : "") + ", build " + build,
                     fresh);
             Path store = new RunStore(directory.path()).root();
-            Rerun rerun = candidate -> runner.sample(run.trial(candidate, store), runner.executor());
+            Rerun rerun = candidate -> runner.sample(run.trial(candidate, store).withFollowUp(FollowUp.NONE), runner.executor());
+            if (isSimulated()) {
+                ShrinkResult result = Shrinker.forSimulation(rerun, Symptom.of(anomaly), times, jobs, directory.path(), budget, saving(directory, listener))
+                        .shrink(original(), run.schedule().concrete(), anomalyTimes());
+                return save(withCompleteRun(result, runner, store), directory);
+            }
             Shrinker shrinker = new Shrinker(
                     rerun, Symptom.of(anomaly), times, directory.path(), budget, saving(directory, listener));
             return save(shrinker.shrink(original(), run.schedule().concrete()), directory);
         }
+    }
+
+    /** Returns when the first finding was caused, and when it became evident. Neither may be all that it needs. */
+    private List<Duration> anomalyTimes() {
+        return run.verdict().violations().stream()
+                .filter(found -> found.kind() == anomaly)
+                .flatMap(found -> found.extents().stream())
+                .min(Comparator.comparingLong(Extent::toNanos))
+                .stream()
+                .flatMap(first -> Stream.of(
+                        first.causes().stream().mapToLong(Cause::timeNanos).reduce(first.toNanos(), Math::max),
+                        first.detectedNanos()))
+                .distinct()
+                .sorted()
+                .map(Duration::ofNanos)
+                .toList();
+    }
+
+    /** Candidates get neither a report nor a replay. This runs the result with both, under the name in its file. */
+    private ShrinkResult withCompleteRun(ShrinkResult result, TrialRunner runner, Path store) throws InterruptedException {
+        if (result.smallest().isEmpty() || result.rate().hits() == 0) {
+            return result;
+        }
+        Optional<TrialResult> complete = runner.sample(run.trial(ShrinkDirectory.renamed(result.smallest().get()), store), runner.executor());
+        Optional<Path> shown = complete.filter(Symptom.of(anomaly)::isShownBy).map(trial -> Path.of(trial.runPath()));
+        Optional<String> problem = shown.isPresent()
+                ? Optional.empty()
+                : Optional.of(complete.map(trial -> "the smallest scenario did not show the anomaly again with its seed: " + trial.reason()).orElse("stopped"));
+        return new ShrinkResult(result.originalRate(), result.smallest(), result.rate(), shown.or(result::run), result.decisions(), result.unfinished().or(() -> problem));
     }
 
     /** Saves each accepted scenario at once, so that the best one survives a kill of this process. */
@@ -69,7 +115,7 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
             public void decided(Decision decision) {
                 listener.decided(decision);
                 if (decision.kept() && decision.rate().hits() > 0) {
-                    directory.writeScenario(decision.candidate(), heading(decision.rate()));
+                    directory.writeScenario(decision.candidate(), heading(decision.candidate(), decision.rate()));
                 }
             }
         };
@@ -81,7 +127,7 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
         if (result.smallest().isEmpty() || result.originalRate().hits() == 0) {
             return new ShrinkReport(this, result, command, Optional.empty());
         }
-        directory.writeScenario(result.smallest().get(), heading(result.rate()) + "\n" + command);
+        directory.writeScenario(result.smallest().get(), heading(result.smallest().get(), result.rate()) + "\n" + command);
         // If the original is the smallest scenario, its trials were deleted. The saved run shows the same anomaly.
         Path evidence = result.run().filter(Files::isDirectory).orElse(run.directory());
         ShrinkReport report =
@@ -90,7 +136,15 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
         return report;
     }
 
-    private String heading(Proportion rate) {
-        return "shrunk from " + run.directory() + "\nshows " + anomaly.json() + ": " + rate;
+    /** Says how reliably a scenario shows the anomaly. */
+    String describe(Scenario scenario, Proportion rate) {
+        if (!isSimulated()) {
+            return rate.toString();
+        }
+        return rate.hits() > 0 ? "in simulation with seed " + scenario.seed() : "with none of " + rate.trials() + " seeds";
+    }
+
+    private String heading(Scenario scenario, Proportion rate) {
+        return "shrunk from " + run.directory() + "\nshows " + anomaly.json() + ": " + describe(scenario, rate);
     }
 }

@@ -6,8 +6,8 @@ import io.sunder.harness.run.RunException;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.shrink.ShrinkCriterion.Rating;
 import io.sunder.harness.shrink.ShrinkResult.Decision;
+import io.sunder.harness.shrink.ShrinkStrategy.Evaluation;
 import io.sunder.harness.shrink.TrialEvaluator.ShrinkStoppedException;
 import io.sunder.harness.shrink.TrialEvaluator.TrialSample;
 import io.sunder.harness.trial.Proportion;
@@ -19,6 +19,7 @@ import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.explain.DeltaDebugging;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,27 +31,22 @@ import java.util.function.Function;
 
 /**
  * Minimizes a scenario that shows a symptom. It reduces the faults by delta debugging, and then applies the other
- * reductions greedily until none succeeds. Finally it confirms the result with new trials, and falls back to the previous
- * scenario if the rate turns out lower. The same trials lead to the same decisions, so a new instance on the same
+ * reductions greedily until none succeeds. A {@link ShrinkStrategy} decides which
+ * candidates are good enough, and whether the result must be confirmed. The same trials lead to the same decisions, so a new instance on the same
  * directory resumes an interrupted one. Each instance shrinks once.
  */
 public final class Shrinker {
     private static final int MAX_PASSES = 3;
 
-    /** The original is run up to this many times more often than requested, until it has {@link #MIN_HITS}. */
-    private static final int MAX_TRIALS_FACTOR = 4;
-
-    private static final int MIN_HITS = 3;
-
     private final TrialEvaluator evaluator;
-    private final int times;
+    private final ShrinkStrategy strategy;
     private final RunStore runs;
     private final ShrinkListener listener;
     private final List<Decision> decisions = new ArrayList<>();
     private final Set<Scenario> rejected = new HashSet<>();
 
     /** The original and the accepted candidates, the smallest first. */
-    private final Deque<Accepted> accepted = new ArrayDeque<>();
+    private final Deque<Evaluation> accepted = new ArrayDeque<>();
 
     /**
      * One way to make a scenario smaller.
@@ -59,8 +55,6 @@ public final class Shrinker {
      * @param candidates returns smaller scenarios, the smallest first; none if nothing can be removed
      */
     record Reduction(String name, Function<Scenario, List<Scenario>> candidates) {}
-
-    private record Accepted(Scenario scenario, TrialSample sample) {}
 
     /**
      * Creates a shrinker.
@@ -71,10 +65,28 @@ public final class Shrinker {
      */
     public Shrinker(
             Rerun rerun, Symptom symptom, int times, Path directory, TimeBudget budget, ShrinkListener listener) {
-        this.evaluator = new TrialEvaluator(rerun, symptom, new ResultFile(directory), budget, listener);
-        this.times = times;
+        this(new TrialEvaluator(rerun, symptom, new ResultFile(directory), budget, listener), evaluator -> new RateStrategy(evaluator, times), directory, listener);
+    }
+
+    private Shrinker(TrialEvaluator evaluator, Function<TrialEvaluator, ShrinkStrategy> strategy, Path directory, ShrinkListener listener) {
+        this.evaluator = evaluator;
+        this.strategy = strategy.apply(evaluator);
         this.runs = new RunStore(directory);
         this.listener = listener;
+    }
+
+    /**
+     * Creates a shrinker for simulations, whose result is a scenario with a seed that shows the symptom.
+     *
+     * @param seeds the maximum number of seeds per candidate
+     * @param jobs how many of them run at a time; above 1, {@code rerun} must be thread-safe
+     */
+    public static Shrinker forSimulation(Rerun rerun, Symptom symptom, int seeds, int jobs, Path directory, TimeBudget budget, ShrinkListener listener) {
+        return new Shrinker(
+                new TrialEvaluator(rerun, symptom, new ResultFile(directory), budget, listener),
+                evaluator -> new SeedStrategy(evaluator, symptom, seeds, jobs),
+                directory,
+                listener);
     }
 
     /**
@@ -84,52 +96,57 @@ public final class Shrinker {
      * @throws RunException if the original scenario cannot be run
      */
     public ShrinkResult shrink(Scenario original, Scenario concrete) throws InterruptedException {
+        return shrink(original, concrete, List.of());
+    }
+
+    /**
+     * Like {@link #shrink(Scenario, Scenario)}, but first tries to end the run soon after the anomaly, which makes all
+     * later trials cheaper.
+     *
+     * @param anomalyTimes the times at which the original run may already have had the anomaly, ascending
+     */
+    public ShrinkResult shrink(Scenario original, Scenario concrete, List<Duration> anomalyTimes) throws InterruptedException {
         FaultTimes faultTimes = new FaultTimes(concrete);
         List<Reduction> reductions = new ArrayList<>();
         reductions.add(new Reduction("faults", faultTimes::withoutOneFault));
         reductions.addAll(new TimeReductions(faultTimes).all());
         reductions.addAll(LoadReductions.all());
-        return minimize(original, faultTimes, reductions);
+        return minimize(original, faultTimes, anomalyTimes, reductions);
     }
 
-    /** Like {@link #shrink}, but only removes faults, which takes far fewer trials. */
+    /** Like {@link #shrink(Scenario, Scenario)}, but only removes faults, which takes far fewer trials. */
     public ShrinkResult shrinkFaults(Scenario original) throws InterruptedException {
-        return minimize(original, new FaultTimes(original), List.of());
+        return minimize(original, new FaultTimes(original), List.of(), List.of());
     }
 
-    private ShrinkResult minimize(Scenario original, FaultTimes faultTimes, List<Reduction> reductions)
+    private ShrinkResult minimize(Scenario original, FaultTimes faultTimes, List<Duration> anomalyTimes, List<Reduction> reductions)
             throws InterruptedException {
         try {
-            TrialSample measured = evaluator.sample(original, 0, this::isMeasured);
-            decide("original", original, measured, true);
-            if (measured.rate().hits() == 0) {
+            Evaluation measured = strategy.original(original);
+            decide("original", measured, true);
+            if (!measured.good()) {
                 return result(original, Optional.of("the original did not show the anomaly again"));
             }
-            ShrinkCriterion criterion = ShrinkCriterion.of(measured.rate(), times);
-            reduceFaults(original, faultTimes, criterion);
-            reduceGreedily(reductions, criterion);
-            confirm(criterion.stricter());
+            reduce(new TimeReductions(faultTimes).endAfter(anomalyTimes));
+            reduceFaults(smallest(), faultTimes);
+            reduceGreedily(reductions);
+            confirm();
             return result(original, Optional.empty());
         } catch (ShrinkStoppedException e) {
             return result(original, Optional.of(String.valueOf(e.getMessage())));
         }
     }
 
-    private boolean isMeasured(Proportion rate) {
-        return rate.trials() >= times * MAX_TRIALS_FACTOR
-                || (rate.trials() >= times && rate.hits() >= Math.min(times, MIN_HITS));
-    }
-
     private ShrinkResult result(Scenario original, Optional<String> unfinished) {
         Proportion originalRate = accepted.isEmpty()
                 ? evaluator.rateSoFar(original)
-                : accepted.getLast().sample.rate();
-        Optional<Accepted> best = accepted.stream().findFirst();
+                : accepted.getLast().sample().rate();
+        Optional<Evaluation> best = accepted.stream().findFirst();
         return new ShrinkResult(
                 originalRate,
-                best.map(Accepted::scenario),
-                best.map(smallest -> smallest.sample.rate()).orElse(originalRate),
-                best.flatMap(smallest -> smallest.sample.lastHit())
+                best.map(Evaluation::scenario),
+                best.map(smallest -> smallest.sample().rate()).orElse(originalRate),
+                best.flatMap(smallest -> smallest.sample().lastHit())
                         .flatMap(TrialResult::directory)
                         .map(RunDirectory::path),
                 decisions,
@@ -137,26 +154,26 @@ public final class Shrinker {
     }
 
     private Scenario smallest() {
-        return accepted.getFirst().scenario;
+        return accepted.getFirst().scenario();
     }
 
-    private void reduceFaults(Scenario original, FaultTimes faultTimes, ShrinkCriterion criterion)
+    private void reduceFaults(Scenario original, FaultTimes faultTimes)
             throws InterruptedException {
         List<FaultSpec> needed = DeltaDebugging.minimal(
                 original.faults(),
-                faults -> !faults.isEmpty() && tryCandidate("faults", faultTimes.only(original, faults), criterion),
+                faults -> !faults.isEmpty() && tryCandidate("faults", faultTimes.only(original, faults)),
                 Integer.MAX_VALUE);
         if (needed.size() == 1) {
-            tryCandidate("faults", original.withFaults(List.of()), criterion);
+            tryCandidate("faults", original.withFaults(List.of()));
         }
     }
 
     /** Repeats all reductions while any succeeds, because one reduction may enable another. */
-    private void reduceGreedily(List<Reduction> reductions, ShrinkCriterion criterion) throws InterruptedException {
+    private void reduceGreedily(List<Reduction> reductions) throws InterruptedException {
         for (int pass = 0; pass < MAX_PASSES; pass++) {
             Scenario before = smallest();
             for (Reduction reduction : reductions) {
-                reduce(reduction, criterion);
+                reduce(reduction);
             }
             if (smallest().equals(before)) {
                 return;
@@ -164,52 +181,54 @@ public final class Shrinker {
         }
     }
 
-    private void reduce(Reduction reduction, ShrinkCriterion criterion) throws InterruptedException {
+    private void reduce(Reduction reduction) throws InterruptedException {
         for (Scenario candidate : reduction.candidates.apply(smallest())) {
-            if (tryCandidate(reduction.name, candidate, criterion)) {
-                reduce(reduction, criterion);
+            if (tryCandidate(reduction.name, candidate)) {
+                reduce(reduction);
                 return;
             }
         }
     }
 
     /** Returns whether the candidate was accepted. A candidate that is not a valid scenario file is not run. */
-    private boolean tryCandidate(String step, Scenario candidate, ShrinkCriterion criterion)
+    private boolean tryCandidate(String step, Scenario candidate)
             throws InterruptedException {
         Scenario parsed;
         try {
-            parsed = ScenarioFile.parse(candidate.name(), ScenarioWriter.textWithSecrets(candidate));
+            parsed = ScenarioFile.parse(candidate.name(), ScenarioWriter.textWithSecrets(candidate.withSeed(smallest().seed())));
         } catch (ScenarioException e) {
             return false;
         }
-        if (parsed.equals(smallest()) || rejected.contains(parsed)) {
+        if (parsed.equals(smallest()) || rejected.contains(parsed.withSeed(0))) {
             return false;
         }
-        TrialSample sample = evaluator.sample(parsed, 0, rate -> criterion.rate(rate) != Rating.UNDECIDED);
-        return decide(step, parsed, sample, criterion.rate(sample.rate()) == Rating.GOOD);
+        Evaluation evaluation = strategy.candidate(parsed);
+        return decide(step, evaluation, evaluation.good());
     }
 
-    /** Tests the smallest scenario with new trials, because the few that selected it may have been lucky. */
-    private void confirm(ShrinkCriterion criterion) throws InterruptedException {
+    /** Falls back to earlier scenarios until one is confirmed, or needs no confirmation. */
+    private void confirm() throws InterruptedException {
         boolean confirmed = false;
         while (!confirmed && accepted.size() > 1) {
-            Accepted last = accepted.getFirst();
-            TrialSample sample = evaluator.sample(
-                    last.scenario, last.sample.endIndex(), rate -> criterion.rate(rate) != Rating.UNDECIDED);
+            Optional<Evaluation> again = strategy.confirm(accepted.getFirst());
+            if (again.isEmpty()) {
+                return;
+            }
             accepted.removeFirst();
-            confirmed = criterion.rate(sample.rate()) == Rating.GOOD;
-            decide(confirmed ? "confirmed" : "not confirmed", last.scenario, sample, confirmed);
+            confirmed = again.get().good();
+            decide(confirmed ? "confirmed" : "not confirmed", again.get(), confirmed);
         }
     }
 
     /** Records a decision, and returns {@code kept}. */
-    private boolean decide(String step, Scenario candidate, TrialSample sample, boolean kept) {
+    private boolean decide(String step, Evaluation evaluation, boolean kept) {
+        TrialSample sample = evaluation.sample();
         if (kept) {
-            accepted.addFirst(new Accepted(candidate, sample));
+            accepted.addFirst(evaluation);
         } else {
-            rejected.add(candidate);
+            rejected.add(evaluation.scenario().withSeed(0));
         }
-        Decision decision = new Decision(step, candidate, sample.rate(), sample.seconds(), kept);
+        Decision decision = new Decision(step, evaluation.scenario(), sample.rate(), sample.seconds(), kept);
         decisions.add(decision);
         listener.decided(decision);
         // A decision from saved trials deletes nothing, because later saved trials still need their runs.
@@ -217,7 +236,7 @@ public final class Shrinker {
             // Two runs are kept, because the smallest scenario may fail its confirmation.
             runs.removeAllBut(accepted.stream()
                     .limit(2)
-                    .flatMap(recent -> recent.sample.lastHit().stream())
+                    .flatMap(recent -> recent.sample().lastHit().stream())
                     .toList());
         }
         return kept;

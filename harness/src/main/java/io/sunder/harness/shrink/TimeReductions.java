@@ -5,6 +5,7 @@ import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.shrink.Shrinker.Reduction;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -27,6 +28,16 @@ final class TimeReductions {
                 new Reduction("time limit", this::timeLimit),
                 new Reduction("all faults shorter", scenario -> halve(scenario, fault -> true)),
                 new Reduction("one fault shorter", TimeReductions::halveOne));
+    }
+
+    /** Ends the run soon after one of these times, without the faults that started later. */
+    Reduction endAfter(List<Duration> anomalyTimes) {
+        return new Reduction("end after anomaly", scenario -> anomalyTimes.stream()
+                .map(time -> time.truncatedTo(ChronoUnit.MILLIS).plus(MARGIN))
+                .filter(limit -> limit.plus(MARGIN).compareTo(scenario.limits().time()) <= 0)
+                .map(limit -> times.only(scenario, scenario.faults().stream().filter(fault -> times.start(fault).compareTo(limit) < 0).toList())
+                        .withTimeLimit(limit))
+                .toList());
     }
 
     /** Removes all, or half, of the idle time before the first fault. */

@@ -19,6 +19,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 
 /**
@@ -41,6 +46,7 @@ final class TrialEvaluator {
 
     private Duration lastDuration = Duration.ZERO;
     private int consecutiveErrors;
+    private int newTrials;
 
     /**
      * Consecutive trials of one scenario.
@@ -105,6 +111,38 @@ final class TrialEvaluator {
                 taken.stream().filter(symptom::isShownBy).reduce((first, second) -> second),
                 startIndex + taken.size(),
                 all.size() > savedCount);
+    }
+
+    /**
+     * Returns one result for each of these deterministic scenarios. Those without a saved verdict run at the same time.
+     * A harness error does not count as saved, so that resuming tries it again.
+     */
+    List<TrialResult> once(List<Scenario> scenarios) throws InterruptedException {
+        List<Scenario> missing = scenarios.stream()
+                .filter(scenario -> trialsOf(key(scenario)).stream().noneMatch(TrialResult::hasVerdict))
+                .toList();
+        List<Callable<TrialResult>> tasks = new ArrayList<>();
+        missing.forEach(scenario -> tasks.add(() -> runWithinBudget(scenario).withKey(key(scenario))));
+        ExecutorService pool = Executors.newCachedThreadPool();
+        try {
+            for (Future<TrialResult> trial : pool.invokeAll(tasks)) {
+                TrialResult result = file.add(trial.get());
+                trialsOf(result.key()).add(result);
+                newTrials++;
+                lastDuration = Duration.ofMillis(Math.round(result.seconds() * 1_000));
+                listener.completed(result, symptom.rate(List.of(result)), budget.remaining());
+            }
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException("a trial failed", e.getCause());
+        } finally {
+            pool.shutdown();
+        }
+        return scenarios.stream().map(scenario -> trialsOf(key(scenario))).map(all -> all.get(all.size() - 1)).toList();
+    }
+
+    /** Returns the number of trials that {@link #once} has run. */
+    int newTrials() {
+        return newTrials;
     }
 
     /**

@@ -1,11 +1,14 @@
 package io.sunder.harness.trial;
 
+import io.sunder.harness.simulation.ReplayComparison;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
@@ -18,6 +21,11 @@ public final class Reproduction {
     private final Symptom symptom;
     private final boolean keepAll;
     private final List<TrialResult> replays = new ArrayList<>();
+
+    /** The simulated run that each replay must equal, if any. */
+    private Optional<Path> original = Optional.empty();
+
+    private final Map<TrialResult, ReplayComparison> comparisons = new IdentityHashMap<>();
 
     /**
      * Creates a reproduction without replays.
@@ -34,6 +42,26 @@ public final class Reproduction {
         this.keepAll = keepAll;
     }
 
+    /** Compares each replay with the simulated run in a directory. */
+    public void expectExactly(Path run) {
+        original = Optional.of(run);
+    }
+
+    /** Returns the comparison of a replay with the original run; empty if it need not be exact, or has no verdict. */
+    public Optional<ReplayComparison> comparison(TrialResult replay) {
+        return Optional.ofNullable(comparisons.get(replay));
+    }
+
+    /** Returns whether a replay that should be exact is not. */
+    public boolean hasDiverged(TrialResult replay) {
+        return comparison(replay).filter(comparison -> !comparison.exact()).isPresent();
+    }
+
+    /** Returns how many replays show the symptom. */
+    public Proportion rate() {
+        return symptom.rate(replays);
+    }
+
     public Symptom symptom() {
         return symptom;
     }
@@ -42,6 +70,8 @@ public final class Reproduction {
     public Optional<TrialResult> replay(TrialRunner runner, Trial trial) throws InterruptedException {
         Optional<TrialResult> replay = runner.sample(trial, runner.executor());
         replay.ifPresent(replays::add);
+        replay.filter(TrialResult::hasVerdict)
+                .ifPresent(result -> original.ifPresent(run -> comparisons.put(result, ReplayComparison.of(run, Path.of(result.runPath())))));
         replay.filter(result -> result.hasVerdict() && !kept().contains(result)).ifPresent(TrialResult::deleteRun);
         return replay;
     }
@@ -53,12 +83,12 @@ public final class Reproduction {
 
     /** Returns the replays that count, and whose run directories are kept. */
     public List<TrialResult> kept() {
-        List<TrialResult> trials = replays.stream().filter(symptom::counts).toList();
+        List<TrialResult> trials = replays.stream().filter(replay -> symptom.counts(replay) || comparisons.containsKey(replay)).toList();
         return keepAll
                 ? trials
                 : Stream.of(true, false)
                         .flatMap(hit -> trials.stream()
-                                .filter(replay -> symptom.isShownBy(replay) == hit)
+                                .filter(replay -> (symptom.isShownBy(replay) && !hasDiverged(replay)) == hit)
                                 .limit(1))
                         .toList();
     }
@@ -81,7 +111,12 @@ public final class Reproduction {
 
     /** Returns the overall rate, followed by the rate of each anomaly if there are several. */
     public String summary() {
-        Proportion rate = symptom.rate(replays);
+        if (!comparisons.isEmpty()) {
+            // Replays of one seed are not independent trials, so they have no rate.
+            long exact = comparisons.values().stream().filter(ReplayComparison::exact).count();
+            return "exact      " + exact + " of " + replays.size() + (replays.size() == 1 ? " replay" : " replays");
+        }
+        Proportion rate = rate();
         if (rate.trials() == 0) {
             return "no replay reached a verdict or tested anything; looked for " + symptom;
         }
@@ -104,6 +139,10 @@ public final class Reproduction {
                     .put("verdict", replay.status().json())
                     .put("reproduced", symptom.isShownBy(replay))
                     .put("counted", symptom.counts(replay));
+            comparison(replay).ifPresent(comparison -> {
+                node.put("exact", comparison.exact());
+                comparison.differences().forEach(node.putArray("differences")::add);
+            });
             replay.violations().forEach(node.putObject("anomalies")::put);
             node.put("seconds", Math.round(replay.seconds() * 10) / 10.0)
                     .put("message", replay.message())

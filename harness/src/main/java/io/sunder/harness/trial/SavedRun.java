@@ -1,24 +1,34 @@
 package io.sunder.harness.trial;
 
+import io.sunder.harness.run.Privileges;
+import io.sunder.harness.run.ReportFile;
 import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunException;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.run.ScheduleFile;
 import io.sunder.harness.run.TrustPolicy;
 import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.simulation.Confirmation;
+import io.sunder.harness.simulation.Confirmation.ConfirmationAttempt;
 import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.workloads.client.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -26,12 +36,19 @@ import java.util.stream.Stream;
  *
  * @param directory the real path of the run directory, because the link {@code latest} changes with each run
  * @param schedule the scenario and settings that were run
- * @param outcome the verdict
- * @param anomalies the kinds of its violations, the most severe first
+ * @param simulated the scenario as it was requested, if the run was simulated; only this form replays it exactly
+ * @param modified whether properties other than secrets were changed, so that a replay tests something else
  */
-public record SavedRun(Path directory, RecordedSchedule schedule, Outcome outcome, List<AnomalyKind> anomalies) {
-    public SavedRun {
-        anomalies = List.copyOf(anomalies);
+public record SavedRun(Path directory, RecordedSchedule schedule, Verdict verdict, Optional<Scenario> simulated, boolean modified) {
+    private static final String RUNTIME = "runtime";
+
+    public Outcome outcome() {
+        return verdict.outcome();
+    }
+
+    /** Returns the kinds of the run's violations, the most severe first. */
+    public List<AnomalyKind> anomalies() {
+        return verdict.violations().stream().map(Findings::kind).distinct().toList();
     }
 
     /**
@@ -48,10 +65,17 @@ public record SavedRun(Path directory, RecordedSchedule schedule, Outcome outcom
         String text = ScenarioFile.text(run.schedule());
         RecordedSchedule recorded = RecordedSchedule.read(run.schedule().toString(), text);
         trust.require(run.schedule(), text, ScheduleFile.privileges(recorded));
-        Verdict verdict = HistoryCheck.check(run.history());
-        List<AnomalyKind> violations =
-                verdict.violations().stream().map(Findings::kind).distinct().toList();
-        return new SavedRun(run.path(), recorded, verdict.outcome(), violations);
+        Optional<Scenario> simulated = ScheduleFile.runtime(recorded.run()) == RuntimeKind.SIMULATION
+                ? Optional.of(requestedScenario(run, trust))
+                : Optional.empty();
+        return new SavedRun(run.path(), recorded, HistoryCheck.check(run.history()), simulated, false);
+    }
+
+    private static Scenario requestedScenario(RunDirectory run, TrustPolicy trust) {
+        String text = ScenarioFile.text(run.scenario());
+        Scenario scenario = ScenarioFile.parse(run.scenario().toString(), text);
+        trust.require(run.scenario(), text, Privileges.of(scenario));
+        return scenario;
     }
 
     /** Opens a run that was made here or has no privileges. */
@@ -63,7 +87,55 @@ public record SavedRun(Path directory, RecordedSchedule schedule, Outcome outcom
     public SavedRun withProperties(Map<String, String> properties) {
         RecordedSchedule changed = schedule.withProperties(properties);
         changed.concrete().requireSecrets();
-        return new SavedRun(directory, changed, outcome, anomalies);
+        boolean same = changed.concrete().withoutSecrets().equals(schedule.concrete().withoutSecrets());
+        return new SavedRun(directory, changed, verdict, simulated.map(scenario -> scenario.withProperties(properties)), modified || !same);
+    }
+
+    /** Returns the runtime on which the run is repeated. */
+    public RuntimeKind runtime() {
+        return ScheduleFile.runtime(schedule.run());
+    }
+
+    /** Returns this run, to be repeated on a runtime. Another runtime than the run's uses its default link engine. */
+    public SavedRun on(RuntimeKind runtime) {
+        if (runtime == runtime()) {
+            return this;
+        }
+        Map<String, String> settings = new HashMap<>(schedule.run());
+        settings.put(RUNTIME, YamlValue.keyword(runtime));
+        settings.remove("toxiproxy");
+        return new SavedRun(directory, new RecordedSchedule(schedule.concrete(), schedule.planned(), settings), verdict, simulated, modified);
+    }
+
+    /** Returns the ids of the faults that the runtime cannot inject. */
+    public List<String> omittedFaults() {
+        return List.of();
+    }
+
+    /**
+     * Adds replays on real nodes to the confirmation of a simulated finding, and rewrites its HTML report. Does nothing
+     * for any other run or replay.
+     *
+     * @throws RunException if the run directory cannot be written
+     */
+    public void recordConfirmation(Symptom symptom, Proportion rate) {
+        if (simulated.isEmpty() || runtime() == RuntimeKind.SIMULATION || modified || outcome() != Outcome.INVALID || rate.trials() == 0) {
+            return;
+        }
+        String nodes = switch (runtime()) {
+            case PROCESS -> "processes";
+            case DOCKER -> "containers";
+            default -> "real nodes";
+        };
+        ConfirmationAttempt attempt = new ConfirmationAttempt(nodes, symptom.toString(), rate.hits(), rate.trials(), omittedFaults());
+        RunException.wrapIo(directory + " cannot be written", () -> Confirmation.read(directory).plus(attempt).write(directory));
+        RunDirectory run = RunDirectory.of(directory);
+        ReportFile.write(run.history(), run.report());
+    }
+
+    /** Returns the scenario whose simulation must equal the run, or empty if the run cannot be repeated exactly. */
+    public Optional<Scenario> exactScenario() {
+        return simulated.filter(scenario -> runtime() == RuntimeKind.SIMULATION && !modified);
     }
 
     /**
@@ -72,14 +144,14 @@ public record SavedRun(Path directory, RecordedSchedule schedule, Outcome outcom
      * @throws UsageException if the run lacks one of them
      */
     public List<AnomalyKind> select(List<String> names) {
-        List<String> found = anomalies.stream().map(AnomalyKind::json).toList();
+        List<String> found = anomalies().stream().map(AnomalyKind::json).toList();
         for (String name : names) {
             if (!found.contains(name)) {
                 throw new UsageException("the run has no violation '" + name + "'; it has: "
                         + (found.isEmpty() ? "none" : String.join(", ", found)));
             }
         }
-        return anomalies.stream()
+        return anomalies().stream()
                 .filter(kind -> names.isEmpty() || names.contains(kind.json()))
                 .toList();
     }
@@ -90,7 +162,14 @@ public record SavedRun(Path directory, RecordedSchedule schedule, Outcome outcom
      * @param exact whether to use the recorded node ids and times instead of the planned roles and events
      */
     public Scenario scenario(boolean exact) {
-        return exact ? schedule.concrete() : schedule.planned();
+        if (exact) {
+            return schedule.concrete();
+        }
+        // The schedule fixes the placement of replicas and omits faults, either of which changes a simulation.
+        return simulated
+                .filter(scenario -> runtime() == RuntimeKind.SIMULATION)
+                .map(scenario -> trial(scenario, directory).settings().withRandomFaults(Clock.system()).scenario())
+                .orElse(schedule.planned());
     }
 
     /** Returns a trial of a scenario with this run's runtime, link engine, images and timeouts. */

@@ -1,6 +1,7 @@
 package io.sunder.harness.trial;
 
 import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.run.SimulationOptions.FollowUp;
 import io.sunder.harness.trial.TrialResult.Status;
 
 /**
@@ -14,6 +15,11 @@ public record Trial(TrialKey key, RunSettings settings) {
     public static Trial of(RunSettings settings) {
         return new Trial(
                 new TrialKey(settings.scenario().name(), settings.scenario().seed()), settings);
+    }
+
+    /** Returns this trial with another amount of work after its verdict, if it is simulated. */
+    public Trial withFollowUp(FollowUp followUp) {
+        return new Trial(key, settings.withSimulation(settings.simulation().withFollowUp(followUp)));
     }
 
     /** Returns the verdict that the scenario expects. */

@@ -32,7 +32,8 @@ class TestedSummaryTest {
                 false,
                 List.of(defects),
                 Map.of("acks", "all"),
-                List.of(new ChangedSetting("broker", "num.io.threads", "2", Optional.of("8"), false)));
+                List.of(new ChangedSetting("broker", "num.io.threads", "2", Optional.of("8"), false)),
+                false);
         return new TrialResult(
                 new TrialKey(scenario, 1),
                 Status.VALID,

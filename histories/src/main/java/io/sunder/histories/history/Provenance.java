@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * @param defects the ids of the defects that were planted in the brokers
  * @param claims the contract fields that were checked although the configuration does not guarantee them
  * @param settings the settings that differ from Kafka's defaults
+ * @param simulated whether the programs ran in the simulator, and not on real nodes
  */
 public record Provenance(
         String sunder,
@@ -31,7 +32,10 @@ public record Provenance(
         boolean builtInClient,
         List<String> defects,
         Map<String, String> claims,
-        List<ChangedSetting> settings) {
+        List<ChangedSetting> settings,
+        boolean simulated) {
+    static final String SIMULATION = "simulation";
+
     public Provenance {
         upgrades = List.copyOf(upgrades);
         defects = List.copyOf(defects);
@@ -90,6 +94,9 @@ public record Provenance(
         if (!claims.isEmpty()) {
             parts.add(
                     claims.entrySet().stream().map(Object::toString).collect(Collectors.joining(", ", "claims ", "")));
+        }
+        if (simulated) {
+            parts.add("runtime " + SIMULATION);
         }
         parts.add("Sunder " + sunder);
         return parts;

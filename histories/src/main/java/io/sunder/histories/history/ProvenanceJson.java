@@ -26,6 +26,9 @@ public final class ProvenanceJson {
         if (!provenance.about().isEmpty()) {
             node.put("about", provenance.about());
         }
+        if (provenance.simulated()) {
+            node.put("runtime", Provenance.SIMULATION);
+        }
         put(node.putObject("broker"), provenance.broker());
         provenance
                 .upgrades()
@@ -68,7 +71,8 @@ public final class ProvenanceJson {
                 node.path("client").path("built-in").booleanValue(true),
                 texts(node.path("defects")),
                 claims,
-                settings(node.path("settings"))));
+                settings(node.path("settings")),
+                text(node.path("runtime")).equals(Optional.of(Provenance.SIMULATION))));
     }
 
     private static Software software(JsonNode node) {
