@@ -1,5 +1,7 @@
 package io.sunder.simulator;
 
+import java.util.function.Predicate;
+import io.sunder.simulator.kernel.Preemption;
 import io.sunder.simulator.rewrite.JarRewriter;
 import io.sunder.simulator.rewrite.JdkPatch;
 import io.sunder.simulator.rewrite.MissingHookPointException;
@@ -75,20 +77,23 @@ public final class RewriteCache {
     }
 
     /**
-     * Returns a rewritten jar for each jar or directory, in the same order. The parameters are those of {@link
-     * JarRewriter}.
+     * Returns a rewritten jar for each jar or directory, in the same order.
+     *
+     * @param hookClasses see {@link JarRewriter}
+     * @param preemptible selects the entries that get the sites of {@link Preemption}. A library that fills static caches
+     *     under locks must not be selected: it would reach those sites only in the first simulation of a JVM.
      */
-    public List<Path> rewritten(List<Path> classPath, List<Class<?>> hookClasses, boolean preemptible) throws IOException {
-        JarRewriter rewriter = new JarRewriter(hookClasses, preemptible);
-        String settings = preemptible + " " + rewriter.describeHooks();
+    public List<Path> rewritten(List<Path> classPath, List<Class<?>> hookClasses, Predicate<Path> preemptible) throws IOException {
         try {
-            return classPath.parallelStream().map(entry -> rewritten(entry, rewriter, settings)).toList();
+            return classPath.parallelStream().map(entry -> rewritten(entry, hookClasses, preemptible.test(entry))).toList();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
     }
 
-    private Path rewritten(Path entry, JarRewriter rewriter, String settings) {
+    private Path rewritten(Path entry, List<Class<?>> hookClasses, boolean preemptible) {
+        JarRewriter rewriter = new JarRewriter(hookClasses, preemptible);
+        String settings = preemptible + " " + rewriter.describeHooks();
         try {
             String name = String.valueOf(entry.getFileName());
             return cached(name.replaceFirst("\\.jar$", ""), checksum(entry) + settings, name, () -> rewriter.rewrite(entry));

@@ -34,5 +34,30 @@ public final class LibraryHooks {
         "org/apache/kafka/common/utils/internals/LoggingSignalHandler.register()V",
         "org/apache/kafka/server/metrics/FilteringJmxReporter.start()V"
     })
-    public static void skip(Object receiver) {}
+    public static void skip() {}
+
+    /**
+     * Metrics that only a JMX client could read take a tenth of a simulation's time. The sensors of quotas and throttles
+     * affect behaviour, and are in other packages.
+     */
+    @Hook(
+            value = {
+                "org/apache/kafka/common/metrics/Sensor.record(DJ)V",
+                "org/apache/kafka/common/metrics/Sensor.record(DJZ)V",
+                "org/apache/kafka/common/metrics/Sensor.record(D)V",
+                "org/apache/kafka/common/metrics/Sensor.record()V"
+            },
+            in = {"org/apache/kafka/common/network/", "org/apache/kafka/clients/"})
+    public static void skipSensor() {}
+
+    @Hook({"com/yammer/metrics/core/Histogram.update(J)V", "com/yammer/metrics/core/Histogram.update(I)V"})
+    public static void skipHistogram() {}
+
+    @Hook(
+            value = {
+                "org/apache/kafka/common/metrics/MetricsReporter.metricChange(Lorg/apache/kafka/common/metrics/KafkaMetric;)V",
+                "org/apache/kafka/common/metrics/MetricsReporter.metricRemoval(Lorg/apache/kafka/common/metrics/KafkaMetric;)V"
+            },
+            in = "org/apache/kafka/common/metrics/Metrics")
+    public static void skipReporter() {}
 }

@@ -65,12 +65,16 @@ public final class WorkerInstallation {
     /** The compression libraries that only Kafka's clients use, which are not on the class path at compile time. */
     private static final List<String> CODECS = List.of("net.jpountz.lz4.LZ4Factory", "org.xerial.snappy.SnappyCodec");
 
+    /** The jars of the server itself, as opposed to its libraries. Only their code is preempted. */
+    private static final Pattern SERVER_JARS = Pattern.compile("(kafka[-_]|sunder-target-broker).*");
+
     /** The simulator replaces the logging library of the nodes. */
     private static final Pattern LOGGING_JARS = Pattern.compile("(log4j-(core|slf4j.*|1\\.2-api)|slf4j-(reload4j|log4j12))-.*");
 
     private static final List<String> OPTIONS = List.of(
-            "-Xms256m",
+            "-Xms512m",
             "-Xmx1g",
+            "-Xmn320m",
             "-XX:+UseSerialGC",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:TieredStopAtLevel=1",
@@ -108,7 +112,7 @@ public final class WorkerInstallation {
                 .map(RewriteCache::location)
                 .distinct()
                 .toList();
-        this.command = SimulatorJvm.command(jdk, cache, cache.rewritten(classPath, List.of(LibraryHooks.class), false));
+        this.command = SimulatorJvm.command(jdk, cache, cache.rewritten(classPath, List.of(LibraryHooks.class), jar -> false));
         this.harnessBuild = ProgramFiles.checksum(
                 Stream.concat(Stream.of(RewriteCache.location(SimulatorJvm.class)), classPath.stream()).toList());
     }
@@ -161,7 +165,7 @@ public final class WorkerInstallation {
                     .toList();
             List<Path> rewritten = ClusterException.wrapIo(
                     target + " cannot be prepared for simulation",
-                    () -> cache.rewritten(used, List.of(LibraryHooks.class, ProcessLog.class), true));
+                    () -> cache.rewritten(used, List.of(LibraryHooks.class, ProcessLog.class), jar -> SERVER_JARS.matcher(jar.getFileName().toString()).matches()));
             return new NodeClassPath(rewritten.stream().map(Path::toString).toList(), ProgramFiles.checksum(jars));
         });
     }

@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a public static method that rewritten code calls. Its parameters are the receiver, if there is one, followed by
- * the arguments. A reference type that the hook cannot name is declared as {@code Object}.
+ * the arguments; it may omit trailing ones. A reference type that the hook cannot name is declared as {@code Object}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
@@ -18,9 +18,9 @@ public @interface Hook {
         USE,
         /** In place of the body of a method, if {@link #when} holds. */
         BODY,
-        /** Before the body of a method. The hook may omit trailing parameters. */
+        /** Before the body of a method. */
         ENTRY,
-        /** Before each return of a method or constructor. The hook may omit trailing parameters. */
+        /** Before each return of a method or constructor. */
         EXIT
     }
 
@@ -32,6 +32,6 @@ public @interface Hook {
     /** For {@link Point#BODY}, the name of a predicate in the same class. It may omit trailing parameters. */
     String when() default "";
 
-    /** For {@link Point#USE}, a prefix of the names of the classes whose uses are replaced. */
-    String in() default "";
+    /** For {@link Point#USE}, prefixes of the names of the classes whose uses are replaced. */
+    String[] in() default "";
 }

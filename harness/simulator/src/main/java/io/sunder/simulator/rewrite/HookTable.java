@@ -1,5 +1,6 @@
 package io.sunder.simulator.rewrite;
 
+import org.objectweb.asm.tree.InsnNode;
 import io.sunder.simulator.hooks.Hook;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -65,6 +66,7 @@ final class HookTable {
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
             if (instruction instanceof MethodInsnNode call && call.getOpcode() != Opcodes.INVOKESPECIAL) {
                 use(user, call.owner, call.name, call.desc).ifPresent(binding -> {
+                    method.instructions.insertBefore(call, dropOmittedOperands(call, binding));
                     method.instructions.insert(call, callAndCast(binding, Type.getReturnType(call.desc)));
                     method.instructions.remove(call);
                     applied.accept(binding);
@@ -81,9 +83,23 @@ final class HookTable {
         }
     }
 
+    private static InsnList dropOmittedOperands(MethodInsnNode call, Binding binding) {
+        List<Type> operands = new ArrayList<>(List.of(Type.getArgumentTypes(call.desc)));
+        if (call.getOpcode() != Opcodes.INVOKESTATIC) {
+            operands.add(0, Type.getObjectType(call.owner));
+        }
+        InsnList code = new InsnList();
+        for (int i = operands.size() - 1; i >= binding.method().getParameterCount(); i--) {
+            code.add(new InsnNode(operands.get(i).getSize() == 2 ? Opcodes.POP2 : Opcodes.POP));
+        }
+        return code;
+    }
+
+    /** A reference keeps its target if the hook omits parameters, since it could not be linked to that hook. */
     private void redirectReference(String user, InvokeDynamicInsnNode lambda) {
         Handle target = (Handle) lambda.bsmArgs[1];
-        use(user, target.getOwner(), target.getName(), target.getDesc()).ifPresent(binding -> {
+        int operands = Type.getArgumentCount(target.getDesc()) + (target.getTag() == Opcodes.H_INVOKESTATIC ? 0 : 1);
+        use(user, target.getOwner(), target.getName(), target.getDesc()).filter(binding -> binding.method().getParameterCount() == operands).ifPresent(binding -> {
             MethodInsnNode hook = binding.call();
             lambda.bsmArgs[1] = new Handle(Opcodes.H_INVOKESTATIC, hook.owner, hook.name, hook.desc, false);
             // A captured receiver must have exactly the type of the hook's first parameter.
@@ -101,7 +117,7 @@ final class HookTable {
         }
         return Stream.of(owner, "java/lang/Object")
                 .flatMap(type -> byMember.getOrDefault(type + "." + name + descriptor, List.of()).stream())
-                .filter(binding -> binding.hook().at() == Hook.Point.USE && user.startsWith(binding.hook().in()))
+                .filter(binding -> binding.hook().at() == Hook.Point.USE && Stream.of(binding.hook().in()).anyMatch(user::startsWith))
                 .filter(binding -> !Type.getInternalName(binding.method().getDeclaringClass()).equals(user))
                 .findFirst();
     }

@@ -46,7 +46,7 @@ public final class JarRewriter {
     /** Returns a text that changes whenever a hook is added, removed or renamed. */
     public String describeHooks() {
         return hooks.all().stream()
-                .map(binding -> binding.member() + binding.hook().in() + binding.method())
+                .map(binding -> binding.member() + List.of(binding.hook().in()) + binding.method())
                 .sorted()
                 .toList()
                 .toString();
