@@ -60,4 +60,11 @@ public final class JdkInternals {
     /** Returns the thread that holds a lock exclusively, or null. */
     @Internal("java/util/concurrent/locks/AbstractOwnableSynchronizer.exclusiveOwnerThread")
     public static native @Nullable Thread owner(AbstractOwnableSynchronizer lock);
+
+    /** Returns the address of the JVM's own structure for a thread, or 0 if the operating system does not run it. */
+    @Internal("java/lang/Thread.eetop")
+    static native long nativeThread(Thread thread);
+
+    @Internal("java/lang/Thread.eetop")
+    static native void setNativeThread(Thread thread, long address);
 }
