@@ -309,8 +309,13 @@ public final class Hunt implements AutoCloseable {
     void showReplay(TrialResult finding, boolean isNew) {
         SimulationSummary.of(Path.of(finding.runPath()), true)
                 .filter(summary -> isNew || summary.diverged())
-                .ifPresent(summary -> SimulationSummary.labelled("replayed", summary.replay())
-                        .forEach(line -> console.print(line + " (episode " + finding.key().seed() + ")")));
+                .ifPresent(summary -> {
+                    List<String> lines = new ArrayList<>(summary.replay());
+                    if (!lines.isEmpty()) {
+                        lines.set(0, "episode " + finding.key().seed() + ", " + lines.get(0));
+                    }
+                    SimulationSummary.labelled("replayed", lines).forEach(console::print);
+                });
     }
 
     void note(String message) {

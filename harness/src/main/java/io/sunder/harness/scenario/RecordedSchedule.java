@@ -1,8 +1,12 @@
 package io.sunder.harness.scenario;
 
+import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.yaml.YamlValue;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The {@code schedule.yaml} of a run: the fully resolved scenario and a record of its execution.
@@ -37,6 +41,21 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
     /** Returns whether a valid scenario file is a recorded schedule. */
     public static boolean isRecorded(String source, String text) {
         return YamlValue.parse(source, text).map().containsKey("run");
+    }
+
+    /** Returns a copy without some faults. A fault that was planned to wait for one of them gets its recorded time. */
+    public RecordedSchedule without(Collection<String> faultIds) {
+        Map<String, FaultSpec> recorded = concrete.faults().stream().collect(Collectors.toMap(FaultSpec::id, fault -> fault));
+        List<FaultSpec> remaining = planned.faults().stream()
+                .filter(fault -> !faultIds.contains(fault.id()))
+                .map(fault -> fault.anchor().awaitedFault().filter(faultIds::contains).isPresent()
+                        ? fault.withAnchor(recorded.getOrDefault(fault.id(), fault).anchor())
+                        : fault)
+                .toList();
+        return new RecordedSchedule(
+                concrete.withFaults(concrete.faults().stream().filter(fault -> !faultIds.contains(fault.id())).toList()),
+                planned.withFaults(remaining),
+                run);
     }
 
     /** Returns a copy with additional node properties, such as the secrets that the file omits. */

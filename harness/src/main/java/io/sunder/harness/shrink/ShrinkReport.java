@@ -121,7 +121,7 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
             command.append(" --runtime ").append(HtmlTemplates.shellQuote(runtime));
         }
         String engine = LegacyNames.SCENARIO.current(settings.getOrDefault("toxiproxy", "auto"));
-        if (!engine.equals("auto")) {
+        if (!engine.equals("auto") && !runtime.equals("simulation")) {
             command.append(" --toxiproxy ")
                     .append(HtmlTemplates.shellQuote(engine.replaceFirst("^(program|running) ", "")));
         }

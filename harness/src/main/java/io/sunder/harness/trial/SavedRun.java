@@ -162,14 +162,15 @@ public record SavedRun(Path directory, RecordedSchedule schedule, Verdict verdic
      * @param exact whether to use the recorded node ids and times instead of the planned roles and events
      */
     public Scenario scenario(boolean exact) {
+        RecordedSchedule possible = schedule.without(omittedFaults());
         if (exact) {
-            return schedule.concrete();
+            return possible.concrete();
         }
         // The schedule fixes the placement of replicas and omits faults, either of which changes a simulation.
         return simulated
                 .filter(scenario -> runtime() == RuntimeKind.SIMULATION)
                 .map(scenario -> trial(scenario, directory).settings().withRandomFaults(Clock.system()).scenario())
-                .orElse(schedule.planned());
+                .orElse(possible.planned());
     }
 
     /** Returns a trial of a scenario with this run's runtime, link engine, images and timeouts. */

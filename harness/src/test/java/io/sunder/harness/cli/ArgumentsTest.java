@@ -47,6 +47,12 @@ class ArgumentsTest {
             run nope                              | no such file, and no scenario of that name; 'sunder list scenarios' shows all
             run quikstart                         | no such file, and no scenario of that name; did you mean 'quickstart'? 'sunder list scenarios' shows all
             run --brokers 2                       | replication factor 3 needs as many brokers; there are 2
+            run --log-level debug                 | --log-level needs --runtime simulation
+            run --debugger 5005                   | --debugger needs --runtime simulation
+            run --runtime simulation --log-level warn | expected debug or trace
+            run --runtime simulation --debugger 0 | --debugger must be a port from 1 to 65535
+            up --runtime simulation               | cannot use --runtime simulation
+            hunt --runtime docker                 | a hunt runs on processes or in simulation
             run --brokers 0                       | --brokers must be at least 1, not 0
             run --brokers two                     | 'two' is not an integer
             run --rate -1                         | --rate must be at least 0, not -1

@@ -12,6 +12,7 @@ import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -58,6 +59,7 @@ class HuntTest {
             new Console(new PrintStream(output, true, StandardCharsets.UTF_8), false, false, 200);
     private final List<Scenario> executed = new ArrayList<>();
     private boolean firstOnly;
+    private RuntimeKind runtime = RuntimeKind.PROCESS;
     private Baseline baseline = Baseline.NONE;
     private Map<String, String> properties = Map.of();
     private Optional<WorkShard> shard = Optional.empty();
@@ -80,7 +82,8 @@ class HuntTest {
                 firstOnly,
                 folder,
                 Optional.empty(),
-                shard);
+                shard,
+                runtime);
     }
 
     /** Hunts with a fake cluster, and stops the hunt at the first episode after {@code lastEpisode}. */
@@ -251,6 +254,41 @@ class HuntTest {
 
         assertThatThrownBy(() -> Hunt.open(settings(Duration.ZERO), runs, console))
                 .hasMessageContaining("other settings");
+    }
+
+    @Test
+    void aSimulatedEpisodeIsCompletelyDescribedByItsScenario() throws IOException, InterruptedException {
+        runtime = RuntimeKind.SIMULATION;
+        hunt(3, scenario -> VALID);
+
+        assertThat(executed).hasSize(3).allSatisfy(scenario -> {
+            assertThat(scenario.topics().get(0).name()).isEqualTo(EpisodeGenerator.DEFAULT_TOPIC);
+            assertThat(scenario.limits().afterLastHeal()).isPresent();
+            String text = ScenarioWriter.text(scenario);
+            assertThat(ScenarioWriter.text(ScenarioFile.parse("episode", text))).isEqualTo(text);
+        });
+        runtime = RuntimeKind.PROCESS;
+        assertThatThrownBy(() -> Hunt.open(settings(Duration.ZERO), runs, console)).hasMessageContaining("other settings");
+    }
+
+    @Test
+    void aSimulatedFindingIsShrunkWithoutRepeatingACandidate() throws IOException, InterruptedException {
+        runtime = RuntimeKind.SIMULATION;
+        List<Scenario> reruns = new ArrayList<>();
+        OngoingRuns stoppable = new OngoingRuns();
+        try (Hunt hunt = Hunt.open(settings(Duration.ofHours(1)), stoppable, console)) {
+            hunt.run(() -> new FakeCluster(scenario -> {
+                if (printed().contains("shrunk to")) {
+                    stoppable.stop();
+                    return VALID;
+                }
+                reruns.add(scenario);
+                return scenario.faults().stream().anyMatch(fault -> fault.id().equals("f2")) ? DUPLICATE : VALID;
+            }));
+        }
+
+        assertThat(printed()).contains("shrunk to 1 of", "--runtime simulation and seed 1");
+        assertThat(reruns.subList(1, reruns.size())).hasSizeGreaterThan(2).doesNotHaveDuplicates();
     }
 
     @Test
