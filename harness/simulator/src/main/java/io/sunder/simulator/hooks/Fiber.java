@@ -125,4 +125,7 @@ public abstract class Fiber {
 
     /** Closes a channel when the process ends. */
     public abstract void closeOnExit(Channel channel);
+
+    /** Returns the observer of the files of the process, or null. */
+    public abstract @Nullable MountedFiles mountedFiles();
 }

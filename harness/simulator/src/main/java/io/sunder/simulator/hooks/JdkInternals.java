@@ -1,5 +1,9 @@
 package io.sunder.simulator.hooks;
 
+import java.io.FileDescriptor;
+import java.io.IOException;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
 import java.util.Random;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import org.jspecify.annotations.Nullable;
@@ -67,4 +71,28 @@ public final class JdkInternals {
 
     @Internal("java/lang/Thread.eetop")
     static native void setNativeThread(Thread thread, long address);
+    @Internal(value = "java/io/FileDescriptor.openFile", added = true)
+    static native MountedFiles.@Nullable OpenFile openFile(FileDescriptor descriptor);
+
+    @Internal(value = "java/io/FileDescriptor.openFile", added = true)
+    static native void setOpenFile(FileDescriptor descriptor, MountedFiles.@Nullable OpenFile file);
+
+    @Internal("java/io/FileDescriptor.fd")
+    static native int number(FileDescriptor descriptor);
+
+    @Internal("java/io/FileDescriptor.append")
+    static native boolean appends(FileDescriptor descriptor);
+
+    @Internal("sun/nio/ch/FileChannelImpl.fd")
+    static native FileDescriptor descriptor(FileChannel channel);
+
+    @Internal("java/nio/MappedByteBuffer.fd")
+    static native @Nullable FileDescriptor descriptor(MappedByteBuffer mapping);
+
+    /** Returns the position of a descriptor if {@code position} is negative. */
+    @Internal("sun/nio/ch/UnixFileDispatcherImpl.seek0(Ljava/io/FileDescriptor;J)J")
+    static native long seek(FileDescriptor descriptor, long position) throws IOException;
+
+    @Internal("sun/nio/ch/UnixFileDispatcherImpl.size0(Ljava/io/FileDescriptor;)J")
+    static native long size(FileDescriptor descriptor) throws IOException;
 }

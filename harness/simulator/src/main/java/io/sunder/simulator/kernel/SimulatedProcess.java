@@ -1,6 +1,7 @@
 package io.sunder.simulator.kernel;
 
 import io.sunder.simulator.hooks.Fiber;
+import io.sunder.simulator.hooks.MountedFiles;
 import java.io.IOException;
 import java.nio.channels.Channel;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an operating system's process owns: threads, a clock, open files and sockets. Classes are shared with other
@@ -31,6 +33,7 @@ public final class SimulatedProcess {
     private final List<Channel> channels = new ArrayList<>();
     private final Map<Object, Object> locals = new HashMap<>();
     private int channelsToSweep = MIN_CHANNELS_TO_SWEEP;
+    private @Nullable MountedFiles mountedFiles;
     private long clockOffsetNanos;
     private boolean paused;
     private boolean shuttingDown;
@@ -92,6 +95,20 @@ public final class SimulatedProcess {
     /** Sets how far the wall clock of this process is ahead. The monotonic clock is not affected. */
     public void setClockOffset(Duration offset) {
         clockOffsetNanos = offset.toNanos();
+    }
+
+    /** Returns the wall clock of this process. Unlike {@link System#currentTimeMillis}, it never delays the caller. */
+    public long epochMillis() {
+        return Simulation.START.toEpochMilli() + Math.floorDiv(simulation.nowNanos() + clockOffsetNanos, 1_000_000L);
+    }
+
+    /** Reports the files that this process opens from now on to a disk. */
+    public void mount(MountedFiles files) {
+        mountedFiles = files;
+    }
+
+    @Nullable MountedFiles mountedFiles() {
+        return mountedFiles;
     }
 
     long clockOffsetNanos() {

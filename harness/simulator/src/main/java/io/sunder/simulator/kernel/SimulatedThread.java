@@ -1,6 +1,7 @@
 package io.sunder.simulator.kernel;
 
 import io.sunder.simulator.hooks.Fiber;
+import io.sunder.simulator.hooks.MountedFiles;
 import java.net.InetAddress;
 import java.nio.channels.Channel;
 import java.util.ArrayList;
@@ -331,6 +332,11 @@ public final class SimulatedThread extends Fiber {
     @Override
     public ForkJoinPool commonPool() {
         return process.local(ForkJoinPool.class, ForkJoinPool.class, ForkJoinPool::new);
+    }
+
+    @Override
+    public @Nullable MountedFiles mountedFiles() {
+        return process.mountedFiles();
     }
 
     @Override

@@ -72,6 +72,7 @@ final class InternalAccess {
     }
 
     private static InsnList call(ClassNode owner, MethodNode target, String descriptor) {
+        owner.access = published(owner.access);
         target.access = published(target.access);
         InsnList code = new InsnList();
         List<Type> operands = new ArrayList<>(List.of(Type.getArgumentTypes(target.desc)));

@@ -3,6 +3,7 @@ package io.sunder.simulator.rewrite;
 import io.sunder.simulator.hooks.Fiber;
 import io.sunder.simulator.hooks.FileHooks;
 import io.sunder.simulator.hooks.JdkInternals;
+import io.sunder.simulator.hooks.MountedFiles;
 import io.sunder.simulator.hooks.ThreadHooks;
 import io.sunder.simulator.hooks.ValueHooks;
 import io.sunder.simulator.rewrite.HookTable.Binding;
@@ -46,7 +47,7 @@ import org.objectweb.asm.tree.VarInsnNode;
  */
 public final class JdkPatch {
     private static final List<Class<?>> HOOKS = List.of(ThreadHooks.class, ValueHooks.class, FileHooks.class);
-    private static final List<Class<?>> OTHER_COPIES = List.of(Fiber.class, JdkInternals.class);
+    private static final List<Class<?>> OTHER_COPIES = List.of(Fiber.class, JdkInternals.class, MountedFiles.class);
 
     /** The classes in which uses are redirected. Archives are left out, because they are read only on first use. */
     private static final Pattern USERS =
