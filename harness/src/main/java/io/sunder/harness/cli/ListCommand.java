@@ -111,7 +111,8 @@ public final class ListCommand implements Runnable {
 
     private static String describeScenario(String name) {
         Scenario scenario = ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow());
-        return firstSentence(scenario.about()) + " Expected: " + scenario.expect() + ".";
+        return firstSentence(scenario.about()) + " Expected: " + scenario.expect() + "."
+                + (scenario.needsSimulation() ? " Needs --runtime simulation." : "");
     }
 
     /** Returns the first sentence. A period inside a word, as in a version number, does not end a sentence. */

@@ -348,6 +348,11 @@ public abstract class ClusterNode {
         events.poll();
     }
 
+    /** Returns the node's simulated disk and scheduler, or throws {@link ClusterException} if it is not simulated. */
+    public SimulatedMachine machine() {
+        throw new ClusterException(node + " is not simulated; use --runtime simulation");
+    }
+
     /** Returns the broker's size-limited disk. Requires {@link ClusterSpec.FaultSupport#diskBytes}. */
     public final NodeDisk disk() {
         return disk.orElseThrow(() -> new ClusterException(node + " has no size-limited disk"));

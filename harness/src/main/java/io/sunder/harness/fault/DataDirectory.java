@@ -22,6 +22,7 @@ public final class DataDirectory {
     private static final String META_PROPERTIES = "meta.properties";
     private static final String METADATA = "__cluster_metadata-0";
     private static final Pattern PARTITION = Pattern.compile("[a-zA-Z0-9._-]+-\\d+");
+    private static final Pattern SEGMENT = Pattern.compile("[^/]+/\\d{20}\\.log(\\.cleaned|\\.swap)?");
 
     private final Path path;
 
@@ -112,6 +113,11 @@ public final class DataDirectory {
             bytes += name(file).endsWith(LogSegments.LOG) ? Files.size(file) : 0;
         }
         return bytes;
+    }
+
+    /** Returns whether a path relative to a log directory is a segment of a topic, also one that is being cleaned. */
+    static boolean holdsRecords(String file) {
+        return !file.startsWith(METADATA + "/") && SEGMENT.matcher(file).matches();
     }
 
     static List<Path> list(Path directory) throws IOException {

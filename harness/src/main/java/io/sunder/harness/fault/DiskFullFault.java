@@ -2,12 +2,10 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
-import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects.Effect;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,9 +70,6 @@ public record DiskFullFault(Selector nodes, int megabytes) implements NodeFault 
         /** The text of ENOSPC, as it appears in a broker's log. */
         private static final String NO_SPACE = "No space left on device";
 
-        /** Time to wait for a broker to exit after the error. Otherwise it could exit just after the heal. */
-        private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
-
         private final Map<Integer, NodeLog> logs = new LinkedHashMap<>();
 
         DiskFullInjection(FaultContext context, Selector nodes) {
@@ -124,16 +119,6 @@ public record DiskFullFault(Selector nodes, int megabytes) implements NodeFault 
             });
             // Output after the broker's restart is unrelated to this fault.
             logs.clear();
-        }
-
-        private void awaitExit(int id) {
-            try {
-                // The broker may exit or continue; both are acceptable.
-                var unused = Deadline.after(EXIT_TIMEOUT)
-                        .await(() -> cluster.state(id) != NodeState.RUNNING, Duration.ofMillis(50));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
         }
     }
 }

@@ -21,7 +21,9 @@ public final class FaultKinds {
                     DataLossFault.KINDS,
                     List.of(ElectFault.KIND, ShuffleLeadersFault.KIND),
                     List.of(ReassignFault.KIND, ThrottleReplicationFault.KIND, ConfigFault.KIND),
-                    List.of(PauseFault.KIND, CommandFault.KIND))
+                    List.of(PauseFault.KIND, CommandFault.KIND),
+                    List.of(PowerLossFault.KIND, SlowDiskFault.KIND, DiskErrorFault.KIND),
+                    List.of(PreemptFault.KIND, StallThreadsFault.KIND))
             .flatMap(List::stream)
             .toList();
 

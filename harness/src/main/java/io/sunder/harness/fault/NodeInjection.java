@@ -2,9 +2,11 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
+import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.target.Node;
 import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -12,6 +14,9 @@ import java.util.stream.Collectors;
 
 /** Base class of injections that act on nodes. By default, the heal restarts the nodes that have exited. */
 abstract class NodeInjection implements Injection {
+    /** Time to wait for a node to exit after a disk error. Otherwise it could exit just after the heal. */
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
+
     final BrokerCluster cluster;
     final HealCheck healCheck;
 
@@ -94,5 +99,22 @@ abstract class NodeInjection implements Injection {
     /** Returns a witness that makes the same statement about each target. */
     Optional<String> eachTarget(String statement) {
         return Optional.of(targets().stream().map(name -> name + statement).collect(Collectors.joining("; ")));
+    }
+
+    /** Waits for a node to exit after a disk error. It may also continue; both are acceptable. */
+    void awaitExit(int id) {
+        try {
+            var unused = Deadline.after(EXIT_TIMEOUT)
+                    .await(() -> cluster.state(id) != NodeState.RUNNING, Duration.ofMillis(50));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Joins the first items of a list, and counts the others. */
+    static String abbreviate(List<String> items, int limit) {
+        return items.size() <= limit
+                ? String.join(", ", items)
+                : String.join(", ", items.subList(0, limit)) + " and " + (items.size() - limit) + " more";
     }
 }

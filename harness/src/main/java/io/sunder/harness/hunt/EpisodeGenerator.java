@@ -2,8 +2,10 @@ package io.sunder.harness.hunt;
 
 import io.sunder.harness.fault.CorruptFault;
 import io.sunder.harness.fault.DataLossFault;
+import io.sunder.harness.fault.DiskErrorFault;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.KillFault;
+import io.sunder.harness.fault.PowerLossFault;
 import io.sunder.harness.hunt.EpisodeLoad.Clients;
 import io.sunder.harness.hunt.EpisodePlan.PlannedFault;
 import io.sunder.harness.nemesis.Anchor;
@@ -58,12 +60,16 @@ final class EpisodeGenerator {
     private final String target;
     private final ClusterSettings cluster;
     private final Limits limits;
+    private final List<FaultTemplate> builtIn = new ArrayList<>(FaultTemplates.ALL);
     private final List<CustomFault> customFaults;
 
     /** Throws {@link UsageException} if a custom fault is invalid, or the target does not support it. */
     EpisodeGenerator(HuntSettings settings) {
         target = settings.target();
         cluster = settings.cluster();
+        if (settings.isSimulated()) {
+            builtIn.addAll(FaultTemplates.SIMULATED);
+        }
         // A simulation follows only its scenario. On processes, the executor ends the episode.
         limits = settings.isSimulated() ? LIMITS.endingAfterLastHeal(LOAD_AFTER_LAST_HEAL) : LIMITS;
         customFaults = settings.faults().stream().map(CustomFault::new).toList();
@@ -74,16 +80,16 @@ final class EpisodeGenerator {
         }
     }
 
-    /** Refuses now what a simulation cannot contain. Its episodes would otherwise be skipped as unsupported. */
+    /** Refuses now what the runtime cannot do. Its episodes would otherwise be skipped as unsupported. */
     private void requireRunnable(EpisodePlan plan, HuntSettings settings) {
         Scenario scenario = scenario(plan, DEFAULT_TOPIC, 1);
-        if (settings.isSimulated()) {
+        if (settings.isSimulated() || scenario.needsSimulation()) {
             settings.episode(scenario, List.of()).requireRunnable();
         }
     }
 
     private List<FaultTemplate> templates(EpisodeLoad load) {
-        return Stream.concat(FaultTemplates.ALL.stream(), customFaults.stream().map(fault -> fault.template(load)))
+        return Stream.concat(builtIn.stream(), customFaults.stream().map(fault -> fault.template(load)))
                 .filter(template -> load.provides(template.traffic()))
                 .toList();
     }
@@ -183,12 +189,15 @@ final class EpisodeGenerator {
     }
 
     private static boolean losesData(Fault fault) {
-        return fault instanceof DataLossFault || fault instanceof CorruptFault;
+        return fault instanceof DataLossFault
+                || fault instanceof CorruptFault
+                || (fault instanceof PowerLossFault loss && !loss.nodes().isController());
     }
 
     private static boolean crashesBroker(Fault fault) {
         return losesData(fault)
-                || (fault instanceof KillFault kill && !kill.nodes().isController());
+                || (fault instanceof KillFault kill && !kill.nodes().isController())
+                || (fault instanceof DiskErrorFault error && !error.nodes().isController());
     }
 
     /**

@@ -26,6 +26,8 @@ import io.sunder.harness.fault.CorruptFault;
 import io.sunder.harness.fault.CorruptFault.How;
 import io.sunder.harness.fault.CorruptFault.Where;
 import io.sunder.harness.fault.DataLossFault;
+import io.sunder.harness.fault.DiskErrorFault;
+import io.sunder.harness.fault.DiskErrorFault.ErrorCode;
 import io.sunder.harness.fault.ElectFault;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.KillFault;
@@ -37,11 +39,15 @@ import io.sunder.harness.fault.NetworkPartitionFault;
 import io.sunder.harness.fault.NetworkPartitionFault.Flow;
 import io.sunder.harness.fault.NetworkPartitionFault.Shape;
 import io.sunder.harness.fault.PauseFault;
+import io.sunder.harness.fault.PowerLossFault;
+import io.sunder.harness.fault.PreemptFault;
 import io.sunder.harness.fault.ReassignFault;
 import io.sunder.harness.fault.ReassignFault.Move;
 import io.sunder.harness.fault.RollingFault;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.ShuffleLeadersFault;
+import io.sunder.harness.fault.SlowDiskFault;
+import io.sunder.harness.fault.StallThreadsFault;
 import io.sunder.harness.fault.StopFault;
 import io.sunder.harness.fault.ThrottleReplicationFault;
 import io.sunder.harness.link.Blackhole;
@@ -58,10 +64,12 @@ import io.sunder.harness.link.SmallSegments;
 import io.sunder.harness.link.Stall;
 import io.sunder.harness.link.Throttle;
 import io.sunder.harness.nemesis.FaultTemplate.Traffic;
+import io.sunder.simulator.disk.DiskFault.Operation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 
 /** The repertoire of random faults, for {@code --nemesis} and for hunts. One line in {@link #ALL} adds a fault. */
@@ -79,7 +87,7 @@ public final class FaultTemplates {
     /** As a count of frames: all of them. */
     private static final int EVERY = 0;
 
-    /** All templates. */
+    /** The templates for all runtimes. */
     public static final List<FaultTemplate> ALL = List.of(
             // Background: elections and slow fetches put each partition into a different state. Groups and
             // transactions get less of both, or they would make no progress.
@@ -151,6 +159,15 @@ public final class FaultTemplates {
             hunt("txn-coordinator", 15, TXNS, d -> shuffle(d.oneOf(TXN_STATE, TXN_STATE, OFFSETS), d.oneOf(100, 300))),
             hunt("end-txn", 30, TXNS, d -> blockedCommits(d, "EndTxn", "EndTxn", "TxnOffsetCommit")),
             hunt("txn-markers", 10, TXNS, FaultTemplates::blockedMarkers));
+
+    /** The additional templates of a simulation. */
+    public static final List<FaultTemplate> SIMULATED = List.of(
+            background("busy-machine", 25, ANY, d -> new PreemptFault(BROKERS, d.oneOf(2, 5), Duration.ofMillis(20))),
+            both("power-loss", 3, NemesisKind.POWER_LOSS, d -> new PowerLossFault(anyNode(d))),
+            both("slow-disk", 3, NemesisKind.STORAGE, FaultTemplates::slowDisk),
+            both("disk-error", 2, NemesisKind.STORAGE, FaultTemplates::diskError),
+            both("preempt", 4, NemesisKind.THREADS, FaultTemplates::preemption),
+            both("stall-threads", 4, NemesisKind.THREADS, FaultTemplates::stalledThreads));
 
     private FaultTemplates() {}
 
@@ -246,6 +263,30 @@ public final class FaultTemplates {
     private static Fault blockedMarkers(FaultDraw d) {
         LinkEffect effect = intercept(d, d.oneOf("WriteTxnMarkers", "AddPartitionsToTxn"), d.oneOf(1, EVERY));
         return eitherWay(d, effect, between(BROKERS, d.broker));
+    }
+
+    private static Selector anyNode(FaultDraw d) {
+        return d.happens(0.2) ? d.controller : d.broker;
+    }
+
+    private static Fault slowDisk(FaultDraw d) {
+        return new SlowDiskFault(anyNode(d), Duration.ofMillis(d.oneOf(1, 10, 100)), Duration.ofMillis(d.oneOf(20, 200, 1_500)));
+    }
+
+    /** Appends far outnumber other writes, and a broker without elections hardly ever calls fsync. */
+    private static Fault diskError(FaultDraw d) {
+        ErrorCode error = d.oneOf(ErrorCode.values());
+        return d.happens(0.7)
+                ? new DiskErrorFault(anyNode(d), Operation.WRITE, d.oneOf(1, 2, 5), "*", error)
+                : new DiskErrorFault(anyNode(d), Operation.FSYNC, d.oneOf(1, 2), "*", error);
+    }
+
+    private static Fault preemption(FaultDraw d) {
+        return new PreemptFault(anyNode(d), d.oneOf(2, 5, 20), Duration.ofMillis(d.oneOf(20, 100, 500)));
+    }
+
+    private static Fault stalledThreads(FaultDraw d) {
+        return new StallThreadsFault(anyNode(d), "*", OptionalInt.of(d.oneOf(3, 5, 10)));
     }
 
     private static Fault shuffle(String topic, int intervalMs) {

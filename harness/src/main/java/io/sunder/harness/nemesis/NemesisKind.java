@@ -5,6 +5,7 @@ import io.sunder.harness.yaml.Suggestion;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The kinds of faults that a random nemesis can draw. {@link FaultTemplates} defines the faults of each kind. */
 public enum NemesisKind {
@@ -18,7 +19,10 @@ public enum NemesisKind {
     ELECT("elect", "makes an in-sync follower the leader in a clean election"),
     TOPOLOGY("topology", "creates partial network partitions: bridges, majority rings, one-way isolation of a node"),
     REASSIGN("reassign", "reassigns a partition to other replicas, and later back"),
-    THROTTLE("throttle-replication", "throttles replication while a follower has to catch up");
+    THROTTLE("throttle-replication", "throttles replication while a follower has to catch up"),
+    POWER_LOSS("power-loss", "cuts the power of a broker or the active controller (only in simulation)"),
+    STORAGE("storage", "slows the disk of a node, or fails one of its writes or fsyncs (only in simulation)"),
+    THREADS("threads", "preempts the threads of a node heavily, or stalls some of them (only in simulation)");
 
     private final String label;
     private final String description;
@@ -41,14 +45,19 @@ public enum NemesisKind {
     /** Returns whether faults of this kind make brokers unavailable. */
     boolean disablesBrokers() {
         return switch (this) {
-            case KILL, STOP, PAUSE, DISK, PARTITION, TOPOLOGY -> true;
-            case LINK, CONTROLLER, ELECT, REASSIGN, THROTTLE -> false;
+            case KILL, STOP, PAUSE, DISK, PARTITION, TOPOLOGY, POWER_LOSS, STORAGE -> true;
+            case LINK, CONTROLLER, ELECT, REASSIGN, THROTTLE, THREADS -> false;
         };
+    }
+
+    /** Returns whether only a simulation can inject faults of this kind. */
+    public boolean needsSimulation() {
+        return FaultTemplates.SIMULATED.stream().anyMatch(template -> template.nemesisKind().equals(Optional.of(this)));
     }
 
     /** Draws a fault of this kind that affects the partition, given as {@code topic-number}. */
     Fault draw(String partition, RandomDraws draws) {
-        List<FaultTemplate> templates = FaultTemplates.ALL.stream()
+        List<FaultTemplate> templates = Stream.concat(FaultTemplates.ALL.stream(), FaultTemplates.SIMULATED.stream())
                 .filter(template -> template.nemesisKind().equals(Optional.of(this)))
                 .toList();
         return draws.elementOf(templates).generator().apply(new FaultDraw(partition, draws));

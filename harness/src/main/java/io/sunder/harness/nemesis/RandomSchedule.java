@@ -161,7 +161,8 @@ public final class RandomSchedule {
         Duration healTime = expectedStart.plus(duration);
         healTimes.add(healTime);
         if (kind.disablesBrokers()) {
-            recoveryTimes.add(kind == NemesisKind.DISK ? healTime.plus(CATCH_UP_TIME) : healTime);
+            boolean losesData = kind == NemesisKind.DISK || kind == NemesisKind.POWER_LOSS;
+            recoveryTimes.add(losesData ? healTime.plus(CATCH_UP_TIME) : healTime);
         }
     }
 }

@@ -6,10 +6,13 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The main class of a node: formats the data directory if necessary, then runs the server. Using one JVM for both saves
@@ -28,7 +31,7 @@ public final class NodeMain {
 
     private NodeMain() {}
 
-    public static void main(String[] args) throws ReflectiveOperationException {
+    public static void main(String[] args) throws ReflectiveOperationException, IOException {
         // A container has no pipe to the harness and does not share its terminal.
         if (!Boolean.getBoolean("sunder.node.container")) {
             startDaemon("sunder-harness-guard", NodeMain::exitWithHarness);
@@ -49,8 +52,20 @@ public final class NodeMain {
                 System.err.println("Formatting " + args[2] + " failed with code " + code);
                 Runtime.getRuntime().halt(FORMAT_FAILED);
             }
+            sync(Path.of(args[2]));
         }
         invoke(args[0], "main", new Class<?>[] {String[].class}, (Object) new String[] {properties});
+    }
+
+    /** Kafka's tool does not fsync all files. An operator runs it long before the node, so they are on the disk. */
+    private static void sync(Path directory) throws IOException {
+        try (Stream<Path> paths = Files.walk(directory)) {
+            for (Path file : paths.filter(Files::isRegularFile).sorted().toList()) {
+                try (FileChannel channel = FileChannel.open(file)) {
+                    channel.force(true);
+                }
+            }
+        }
     }
 
     private static int format(String properties, List<String> formatArguments) throws ReflectiveOperationException {

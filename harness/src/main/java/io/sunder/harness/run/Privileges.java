@@ -7,6 +7,7 @@ import io.sunder.harness.fault.CommandFault;
 import io.sunder.harness.fault.ConfigFault;
 import io.sunder.harness.fault.CorruptFault;
 import io.sunder.harness.fault.DataLossFault;
+import io.sunder.harness.fault.DiskErrorFault;
 import io.sunder.harness.fault.DiskFullFault;
 import io.sunder.harness.fault.ElectFault;
 import io.sunder.harness.fault.Fault;
@@ -15,9 +16,13 @@ import io.sunder.harness.fault.LinkFault;
 import io.sunder.harness.fault.MajorityRingFault;
 import io.sunder.harness.fault.NetworkPartitionFault;
 import io.sunder.harness.fault.PauseFault;
+import io.sunder.harness.fault.PowerLossFault;
+import io.sunder.harness.fault.PreemptFault;
 import io.sunder.harness.fault.ReassignFault;
 import io.sunder.harness.fault.RollingFault;
 import io.sunder.harness.fault.ShuffleLeadersFault;
+import io.sunder.harness.fault.SlowDiskFault;
+import io.sunder.harness.fault.StallThreadsFault;
 import io.sunder.harness.fault.StopFault;
 import io.sunder.harness.fault.ThrottleReplicationFault;
 import io.sunder.harness.run.Privilege.Kind;
@@ -46,6 +51,7 @@ public final class Privileges {
             ClockSkewFault.class,
             CorruptFault.class,
             DataLossFault.class,
+            DiskErrorFault.class,
             DiskFullFault.class,
             ElectFault.class,
             ElectFault.ByType.class,
@@ -54,8 +60,12 @@ public final class Privileges {
             MajorityRingFault.class,
             NetworkPartitionFault.class,
             PauseFault.class,
+            PowerLossFault.class,
+            PreemptFault.class,
             ReassignFault.class,
             ShuffleLeadersFault.class,
+            SlowDiskFault.class,
+            StallThreadsFault.class,
             StopFault.class,
             ThrottleReplicationFault.class);
 

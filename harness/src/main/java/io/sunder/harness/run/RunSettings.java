@@ -163,6 +163,8 @@ public record RunSettings(
         requireKnownProperties();
         if (isSimulated()) {
             SimulatedRun.requireSupported(this);
+        } else {
+            SimulatedRun.requireNotNeeded(scenario);
         }
         RunWorkload.requireWorkloadSupported(scenario);
         new TargetFit(scenario).require();

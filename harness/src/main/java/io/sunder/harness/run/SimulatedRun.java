@@ -1,6 +1,7 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.fault.CommandFault;
+import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.Interruption.StoppedException;
 import io.sunder.harness.scenario.Scenario;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Has a worker record a run in a simulation. See {@link SimulationMain} for the other side. */
@@ -51,6 +53,22 @@ public final class SimulatedRun {
         return ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system
                 ? (int) Math.max(1, Math.min(cores, system.getTotalMemorySize() / WORKER_MEMORY_BYTES))
                 : cores;
+    }
+
+    /** Throws a {@link ScenarioException} that names the faults which only a simulation can inject, if there are any. */
+    static void requireNotNeeded(Scenario scenario) {
+        Stream<String> written = scenario.faults().stream()
+                .filter(spec -> spec.fault().kind().needsSimulation())
+                .map(spec -> spec.fault().name());
+        Stream<String> random = scenario.nemesis().stream()
+                .flatMap(nemesis -> nemesis.kinds().stream())
+                .filter(NemesisKind::needsSimulation)
+                .map(NemesisKind::label);
+        List<String> kinds = Stream.concat(written, random).distinct().toList();
+        if (!kinds.isEmpty()) {
+            throw new ScenarioException(
+                    scenario.name(), "only a simulation can inject " + String.join(", ", kinds) + "; use --runtime simulation");
+        }
     }
 
     /** Throws a {@link ScenarioException} that names everything which the simulator cannot run. */

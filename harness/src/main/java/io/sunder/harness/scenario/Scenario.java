@@ -3,6 +3,7 @@ package io.sunder.harness.scenario;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.ConfigFault;
 import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.nemesis.NemesisSpec;
 import io.sunder.harness.nemesis.RandomSchedule;
 import io.sunder.harness.yaml.ScenarioException;
@@ -113,6 +114,12 @@ public record Scenario(
     /** Returns the expected verdict: {@code valid}, {@code invalid} or {@code unknown}. */
     public String expect() {
         return expected.verdict();
+    }
+
+    /** Returns whether the scenario has or draws a fault that only a simulation can inject. */
+    public boolean needsSimulation() {
+        return faults.stream().anyMatch(spec -> spec.fault().kind().needsSimulation())
+                || nemesis.stream().flatMap(spec -> spec.kinds().stream()).anyMatch(NemesisKind::needsSimulation);
     }
 
     /** Returns all partitions of the run, as {@code topic-number}. */

@@ -15,6 +15,7 @@ final class Circumstances {
             Effect.CRASH, Fact.AFTER_CRASH,
             Effect.SHUTDOWN, Fact.AFTER_SHUTDOWN,
             Effect.PAUSE, Fact.AFTER_PAUSE,
+            Effect.SLOWDOWN, Fact.AFTER_PAUSE,
             Effect.PARTITION, Fact.AFTER_NETWORK_FAULT,
             Effect.DATA_LOSS, Fact.AFTER_DATA_LOSS,
             Effect.CORRUPTION, Fact.AFTER_DATA_LOSS,

@@ -5,12 +5,12 @@ import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.NodeJar;
+import io.sunder.harness.cluster.SimulatedMachine;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeLayout;
 import io.sunder.harness.target.NodeRecipe;
-import io.sunder.simulator.kernel.Preemption;
 import io.sunder.simulator.kernel.ProcessSpec;
 import io.sunder.simulator.kernel.SimulatedProcess;
 import io.sunder.simulator.kernel.Simulation;
@@ -36,21 +36,23 @@ import org.jspecify.annotations.Nullable;
 
 /** A node that runs as a simulated process. */
 final class SimulatedNode extends ClusterNode {
-    /** Every simulation preempts a little, as every machine does. The holds are far shorter than Kafka's timeouts. */
-    private static final Preemption.Intensity BACKGROUND_PREEMPTION =
-            new Preemption.Intensity(0.01, Duration.ofMillis(20));
-
     /** These print all settings, which are in {@code server.properties}. */
     private static final Set<String> QUIET_LOGGERS =
             Set.of("org.apache.kafka.common.config.AbstractConfig", "kafka.server.KafkaConfig");
 
     private final Addresses addresses;
     private final NodeLayout layout;
+    private final NodeMachine machine;
     private @Nullable SimulatedProcess process;
     private Duration clockSkew = Duration.ZERO;
 
     SimulatedNode(Node node, NodeFiles files, ClusterSpec spec, Addresses addresses) {
-        super(node, files, spec, Optional.empty());
+        this(node, files, spec, addresses, new NodeMachine(node, files, spec));
+    }
+
+    private SimulatedNode(Node node, NodeFiles files, ClusterSpec spec, Addresses addresses, NodeMachine machine) {
+        super(node, files, spec, Optional.of(machine));
+        this.machine = machine;
         this.addresses = addresses;
         this.layout = addresses.layout(node, files.data().toString());
         files.write(spec.target().jvm().orElseThrow().files(layout, spec.propertiesOf(node)), addresses.hosts(node));
@@ -73,7 +75,7 @@ final class SimulatedNode extends ClusterNode {
                 new ProcessSpec(node().name(), addresses.bindAddress(node()), hosts(), append(files().log()), classes, true);
         process = Simulation.current().start(spec, () -> runMain(classes, arguments));
         process.setClockOffset(clockSkew);
-        process.preemption().setIntensity(BACKGROUND_PREEMPTION);
+        machine.host(process);
         ProcessLog.configure(process, QUIET_LOGGERS, worker.logLevel(), worker.detailedLog(files()));
     }
 
@@ -143,7 +145,12 @@ final class SimulatedNode extends ClusterNode {
 
     @Override
     protected <T> T change(DataChange<T> change) throws IOException {
-        return change.apply(files().data());
+        return machine.change(() -> change.apply(files().data()));
+    }
+
+    @Override
+    public SimulatedMachine machine() {
+        return machine;
     }
 
     @Override

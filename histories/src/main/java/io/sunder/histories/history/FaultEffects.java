@@ -40,7 +40,7 @@ public final class FaultEffects {
                 "majority-ring"),
         /** These nodes are disconnected from a controller, so they may not learn of a new leader. */
         CONTROLLER_PARTITION(true),
-        /** The processes of these nodes are killed. */
+        /** The processes of these nodes are killed, or halt without a shutdown. */
         CRASH(true, "kill", "lose-unflushed", "wipe", "corrupt"),
         /** These nodes are, or will be, shut down gracefully, and serve requests until they exit. */
         SHUTDOWN(true, "stop", "restart", "rolling-restart", "upgrade", "disk-full"),
@@ -48,6 +48,8 @@ public final class FaultEffects {
         EXIT(true, "disk-full"),
         /** The processes of these nodes are paused. */
         PAUSE(true, "pause"),
+        /** Some threads of these nodes are delayed while others run, so a node may fail to respond or may go on. */
+        SLOWDOWN(true),
         /** These nodes lose data on disk. */
         DATA_LOSS(true, "lose-unflushed", "wipe"),
         /** Data on the disks of these nodes is corrupted, and the nodes may restart with it. */

@@ -166,16 +166,16 @@ public final class SimulatedDisk implements MountedFiles {
      * @param selected tests a relative path; the writes to other files have all reached the disk
      * @return the losses in the order of the paths
      */
-    public List<LostWrites> losePower(Predicate<String> selected) throws IOException {
+    public List<FileDamage> losePower(Predicate<String> selected) throws IOException {
         SortedMap<String, FileState> states = states();
         return change(() -> {
-            List<LostWrites> losses = new ArrayList<>();
+            List<FileDamage> losses = new ArrayList<>();
             for (Map.Entry<String, FileState> entry : states.entrySet()) {
                 String path = entry.getKey();
                 if (selected.test(path)) {
                     try (RandomAccessFile file = new RandomAccessFile(root.resolve(path).toFile(), "rw")) {
                         RandomGenerator random = simulation.streams().next("power loss of " + name + " " + path);
-                        LostWrites.inflict(path, entry.getValue(), file, random).ifPresent(losses::add);
+                        FileDamage.inflict(path, entry.getValue(), file, random).ifPresent(losses::add);
                     }
                 }
             }

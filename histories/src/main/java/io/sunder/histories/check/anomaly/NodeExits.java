@@ -72,9 +72,9 @@ final class NodeExits {
         if (controllers.stream().anyMatch(id -> fault.effects().on(id, Effect.DATA_LOSS, Effect.CORRUPTION))) {
             return Optional.of(" damaged the metadata log of a controller");
         }
-        boolean withoutController = fault.effects().on(exit.node(), Effect.CONTROLLER_PARTITION, Effect.PAUSE)
+        boolean withoutController = fault.effects().on(exit.node(), Effect.CONTROLLER_PARTITION, Effect.PAUSE, Effect.SLOWDOWN)
                 || controllers.stream()
-                        .anyMatch(id -> fault.effects().on(id, Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE))
+                        .anyMatch(id -> fault.effects().on(id, Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE, Effect.SLOWDOWN))
                 || controllers.stream()
                         .anyMatch(id -> controllers.stream()
                                 .anyMatch(other -> fault.effects().on(id + ">" + other, Effect.PARTITION)));

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class ElectionFinder {
     /** The effects on a node that can end its leadership. */
     private static final List<Effect> DEPOSING =
-            List.of(Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE, Effect.CONTROLLER_PARTITION);
+            List.of(Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE, Effect.SLOWDOWN, Effect.CONTROLLER_PARTITION);
 
     private ElectionFinder() {}
 

@@ -363,7 +363,7 @@ public final class Faults {
     }
 
     private boolean disruptsClients(RecordedFault fault) {
-        Effect[] outages = {Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE};
+        Effect[] outages = {Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE, Effect.SLOWDOWN};
         boolean stopsCoordinator = possibleCoordinators.isEmpty()
                 ? fault.effects().any(outages)
                 : possibleCoordinators.stream().anyMatch(node -> fault.effects().on(node, outages));

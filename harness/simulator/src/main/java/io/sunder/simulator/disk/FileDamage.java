@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * @param file the path relative to the disk's root
  * @param bytes the number of bytes that were cut off, or that have their previous value again
  */
-public record LostWrites(String file, Outcome outcome, long bytes) {
+public record FileDamage(String file, Outcome outcome, long bytes) {
     /** The fate of the sectors that were written since a file's last fsync. Each is equally likely. */
     public enum Outcome {
         /** None reached the disk. */
@@ -28,7 +28,7 @@ public record LostWrites(String file, Outcome outcome, long bytes) {
     }
 
     /** Changes a real file as a power failure would. Returns empty if all its content is durable. */
-    static Optional<LostWrites> inflict(String name, FileState state, RandomAccessFile file, RandomGenerator random)
+    static Optional<FileDamage> inflict(String name, FileState state, RandomAccessFile file, RandomGenerator random)
             throws IOException {
         FileState.Content content = FileState.contentOf(file);
         SortedMap<Long, byte[]> unsynced = state.unsyncedSectors(content);
@@ -57,7 +57,7 @@ public record LostWrites(String file, Outcome outcome, long bytes) {
                 bytes += restore(file, sector, Arrays.copyOf(unsynced.get(sector), count));
             }
         }
-        return bytes == 0 ? Optional.empty() : Optional.of(new LostWrites(name, outcome, bytes));
+        return bytes == 0 ? Optional.empty() : Optional.of(new FileDamage(name, outcome, bytes));
     }
 
     /** Writes the durable content of a sector, and returns the number of bytes that this changes. */
