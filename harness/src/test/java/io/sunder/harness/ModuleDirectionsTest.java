@@ -119,11 +119,18 @@ class ModuleDirectionsTest {
                         "link",
                         "metadata",
                         "target",
-                        "cluster", "docker", "simulation", "fault", "scenario", "nemesis", "evidence",
+                        "cluster",
+                        "docker",
+                        "simulation",
+                        "fault",
+                        "scenario",
+                        "nemesis",
+                        "evidence",
                         "report",
                         "yaml")
                 .whereLayer("trial")
-                .mayOnlyAccessLayers("signature", "baseline", "yaml", "target", "cluster", "simulation", "scenario", "run")
+                .mayOnlyAccessLayers(
+                        "signature", "baseline", "yaml", "target", "cluster", "simulation", "scenario", "run")
                 .whereLayer("shrink")
                 .mayOnlyAccessLayers("report", "yaml", "target", "nemesis", "scenario", "run", "trial")
                 .whereLayer("summary")
@@ -202,8 +209,14 @@ class ModuleDirectionsTest {
     @Test
     void topLevelTypeNamesAreUniqueAcrossModules() throws IOException {
         Map<String, List<Path>> types = new TreeMap<>();
-        for (String module :
-                List.of("histories", "workloads", "target-broker", "harness", "harness/junit", "harness/simulator", "harness/testkit")) {
+        for (String module : List.of(
+                "histories",
+                "workloads",
+                "target-broker",
+                "harness",
+                "harness/junit",
+                "harness/simulator",
+                "harness/testkit")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
                 files.filter(file -> file.toString().endsWith(".java"))
                         .filter(file -> !file.endsWith("package-info.java"))

@@ -1,7 +1,7 @@
 package io.sunder.simulator;
 
-import io.sunder.simulator.shim.ProcessLog;
 import io.sunder.simulator.kernel.Isolation;
+import io.sunder.simulator.shim.ProcessLog;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -21,8 +21,14 @@ public final class ProgramClassLoader extends URLClassLoader {
 
     /** {@code sharedPrefixes} selects the classes that come from the class path, in addition to the simulator's. */
     public ProgramClassLoader(List<Path> rewrittenJars, List<String> sharedPrefixes) {
-        super(Stream.concat(rewrittenJars.stream(), Stream.of(RewriteCache.location(ProgramClassLoader.class))).map(ProgramClassLoader::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
-        this.sharedPrefixes = Stream.concat(Stream.of(ProgramClassLoader.class.getPackageName() + "."), sharedPrefixes.stream()).toList();
+        super(
+                Stream.concat(rewrittenJars.stream(), Stream.of(RewriteCache.location(ProgramClassLoader.class)))
+                        .map(ProgramClassLoader::url)
+                        .toArray(URL[]::new),
+                ClassLoader.getPlatformClassLoader());
+        this.sharedPrefixes = Stream.concat(
+                        Stream.of(ProgramClassLoader.class.getPackageName() + "."), sharedPrefixes.stream())
+                .toList();
     }
 
     private static URL url(Path jar) {

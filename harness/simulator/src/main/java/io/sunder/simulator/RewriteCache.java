@@ -1,6 +1,5 @@
 package io.sunder.simulator;
 
-import java.util.function.Predicate;
 import io.sunder.simulator.kernel.Preemption;
 import io.sunder.simulator.rewrite.JarRewriter;
 import io.sunder.simulator.rewrite.JdkPatch;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
@@ -50,7 +50,8 @@ public final class RewriteCache {
         this.progress = progress;
         this.simulatorChecksum = checksum(location(RewriteCache.class));
         long oldestMillis = Instant.now().minus(MAX_UNUSED_AGE).toEpochMilli();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, file -> file.toFile().lastModified() < oldestMillis)) {
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(directory, file -> file.toFile().lastModified() < oldestMillis)) {
             for (Path file : files) {
                 Files.deleteIfExists(file);
             }
@@ -60,7 +61,8 @@ public final class RewriteCache {
     /** Returns the jar or the directory from which a class was loaded. */
     public static Path location(Class<?> type) {
         try {
-            return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+            return Path.of(
+                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
         } catch (URISyntaxException e) {
             throw new IllegalStateException("the location of " + type + " is not a file", e);
         }
@@ -83,9 +85,12 @@ public final class RewriteCache {
      * @param preemptible selects the entries that get the sites of {@link Preemption}. A library that fills static caches
      *     under locks must not be selected: it would reach those sites only in the first simulation of a JVM.
      */
-    public List<Path> rewritten(List<Path> classPath, List<Class<?>> hookClasses, Predicate<Path> preemptible) throws IOException {
+    public List<Path> rewritten(List<Path> classPath, List<Class<?>> hookClasses, Predicate<Path> preemptible)
+            throws IOException {
         try {
-            return classPath.parallelStream().map(entry -> rewritten(entry, hookClasses, preemptible.test(entry))).toList();
+            return classPath.parallelStream()
+                    .map(entry -> rewritten(entry, hookClasses, preemptible.test(entry)))
+                    .toList();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -96,7 +101,8 @@ public final class RewriteCache {
         String settings = preemptible + " " + rewriter.describeHooks();
         try {
             String name = String.valueOf(entry.getFileName());
-            return cached(name.replaceFirst("\\.jar$", ""), checksum(entry) + settings, name, () -> rewriter.rewrite(entry));
+            return cached(
+                    name.replaceFirst("\\.jar$", ""), checksum(entry) + settings, name, () -> rewriter.rewrite(entry));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -104,7 +110,8 @@ public final class RewriteCache {
 
     private Path cached(String name, String key, String description, Content content) throws IOException {
         UUID digest = UUID.nameUUIDFromBytes((simulatorChecksum + key).getBytes(StandardCharsets.UTF_8));
-        Path jar = directory.resolve(name + "-" + HexFormat.of().toHexDigits(digest.getLeastSignificantBits()) + ".jar");
+        Path jar =
+                directory.resolve(name + "-" + HexFormat.of().toHexDigits(digest.getLeastSignificantBits()) + ".jar");
         if (!jar.toFile().setLastModified(Instant.now().toEpochMilli())) {
             progress.accept("preparing " + description + " for simulation (first use)");
             Path draft = Files.createTempFile(directory, name, ".unfinished");

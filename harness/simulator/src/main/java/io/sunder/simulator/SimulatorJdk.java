@@ -30,13 +30,19 @@ public record SimulatorJdk(Path home, String version) {
     private static final List<String> OTHER_VARIABLES =
             List.of("JAVA_HOME_" + FEATURE + "_X64", "JAVA_HOME_" + FEATURE + "_ARM64", "JAVA_HOME");
 
-    private static final List<String> SYSTEM_DIRECTORIES = List.of("/usr/lib/jvm", "/usr/lib64/jvm", "/usr/java", "/opt/java", "/opt");
+    private static final List<String> SYSTEM_DIRECTORIES =
+            List.of("/usr/lib/jvm", "/usr/lib64/jvm", "/usr/java", "/opt/java", "/opt");
 
     /** Where SDKMAN!, IntelliJ IDEA, Gradle, asdf and mise install JDKs, relative to the home directory. */
     private static final List<String> USER_DIRECTORIES = List.of(
-            ".sdkman/candidates/java", ".jdks", ".gradle/jdks", ".asdf/installs/java", ".local/share/mise/installs/java");
+            ".sdkman/candidates/java",
+            ".jdks",
+            ".gradle/jdks",
+            ".asdf/installs/java",
+            ".local/share/mise/installs/java");
 
-    private static final Pattern VERSION = Pattern.compile("(?m)^JAVA_(?:RUNTIME_)?VERSION=\"(" + FEATURE + "\\b[^\"]*)\"");
+    private static final Pattern VERSION =
+            Pattern.compile("(?m)^JAVA_(?:RUNTIME_)?VERSION=\"(" + FEATURE + "\\b[^\"]*)\"");
 
     /** Finds a JDK through the environment, next to the running JDK, and in the usual installation directories. */
     public static Optional<SimulatorJdk> find() {
@@ -53,7 +59,8 @@ public record SimulatorJdk(Path home, String version) {
         if (!chosen.isEmpty()) {
             return at(Path.of(chosen));
         }
-        Stream<Path> named = OTHER_VARIABLES.stream().filter(environment::containsKey).map(name -> Path.of(environment.get(name)));
+        Stream<Path> named =
+                OTHER_VARIABLES.stream().filter(environment::containsKey).map(name -> Path.of(environment.get(name)));
         return Stream.of(Stream.of(running), named, directories.stream().flatMap(SimulatorJdk::entries))
                 .flatMap(homes -> homes)
                 .flatMap(home -> at(home).stream())
@@ -65,7 +72,8 @@ public record SimulatorJdk(Path home, String version) {
         String chosen = System.getenv().getOrDefault(HOME_VARIABLE, "");
         return chosen.isEmpty()
                 ? "no JDK " + FEATURE + " was found; install one, for example the package openjdk-" + FEATURE
-                        + "-jdk-headless or Eclipse Temurin " + FEATURE + ", or set " + HOME_VARIABLE + " to its directory"
+                        + "-jdk-headless or Eclipse Temurin " + FEATURE + ", or set " + HOME_VARIABLE
+                        + " to its directory"
                 : HOME_VARIABLE + " is " + chosen + ", which is not a JDK " + FEATURE;
     }
 

@@ -39,7 +39,8 @@ public final class SimulatorJvm {
      * @param classPath rewritten jars; the simulator itself is added
      */
     public static List<String> command(SimulatorJdk jdk, RewriteCache cache, List<Path> classPath) throws IOException {
-        List<String> command = new ArrayList<>(List.of(jdk.home().resolve("bin/java").toString()));
+        List<String> command =
+                new ArrayList<>(List.of(jdk.home().resolve("bin/java").toString()));
         command.add("--patch-module=java.base=" + cache.patchedJdk(jdk));
         command.add("--add-exports=java.base/" + Fiber.class.getPackageName() + "=ALL-UNNAMED");
         command.add("-Xshare:off"); // class data sharing does not support patched modules

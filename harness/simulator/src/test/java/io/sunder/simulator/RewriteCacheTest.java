@@ -53,7 +53,7 @@ class RewriteCacheTest {
     }
 
     private Path rewrite(Path program) throws IOException {
-        return open().rewritten(List.of(program), List.of(), false).get(0);
+        return open().rewritten(List.of(program), List.of(), jar -> false).get(0);
     }
 
     @Test
@@ -61,7 +61,8 @@ class RewriteCacheTest {
         Map<String, byte[]> files = JarRewriter.read(rewrite(program()));
 
         assertThat(files).containsOnlyKeys(CLASS_FILE, "version.properties");
-        assertThat(new String(files.get(CLASS_FILE), StandardCharsets.ISO_8859_1)).contains("kernel/Monitors", "hooks/ValueHooks");
+        assertThat(new String(files.get(CLASS_FILE), StandardCharsets.ISO_8859_1))
+                .contains("kernel/Monitors", "hooks/ValueHooks");
     }
 
     @Test
@@ -71,8 +72,10 @@ class RewriteCacheTest {
         assertThat(rewrite(program)).isEqualTo(first);
         assertThat(steps).hasSize(1);
 
-        Path preemptible = open().rewritten(List.of(program), List.of(), true).get(0);
-        Path hooked = open().rewritten(List.of(program), List.of(MoreHooks.class), false).get(0);
+        Path preemptible =
+                open().rewritten(List.of(program), List.of(), jar -> true).get(0);
+        Path hooked = open().rewritten(List.of(program), List.of(MoreHooks.class), jar -> false)
+                .get(0);
         Files.writeString(program.resolve("version.properties"), "2");
         assertThat(List.of(first, preemptible, hooked, rewrite(program))).doesNotHaveDuplicates();
     }
@@ -81,12 +84,12 @@ class RewriteCacheTest {
     void deletesOnlyWhatHasNotBeenUsedForWeeks() throws IOException {
         Path program = program();
         Path used = rewrite(program);
-        Path unused = open().rewritten(List.of(program), List.of(), true).get(0);
+        Path unused = open().rewritten(List.of(program), List.of(), jar -> true).get(0);
         RewriteCache cache = open();
         for (Path jar : List.of(used, unused)) {
             Files.setLastModifiedTime(jar, FileTime.from(Instant.now().minus(Duration.ofDays(30))));
         }
-        cache.rewritten(List.of(program), List.of(), false);
+        cache.rewritten(List.of(program), List.of(), jar -> false);
 
         open();
 
@@ -99,7 +102,9 @@ class RewriteCacheTest {
         Path program = program();
         Files.writeString(program.resolve("Damaged.class"), "no class");
 
-        assertThatThrownBy(() -> rewrite(program)).isInstanceOf(IOException.class).hasMessageContaining("Damaged.class");
+        assertThatThrownBy(() -> rewrite(program))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("Damaged.class");
         assertThat(directory.resolve("cache")).isEmptyDirectory();
     }
 }

@@ -19,7 +19,9 @@ class SimulatorJdkTest {
     private Path install(String name, String version) throws IOException {
         Path home = directory.resolve(name);
         Files.createDirectories(home.resolve("bin"));
-        Files.createFile(home.resolve("bin/java"), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createFile(
+                home.resolve("bin/java"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         Files.writeString(home.resolve("release"), "IMPLEMENTOR=\"25\"\nJAVA_VERSION=\"" + version + "\"\n");
         return home.toRealPath();
     }
@@ -55,7 +57,9 @@ class SimulatorJdkTest {
         Path running = install("jvm/running", "25");
         Path chosen = install("chosen", "25.0.2");
 
-        assertThat(find(Map.of(SimulatorJdk.HOME_VARIABLE, chosen.toString()), running)).contains(chosen);
-        assertThat(find(Map.of(SimulatorJdk.HOME_VARIABLE, install("old", "21").toString()), running)).isEmpty();
+        assertThat(find(Map.of(SimulatorJdk.HOME_VARIABLE, chosen.toString()), running))
+                .contains(chosen);
+        assertThat(find(Map.of(SimulatorJdk.HOME_VARIABLE, install("old", "21").toString()), running))
+                .isEmpty();
     }
 }

@@ -76,8 +76,10 @@ final class CampaignOutput implements TrialListener {
                                 ? ""
                                 : "  " + message)));
         result.directory()
-                .flatMap(run -> SimulationSummary.of(run.path(), !result.violations().isEmpty()))
-                .ifPresent(summary -> SimulationSummary.labelled("replayed", summary.replay()).forEach(console::print));
+                .flatMap(run ->
+                        SimulationSummary.of(run.path(), !result.violations().isEmpty()))
+                .ifPresent(summary ->
+                        SimulationSummary.labelled("replayed", summary.replay()).forEach(console::print));
     }
 
     @Override

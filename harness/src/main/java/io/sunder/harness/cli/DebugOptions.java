@@ -29,7 +29,8 @@ final class DebugOptions {
     /** Returns the settings with these options, or throws a usage error if they are invalid or need a simulation. */
     RunSettings applyTo(RunSettings settings) {
         if (!settings.isSimulated() && (logLevel.isPresent() || debuggerPort.isPresent())) {
-            throw new UsageException((logLevel.isPresent() ? "--log-level" : "--debugger") + " needs --runtime simulation");
+            throw new UsageException(
+                    (logLevel.isPresent() ? "--log-level" : "--debugger") + " needs --runtime simulation");
         }
         if (debuggerPort.filter(port -> port < 1 || port > MAX_PORT).isPresent()) {
             throw new UsageException("--debugger must be a port from 1 to " + MAX_PORT + ", not " + debuggerPort.get());
@@ -44,12 +45,14 @@ final class DebugOptions {
         return switch (name.toLowerCase(Locale.ROOT)) {
             case "debug" -> LogLevel.DEBUG;
             case "trace" -> LogLevel.TRACE;
-            default -> throw new UsageException("'" + name + "' is not a level for --log-level; expected debug or trace");
+            default ->
+                throw new UsageException("'" + name + "' is not a level for --log-level; expected debug or trace");
         };
     }
 
     /** Says how to attach, if the simulation will wait for a debugger. */
     void announce(Console console) {
-        debuggerPort.ifPresent(port -> console.print("debugger  the simulation will wait for one: jdb -attach 127.0.0.1:" + port));
+        debuggerPort.ifPresent(
+                port -> console.print("debugger  the simulation will wait for one: jdb -attach 127.0.0.1:" + port));
     }
 }

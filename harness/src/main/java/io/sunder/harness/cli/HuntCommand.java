@@ -113,8 +113,9 @@ final class HuntCommand implements Callable<Integer> {
     @Option(
             names = "--runtime",
             paramLabel = "RUNTIME",
-            description = "Where nodes run: process, or simulation (each episode in virtual time, replayed exactly by its"
-                    + " seed; no code coverage; needs a JDK 25). Default: process.")
+            description =
+                    "Where nodes run: process, or simulation (each episode in virtual time, replayed exactly by its"
+                            + " seed; no code coverage; needs a JDK 25). Default: process.")
     private RuntimeKind runtime = RuntimeKind.PROCESS;
 
     @Override

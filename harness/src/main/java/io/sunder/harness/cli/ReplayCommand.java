@@ -88,7 +88,8 @@ final class ReplayCommand implements Callable<Integer> {
                 Optional<TrialResult> replay = reproduction.replay(runner, trial(saved, number));
                 console.print(replay.isPresent() ? reproduction.lastRow(times) : "stopped");
                 replay.flatMap(reproduction::comparison)
-                        .ifPresent(comparison -> SimulationSummary.labelled("", comparison.lines()).forEach(console::print));
+                        .ifPresent(comparison -> SimulationSummary.labelled("", comparison.lines())
+                                .forEach(console::print));
             }
             console.print(reproduction.summary());
             showConfirmation(saved, reproduction, console);
@@ -103,8 +104,10 @@ final class ReplayCommand implements Callable<Integer> {
     /** A simulation that is not an exact replay gets another seed each time, because it would only repeat itself. */
     private Trial trial(SavedRun saved, int number) {
         Scenario scenario = saved.exactScenario().orElseGet(() -> saved.scenario(options.exact));
-        boolean variesSeed = saved.runtime() == RuntimeKind.SIMULATION && saved.exactScenario().isEmpty();
-        Trial trial = saved.trial(variesSeed ? scenario.withSeed(scenario.seed() + number - 1) : scenario, options.store.directory);
+        boolean variesSeed = saved.runtime() == RuntimeKind.SIMULATION
+                && saved.exactScenario().isEmpty();
+        Trial trial = saved.trial(
+                variesSeed ? scenario.withSeed(scenario.seed() + number - 1) : scenario, options.store.directory);
         return Trial.of(debug.applyTo(trial.settings())).withFollowUp(FollowUp.REPORT);
     }
 
@@ -115,7 +118,8 @@ final class ReplayCommand implements Callable<Integer> {
             console.note("the result was not saved with the original run: " + e.getMessage());
         }
         SimulationSummary.of(saved.directory(), saved.outcome() == Outcome.INVALID)
-                .ifPresent(summary -> SimulationSummary.labelled("real nodes", summary.confirmation()).forEach(console::print));
+                .ifPresent(summary -> SimulationSummary.labelled("real nodes", summary.confirmation())
+                        .forEach(console::print));
     }
 
     /** A replay that has diverged says nothing about the original run, whatever its own verdict. */
@@ -143,7 +147,8 @@ final class ReplayCommand implements Callable<Integer> {
 
         @Option(
                 names = "--exact",
-                description = "Use the recorded node ids and times instead of the planned roles and events. An exact replay in simulation ignores it.")
+                description =
+                        "Use the recorded node ids and times instead of the planned roles and events. An exact replay in simulation ignores it.")
         boolean exact;
 
         @Option(
@@ -163,16 +168,19 @@ final class ReplayCommand implements Callable<Integer> {
         private Optional<RuntimeKind> runtime = Optional.empty();
 
         SavedRun open() {
-            SavedRun saved = SavedRun.open(run, store.directory, trust.policy()).withProperties(NameValue.map(properties));
+            SavedRun saved =
+                    SavedRun.open(run, store.directory, trust.policy()).withProperties(NameValue.map(properties));
             return runtime.map(saved::on).orElse(saved);
         }
 
         /** Prepares the runtime, and says how the trials will differ from the run. */
         void prepare(SavedRun saved, Console console) {
             if (saved.modified() && saved.simulated().isPresent()) {
-                console.note("--property changes the scenario, so this neither replays the run exactly nor confirms it");
+                console.note(
+                        "--property changes the scenario, so this neither replays the run exactly nor confirms it");
             }
-            saved.omittedFaults().forEach(id -> console.note("the fault '" + id + "' is omitted: only a simulation can inject it"));
+            saved.omittedFaults()
+                    .forEach(id -> console.note("the fault '" + id + "' is omitted: only a simulation can inject it"));
             if (saved.runtime() == RuntimeKind.SIMULATION) {
                 SimulatedRun.prepare(console);
             }

@@ -111,7 +111,8 @@ final class RunCommand implements Callable<Integer> {
         Scenario asWritten = options.overrides.parse(scenario, text);
         Scenario effective = options.applyTo(asWritten);
         requireEngineFitsRuntime();
-        RunSettings settings = debug.applyTo(options.settings(effective, asRun(text), toxiproxy, NameValue.map(images)));
+        RunSettings settings =
+                debug.applyTo(options.settings(effective, asRun(text), toxiproxy, NameValue.map(images)));
         if (print) {
             settings.requireRunnable();
             // Prefer the original text, which has the author's comments.
@@ -175,7 +176,8 @@ final class RunCommand implements Callable<Integer> {
                 FindingSummary.of(List.of(classified), known).lines().forEach(console::print);
             }
             RunDirectory run = result.directory();
-            SimulationSummary.of(run.path(), outcome == Outcome.INVALID).ifPresent(summary -> summary.lines().forEach(console::print));
+            SimulationSummary.of(run.path(), outcome == Outcome.INVALID)
+                    .ifPresent(summary -> summary.lines().forEach(console::print));
             console.print("see        " + (Files.exists(run.report()) ? run.report() : run.path()));
             return shutdown.exitWith(ExitCode.of(classified.statusWithoutKnown()));
         } catch (StoppedException e) {

@@ -60,8 +60,9 @@ final class ShrinkCommand implements Callable<Integer> {
     @Option(
             names = "--times",
             paramLabel = "N",
-            description = "Number of trials of the original, and the maximum per candidate. The result is confirmed by"
-                    + " up to twice as many. In simulation: the maximum number of seeds per candidate (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Number of trials of the original, and the maximum per candidate. The result is confirmed by"
+                            + " up to twice as many. In simulation: the maximum number of seeds per candidate (default: ${DEFAULT-VALUE}).")
     private int times = 5;
 
     @Option(

@@ -62,8 +62,9 @@ final class UpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (options.runtime.kind == RunSettings.RuntimeKind.SIMULATION) {
-            throw new UsageException("'sunder up' cannot use --runtime simulation, because your programs cannot connect to"
-                    + " a simulated cluster; use --runtime process or docker");
+            throw new UsageException(
+                    "'sunder up' cannot use --runtime simulation, because your programs cannot connect to"
+                            + " a simulated cluster; use --runtime process or docker");
         }
         ParseResult parsed = command.root().commandLine().getParseResult();
         List<String> program = afterDashes(parsed.originalArgs());

@@ -54,7 +54,8 @@ public record DiskErrorFault(Selector nodes, Operation operation, int nth, Strin
 
     @Override
     public Object yaml() {
-        return YamlMapping.of("nodes", nodes.yaml(), "operation", operation, "nth", nth, "files", files, "error", error);
+        return YamlMapping.of(
+                "nodes", nodes.yaml(), "operation", operation, "nth", nth, "files", files, "error", error);
     }
 
     @Override

@@ -42,7 +42,13 @@ public record FaultKind(
     /** Returns a copy that only a simulation can inject. */
     FaultKind onlyInSimulation() {
         return new FaultKind(
-                name, description + " (only in simulation)", example, terminatesNodes, true, excludedFromRandom, reader);
+                name,
+                description + " (only in simulation)",
+                example,
+                terminatesNodes,
+                true,
+                excludedFromRandom,
+                reader);
     }
 
     /** Returns a copy that random schedules exclude. */

@@ -82,7 +82,8 @@ public record PowerLossFault(Selector nodes) implements NodeFault {
             } catch (IOException e) {
                 // The disk may be partly changed. Without a witness, the broker would be blamed for missing data.
                 proofs.add(name(id) + " lost power, and bytes of its disk may be gone");
-                throw new FaultException("the disk of " + name(id) + " could not be changed completely: " + IoReason.of(e));
+                throw new FaultException(
+                        "the disk of " + name(id) + " could not be changed completely: " + IoReason.of(e));
             }
         }
 
@@ -92,7 +93,8 @@ public record PowerLossFault(Selector nodes) implements NodeFault {
             }
             List<String> largestFirst = losses.stream()
                     .sorted(Comparator.comparingLong(FileDamage::bytes).reversed())
-                    .map(loss -> loss.file() + " (" + loss.bytes() + " bytes, " + YamlValue.keyword(loss.outcome()) + ")")
+                    .map(loss ->
+                            loss.file() + " (" + loss.bytes() + " bytes, " + YamlValue.keyword(loss.outcome()) + ")")
                     .toList();
             return losses.stream().mapToLong(FileDamage::bytes).sum() + " bytes that had not been fsynced: "
                     + abbreviate(largestFirst, MAX_LISTED_FILES);

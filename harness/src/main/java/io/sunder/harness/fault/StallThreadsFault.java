@@ -45,7 +45,13 @@ public record StallThreadsFault(Selector nodes, String threads, OptionalInt coun
 
     @Override
     public Object yaml() {
-        return YamlMapping.of("nodes", nodes.yaml(), "threads", threads, "count", count.stream().boxed().findFirst());
+        return YamlMapping.of(
+                "nodes",
+                nodes.yaml(),
+                "threads",
+                threads,
+                "count",
+                count.stream().boxed().findFirst());
     }
 
     @Override
@@ -66,7 +72,10 @@ public record StallThreadsFault(Selector nodes, String threads, OptionalInt coun
                 requireRunning(id, "stall threads of");
                 return cluster.node(id)
                         .machine()
-                        .stall(name -> FilenameUtils.wildcardMatch(name, threads), count.orElse(Integer.MAX_VALUE), random);
+                        .stall(
+                                name -> FilenameUtils.wildcardMatch(name, threads),
+                                count.orElse(Integer.MAX_VALUE),
+                                random);
             }
 
             @Override

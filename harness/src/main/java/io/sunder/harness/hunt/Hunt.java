@@ -118,7 +118,9 @@ public final class Hunt implements AutoCloseable {
             HuntShards.mergeCorpora(corpusPath, settings.corpus().stream().toList(), console);
         }
         corpus = new Corpus(corpusPath, console);
-        coverage = settings.guided() && !settings.isSimulated() ? Coverage.of(settings.target(), corpusPath) : Optional.empty();
+        coverage = settings.guided() && !settings.isSimulated()
+                ? Coverage.of(settings.target(), corpusPath)
+                : Optional.empty();
 
         HuntState state = saved.orElse(HuntState.EMPTY);
         earlierSeconds = state.seconds();
@@ -173,8 +175,8 @@ public final class Hunt implements AutoCloseable {
     }
 
     List<TrialResult> run(Supplier<EpisodeExecutor> executors) throws InterruptedException, IOException {
-        console.print("hunt       on " + settings.target() + (settings.isSimulated() ? " in simulation" : "") + " for " + DurationText.format(settings.budget()) + ", in "
-                + settings.directory());
+        console.print("hunt       on " + settings.target() + (settings.isSimulated() ? " in simulation" : "") + " for "
+                + DurationText.format(settings.budget()) + ", in " + settings.directory());
         saveState();
         Path clusters = settings.directory().resolve(CLUSTERS);
         DirectoryTree.delete(clusters);

@@ -79,7 +79,8 @@ public record HuntSettings(
     public HuntSettings {
         UsageException.requireAtLeast(1, "--jobs", jobs);
         if (runtime != RuntimeKind.PROCESS && runtime != RuntimeKind.SIMULATION) {
-            throw new UsageException("a hunt runs on processes or in simulation, not with --runtime " + YamlValue.keyword(runtime));
+            throw new UsageException(
+                    "a hunt runs on processes or in simulation, not with --runtime " + YamlValue.keyword(runtime));
         }
         if (!defects.isEmpty() && !target.equals(BuiltInBroker.NAME)) {
             throw new UsageException("--defect needs --target " + BuiltInBroker.NAME);
@@ -122,7 +123,21 @@ public record HuntSettings(
             Path directory,
             Optional<Path> corpus,
             Optional<WorkShard> shard) {
-        this(target, defects, properties, faults, budget, jobs, seed, guided, baseline, firstOnly, directory, corpus, shard, RuntimeKind.PROCESS);
+        this(
+                target,
+                defects,
+                properties,
+                faults,
+                budget,
+                jobs,
+                seed,
+                guided,
+                baseline,
+                firstOnly,
+                directory,
+                corpus,
+                shard,
+                RuntimeKind.PROCESS);
     }
 
     boolean isSimulated() {

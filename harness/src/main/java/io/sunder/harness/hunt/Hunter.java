@@ -115,7 +115,8 @@ final class Hunter implements TrialSource {
     }
 
     private Trial trial(Scenario scenario) {
-        return Trial.of(settings.episode(scenario, hunt.measuresCoverage() ? List.of(InstrumentedJar.OPTION) : List.of()));
+        return Trial.of(
+                settings.episode(scenario, hunt.measuresCoverage() ? List.of(InstrumentedJar.OPTION) : List.of()));
     }
 
     @Override
@@ -220,7 +221,8 @@ final class Hunter implements TrialSource {
             TimeBudget unlimited = new TimeBudget(TimeBudget.UNLIMITED);
             Path trials = directory.resolve("shrink");
             Shrinker shrinker = settings.isSimulated()
-                    ? Shrinker.forSimulation(rerun, symptom, SHRINK_SEEDS, 1, trials, unlimited, new ShrinkListener() {})
+                    ? Shrinker.forSimulation(
+                            rerun, symptom, SHRINK_SEEDS, 1, trials, unlimited, new ShrinkListener() {})
                     : new Shrinker(rerun, symptom, SHRINK_TRIALS, trials, unlimited, new ShrinkListener() {});
             ShrinkResult shrunk = shrinker.shrinkFaults(original);
             smallest = shrunk.smallest().orElse(original);
@@ -244,7 +246,9 @@ final class Hunter implements TrialSource {
                     : "shrunk to " + faults + "; reproduced with --runtime simulation and seed " + smallest.seed();
         }
         return "reproduced on a fresh cluster in " + shrunk.originalRate()
-                + (smallest.faults().size() < original.faults().size() ? "; shrunk to " + faults + ", reproduced in " + shrunk.rate() : "");
+                + (smallest.faults().size() < original.faults().size()
+                        ? "; shrunk to " + faults + ", reproduced in " + shrunk.rate()
+                        : "");
     }
 
     /** Runs the faults that are left in a candidate, on a new topic. Returns empty if the hunt is over. */
@@ -274,7 +278,8 @@ final class Hunter implements TrialSource {
     /** Saves a rerun that showed a violation which the original episode did not have. It is not shrunk in turn. */
     private void recordAsEpisode(TrialResult rerun, TrialResult original) {
         List<String> details = new ArrayList<>(rerun.details());
-        details.add("found in a rerun of episode " + original.key().seed() + (settings.isSimulated() ? "" : ", with that episode's seed"));
+        details.add("found in a rerun of episode " + original.key().seed()
+                + (settings.isSimulated() ? "" : ", with that episode's seed"));
         TrialResult result =
                 rerun.withKey(new TrialKey(Hunt.NAME, hunt.nextEpisode())).withDetails(details);
         if (hunt.record(result, diagnosis) != Disposition.DELETE) {

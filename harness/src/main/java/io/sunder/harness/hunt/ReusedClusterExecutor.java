@@ -22,7 +22,6 @@ final class ReusedClusterExecutor implements EpisodeExecutor {
     /** Bounds the disk space of a cluster. */
     private static final int MAX_EPISODES_PER_CLUSTER = 40;
 
-
     private final OngoingRuns runs;
     private @Nullable ReusableCluster cluster;
     private Optional<CheckedHistory> checked = Optional.empty();

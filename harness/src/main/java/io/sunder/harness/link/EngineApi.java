@@ -1,15 +1,15 @@
 package io.sunder.harness.link;
 
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.nio.charset.StandardCharsets;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import io.sunder.harness.toxiproxy.EngineAddress;
 import io.sunder.harness.toxiproxy.EngineMetrics;
 import io.sunder.harness.toxiproxy.ToxiproxyServer;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,7 +25,6 @@ final class EngineApi {
     private final EngineSockets sockets;
     private final Optional<ToxiproxyServer> inProcess;
     private final ToxiproxyClient client;
-
 
     /** Creates a client of an engine in another process. */
     EngineApi(EngineAddress address, EngineSockets sockets) {
@@ -75,8 +74,7 @@ final class EngineApi {
     }
 
     boolean hasToxic(String proxy, String name) throws IOException {
-        return send("GET", "proxies/" + proxy + "/toxics/" + name, "").statusCode()
-                == OK;
+        return send("GET", "proxies/" + proxy + "/toxics/" + name, "").statusCode() == OK;
     }
 
     void addToxic(String proxy, String name, String stream, LinkEffect.LinkToxic toxic) throws IOException {
@@ -103,7 +101,8 @@ final class EngineApi {
 
     /** Uses the same HTTP client as the Toxiproxy client. It has no threads of its own, so it also runs in a simulation. */
     private ApiResponse send(String method, String path, String body) throws IOException {
-        HttpURLConnection http = (HttpURLConnection) address.root().resolve(path).toURL().openConnection(Proxy.NO_PROXY);
+        HttpURLConnection http =
+                (HttpURLConnection) address.root().resolve(path).toURL().openConnection(Proxy.NO_PROXY);
         http.setConnectTimeout(TIMEOUT_MILLIS);
         http.setReadTimeout(TIMEOUT_MILLIS);
         http.setRequestMethod(method);
@@ -116,7 +115,8 @@ final class EngineApi {
             }
         }
         int status = http.getResponseCode();
-        try (InputStream in = status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
+        try (InputStream in =
+                status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
             return new ApiResponse(status, in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }
     }

@@ -270,7 +270,8 @@ public final class FaultTemplates {
     }
 
     private static Fault slowDisk(FaultDraw d) {
-        return new SlowDiskFault(anyNode(d), Duration.ofMillis(d.oneOf(1, 10, 100)), Duration.ofMillis(d.oneOf(20, 200, 1_500)));
+        return new SlowDiskFault(
+                anyNode(d), Duration.ofMillis(d.oneOf(1, 10, 100)), Duration.ofMillis(d.oneOf(20, 200, 1_500)));
     }
 
     /** Appends far outnumber other writes, and a broker without elections hardly ever calls fsync. */

@@ -52,7 +52,8 @@ public enum NemesisKind {
 
     /** Returns whether only a simulation can inject faults of this kind. */
     public boolean needsSimulation() {
-        return FaultTemplates.SIMULATED.stream().anyMatch(template -> template.nemesisKind().equals(Optional.of(this)));
+        return FaultTemplates.SIMULATED.stream()
+                .anyMatch(template -> template.nemesisKind().equals(Optional.of(this)));
     }
 
     /** Draws a fault of this kind that affects the partition, given as {@code topic-number}. */

@@ -75,7 +75,8 @@ public final class RunReport {
         this.index = checked.history();
         this.run = run;
         this.signatures = Signatures.of(checked, run);
-        this.simulation = run.flatMap(directory -> SimulationSummary.of(directory, verdict.outcome() == Outcome.INVALID));
+        this.simulation =
+                run.flatMap(directory -> SimulationSummary.of(directory, verdict.outcome() == Outcome.INVALID));
         findings = verdict.findings().stream()
                 .sorted(Comparator.comparing(Findings::anomalyClass).reversed())
                 .toList();

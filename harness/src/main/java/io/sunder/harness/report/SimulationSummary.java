@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * @param diverged whether there was an automatic replay, and it was not exact
  * @param confirmation whether the finding has shown on real nodes; empty if the run has no finding
  */
-public record SimulationSummary(String identity, String builds, List<String> replay, boolean diverged, List<String> confirmation) {
+public record SimulationSummary(
+        String identity, String builds, List<String> replay, boolean diverged, List<String> confirmation) {
     /** Returns the summary of a run directory, or empty if the run was not simulated. A damaged file is named in it. */
     public static Optional<SimulationSummary> of(Path run, boolean hasFinding) {
         try {
@@ -40,8 +41,12 @@ public record SimulationSummary(String identity, String builds, List<String> rep
                 String.format(
                         Locale.ROOT,
                         "seed %d, trace %s, network latency %.1f ms",
-                        record.seed(), record.totals().traceHash(), record.totals().latencyMicros() / 1e3),
-                record.builds().entrySet().stream().map(build -> build.getKey() + " " + build.getValue()).collect(Collectors.joining(", ")),
+                        record.seed(),
+                        record.totals().traceHash(),
+                        record.totals().latencyMicros() / 1e3),
+                record.builds().entrySet().stream()
+                        .map(build -> build.getKey() + " " + build.getValue())
+                        .collect(Collectors.joining(", ")),
                 replay.map(ReplayComparison::lines).orElse(List.of()),
                 replay.filter(comparison -> !comparison.exact()).isPresent(),
                 hasFinding ? Confirmation.read(run).lines() : List.of());
@@ -49,13 +54,15 @@ public record SimulationSummary(String identity, String builds, List<String> rep
 
     /** Returns the lines about a finding for the terminal. */
     public List<String> lines() {
-        return Stream.concat(labelled("replayed", replay).stream(), labelled("real nodes", confirmation).stream()).toList();
+        return Stream.concat(labelled("replayed", replay).stream(), labelled("real nodes", confirmation).stream())
+                .toList();
     }
 
     /** Indents lines for the terminal, and puts a label in front of the first. */
     public static List<String> labelled(String label, List<String> lines) {
         return IntStream.range(0, lines.size())
-                .mapToObj(index -> String.format(Locale.ROOT, "%-10s %s", index == 0 ? label : "", Printable.line(lines.get(index))))
+                .mapToObj(index -> String.format(
+                        Locale.ROOT, "%-10s %s", index == 0 ? label : "", Printable.line(lines.get(index))))
                 .toList();
     }
 }

@@ -30,7 +30,8 @@ final class FindingReplay {
         ReplayComparison comparison;
         try {
             RunSettings settings = run.settings().withSimulation(SimulationOptions.DEFAULT);
-            simulation.accept(new RunContext(settings, RunDirectory.of(replay), OngoingRuns.silent(), run.stop(), run.clock()));
+            simulation.accept(
+                    new RunContext(settings, RunDirectory.of(replay), OngoingRuns.silent(), run.stop(), run.clock()));
             comparison = ReplayComparison.of(original, replay);
         } catch (StoppedException e) {
             DirectoryTree.delete(replay);

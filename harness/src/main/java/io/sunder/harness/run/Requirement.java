@@ -64,8 +64,11 @@ public record Requirement(Grade grade, String subject, String description) {
 
     private static Requirement simulatorJdk() {
         return SimulatorJdk.find()
-                .map(jdk -> ok("simulation", "JDK " + jdk.version() + " in " + jdk.home() + "; --runtime simulation can use it"))
-                .orElseGet(() -> optional("simulation", "needed only for --runtime simulation: " + SimulatorJdk.advice()));
+                .map(jdk -> ok(
+                        "simulation",
+                        "JDK " + jdk.version() + " in " + jdk.home() + "; --runtime simulation can use it"))
+                .orElseGet(
+                        () -> optional("simulation", "needed only for --runtime simulation: " + SimulatorJdk.advice()));
     }
 
     private static Requirement memory() {

@@ -102,7 +102,8 @@ public record RunSettings(
                     return kind;
                 }
             }
-            throw new IllegalArgumentException("'" + text + "' is not a runtime; expected process, docker, auto or simulation");
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a runtime; expected process, docker, auto or simulation");
         }
     }
 

@@ -329,7 +329,9 @@ public final class ScenarioRun {
         saveVerdict(directory, checked.verdict());
         FollowUp followUp = settings.isSimulated() ? settings.simulation().followUp() : FollowUp.REPORT;
         if (followUp == FollowUp.REPORT_AND_REPLAY && checked.verdict().outcome() == Outcome.INVALID) {
-            saveEvidence("the replay", () -> FindingReplay.save(context(directory), replay -> SimulatedRun.record(replay, written)));
+            saveEvidence(
+                    "the replay",
+                    () -> FindingReplay.save(context(directory), replay -> SimulatedRun.record(replay, written)));
         }
         if (followUp != FollowUp.NONE) {
             report(directory, checked);

@@ -67,7 +67,8 @@ public final class SimulatedRun {
         List<String> kinds = Stream.concat(written, random).distinct().toList();
         if (!kinds.isEmpty()) {
             throw new ScenarioException(
-                    scenario.name(), "only a simulation can inject " + String.join(", ", kinds) + "; use --runtime simulation");
+                    scenario.name(),
+                    "only a simulation can inject " + String.join(", ", kinds) + "; use --runtime simulation");
         }
     }
 
@@ -77,7 +78,8 @@ public final class SimulatedRun {
         List<String> problems = new ArrayList<>();
         for (Target target : settings.cluster().targets()) {
             if (target.jvm().isEmpty()) {
-                problems.add((target.existingCluster().isPresent() ? "the existing cluster " : "the target file ") + target);
+                problems.add(
+                        (target.existingCluster().isPresent() ? "the existing cluster " : "the target file ") + target);
             }
         }
         String client = scenario.workload().get(Workload.CLIENT);
@@ -128,9 +130,14 @@ public final class SimulatedRun {
 
     private static WorkerRequest request(RunContext run, Scenario written, Map<String, List<String>> classPaths) {
         Duration readyTimeout = run.settings().readyTimeout();
-        Duration timeLimit = written.limits().time().plus(written.limits().recovery().multipliedBy(4)).plus(readyTimeout).plus(TIME_LIMIT_MARGIN);
+        Duration timeLimit = written.limits()
+                .time()
+                .plus(written.limits().recovery().multipliedBy(4))
+                .plus(readyTimeout)
+                .plus(TIME_LIMIT_MARGIN);
         return new WorkerRequest(
-                ScenarioWriter.textWithSecrets(written.withTarget(run.settings().cluster().target().toString())),
+                ScenarioWriter.textWithSecrets(
+                        written.withTarget(run.settings().cluster().target().toString())),
                 written.seed(),
                 run.directory().path().toString(),
                 readyTimeout.toMillis(),
@@ -143,7 +150,10 @@ public final class SimulatedRun {
     private static WorkerMessage simulate(RunContext run, WorkerInstallation installation, WorkerRequest request) {
         List<String> options = new ArrayList<>(run.settings().jvmOptions());
         options.addAll(run.settings().simulation().jvmOptions());
-        options.addAll(Pattern.compile("\\s+").splitAsStream(System.getenv().getOrDefault("SUNDER_WORKER_OPTIONS", "")).filter(option -> !option.isEmpty()).toList());
+        options.addAll(Pattern.compile("\\s+")
+                .splitAsStream(System.getenv().getOrDefault("SUNDER_WORKER_OPTIONS", ""))
+                .filter(option -> !option.isEmpty())
+                .toList());
         try (SimulationWorker worker = SimulationWorker.acquire(installation.command(SimulationMain.class, options))) {
             run.stop().onForce(worker::kill);
             run.stop().starting(true);
@@ -171,10 +181,15 @@ public final class SimulatedRun {
         RunDirectory directory = run.directory();
         RunException.wrapIo(
                 directory.path() + " cannot be written",
-                () -> SimulationRecord.of(run.scenario().seed(), totals, directory.history(), builds).write(directory.path()));
-        run.console().print(String.format(
-                Locale.ROOT,
-                "simulated %.1f s in %,d steps, network latency %.1f ms, trace %s",
-                totals.virtualMillis() / 1e3, totals.steps(), totals.latencyMicros() / 1e3, totals.traceHash()));
+                () -> SimulationRecord.of(run.scenario().seed(), totals, directory.history(), builds)
+                        .write(directory.path()));
+        run.console()
+                .print(String.format(
+                        Locale.ROOT,
+                        "simulated %.1f s in %,d steps, network latency %.1f ms, trace %s",
+                        totals.virtualMillis() / 1e3,
+                        totals.steps(),
+                        totals.latencyMicros() / 1e3,
+                        totals.traceHash()));
     }
 }

@@ -20,7 +20,8 @@ public final class SimulationMain {
         WorkerLoop.serve(SimulationMain::run);
     }
 
-    private static void run(WorkerRequest request, PrintStream out, Consumer<String> progress) throws InterruptedException {
+    private static void run(WorkerRequest request, PrintStream out, Consumer<String> progress)
+            throws InterruptedException {
         Scenario scenario = ScenarioFile.parse("scenario.yaml", request.scenario());
         RunSettings settings = new RunSettings(
                 scenario,

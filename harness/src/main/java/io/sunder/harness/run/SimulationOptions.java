@@ -12,7 +12,8 @@ import java.util.OptionalInt;
  * @param debuggerPort the loopback port on which the worker waits for a debugger before it starts
  */
 public record SimulationOptions(LogLevel logLevel, OptionalInt debuggerPort, FollowUp followUp) {
-    public static final SimulationOptions DEFAULT = new SimulationOptions(LogLevel.INFO, OptionalInt.empty(), FollowUp.REPORT_AND_REPLAY);
+    public static final SimulationOptions DEFAULT =
+            new SimulationOptions(LogLevel.INFO, OptionalInt.empty(), FollowUp.REPORT_AND_REPLAY);
 
     /** What is done after the verdict has been saved. */
     public enum FollowUp {
@@ -33,7 +34,8 @@ public record SimulationOptions(LogLevel logLevel, OptionalInt debuggerPort, Fol
         return debuggerPort.isEmpty()
                 ? List.of()
                 : List.of(
-                        "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:" + debuggerPort.getAsInt(),
+                        "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:"
+                                + debuggerPort.getAsInt(),
                         "-D" + SimulationWorker.DEBUGGER_PROPERTY + "=true");
     }
 }

@@ -1,6 +1,5 @@
 package io.sunder.harness.run;
 
-import io.sunder.harness.simulation.SimulatedCluster;
 import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.cluster.AttachedCluster;
 import io.sunder.harness.cluster.BrokerCluster;
@@ -18,6 +17,7 @@ import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.StartFaults;
 import io.sunder.harness.run.Interruption.StoppedException;
+import io.sunder.harness.simulation.SimulatedCluster;
 import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;

@@ -45,15 +45,20 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
 
     /** Returns a copy without some faults. A fault that was planned to wait for one of them gets its recorded time. */
     public RecordedSchedule without(Collection<String> faultIds) {
-        Map<String, FaultSpec> recorded = concrete.faults().stream().collect(Collectors.toMap(FaultSpec::id, fault -> fault));
+        Map<String, FaultSpec> recorded =
+                concrete.faults().stream().collect(Collectors.toMap(FaultSpec::id, fault -> fault));
         List<FaultSpec> remaining = planned.faults().stream()
                 .filter(fault -> !faultIds.contains(fault.id()))
-                .map(fault -> fault.anchor().awaitedFault().filter(faultIds::contains).isPresent()
-                        ? fault.withAnchor(recorded.getOrDefault(fault.id(), fault).anchor())
-                        : fault)
+                .map(fault ->
+                        fault.anchor().awaitedFault().filter(faultIds::contains).isPresent()
+                                ? fault.withAnchor(
+                                        recorded.getOrDefault(fault.id(), fault).anchor())
+                                : fault)
                 .toList();
         return new RecordedSchedule(
-                concrete.withFaults(concrete.faults().stream().filter(fault -> !faultIds.contains(fault.id())).toList()),
+                concrete.withFaults(concrete.faults().stream()
+                        .filter(fault -> !faultIds.contains(fault.id()))
+                        .toList()),
                 planned.withFaults(remaining),
                 run);
     }

@@ -25,7 +25,8 @@ final class RateStrategy implements ShrinkStrategy {
     @Override
     public Evaluation original(Scenario scenario) throws InterruptedException {
         TrialSample sample = evaluator.sample(scenario, 0, this::isMeasured);
-        criterion = Optional.of(sample.rate()).filter(rate -> rate.hits() > 0).map(rate -> ShrinkCriterion.of(rate, times));
+        criterion =
+                Optional.of(sample.rate()).filter(rate -> rate.hits() > 0).map(rate -> ShrinkCriterion.of(rate, times));
         return new Evaluation(scenario, sample, criterion.isPresent());
     }
 
@@ -42,7 +43,10 @@ final class RateStrategy implements ShrinkStrategy {
     /** Uses new trials, because the few that selected the scenario may have been lucky. */
     @Override
     public Optional<Evaluation> confirm(Evaluation accepted) throws InterruptedException {
-        return Optional.of(evaluate(accepted.scenario(), accepted.sample().endIndex(), criterion.orElseThrow().stricter()));
+        return Optional.of(evaluate(
+                accepted.scenario(),
+                accepted.sample().endIndex(),
+                criterion.orElseThrow().stricter()));
     }
 
     private Evaluation evaluate(Scenario scenario, int startIndex, ShrinkCriterion test) throws InterruptedException {

@@ -59,7 +59,9 @@ final class SeedStrategy implements ShrinkStrategy {
 
     /** {@code ifAllFail} receives a harness error if no seed has reached a verdict. */
     private Evaluation evaluate(Scenario scenario, Consumer<TrialResult> ifAllFail) throws InterruptedException {
-        List<Scenario> seeded = IntStream.range(0, seeds).mapToObj(index -> scenario.withSeed(scenario.seed() + index)).toList();
+        List<Scenario> seeded = IntStream.range(0, seeds)
+                .mapToObj(index -> scenario.withSeed(scenario.seed() + index))
+                .toList();
         int earlierTrials = evaluator.newTrials();
         List<TrialResult> results = new ArrayList<>();
         while (results.size() < seeds && results.stream().noneMatch(symptom::isShownBy)) {
@@ -70,7 +72,8 @@ final class SeedStrategy implements ShrinkStrategy {
         } else {
             ifAllFail.accept(results.get(0));
         }
-        int misses = (int) results.stream().takeWhile(result -> !symptom.isShownBy(result)).count();
+        int misses = (int)
+                results.stream().takeWhile(result -> !symptom.isShownBy(result)).count();
         Optional<TrialResult> hit = results.stream().skip(misses).findFirst();
         int hits = hit.isPresent() ? 1 : 0;
         TrialSample sample = new TrialSample(

@@ -92,7 +92,9 @@ public final class ShrinkDirectory {
     /** Returns the smallest scenario with the name that it has in its file. */
     static Scenario renamed(Scenario smallest) {
         String name = smallest.name();
-        return name.endsWith("-shrunk") || name.length() > MAX_NAME_LENGTH ? smallest : smallest.withName(name + "-shrunk");
+        return name.endsWith("-shrunk") || name.length() > MAX_NAME_LENGTH
+                ? smallest
+                : smallest.withName(name + "-shrunk");
     }
 
     /**

@@ -30,13 +30,15 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
     /** Returns a few lines that compare the original with the smallest scenario. */
     public String summary() {
         String shows = "           shows " + task.anomaly().json() + ": ";
-        Scenario measured = result.decisions().stream().findFirst().map(Decision::candidate).orElseGet(task::original);
+        Scenario measured =
+                result.decisions().stream().findFirst().map(Decision::candidate).orElseGet(task::original);
         List<String> lines = new ArrayList<>();
         lines.add("original   " + describe(task.original()));
         lines.add(shows
                 + (result.originalRate().trials() == 0
                         ? "no trial has finished yet"
-                        : task.describe(measured, result.originalRate()) + (result.smallest().isEmpty() ? " so far" : "")));
+                        : task.describe(measured, result.originalRate())
+                                + (result.smallest().isEmpty() ? " so far" : "")));
         result.smallest().ifPresent(smallest -> {
             lines.add("shrunk     " + describe(smallest));
             lines.add(shows + task.describe(smallest, result.rate()));

@@ -62,9 +62,17 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
                             + (isSimulated() ? ", in simulation" : "") + ", build " + build,
                     fresh);
             Path store = new RunStore(directory.path()).root();
-            Rerun rerun = candidate -> runner.sample(run.trial(candidate, store).withFollowUp(FollowUp.NONE), runner.executor());
+            Rerun rerun = candidate ->
+                    runner.sample(run.trial(candidate, store).withFollowUp(FollowUp.NONE), runner.executor());
             if (isSimulated()) {
-                ShrinkResult result = Shrinker.forSimulation(rerun, Symptom.of(anomaly), times, jobs, directory.path(), budget, saving(directory, listener))
+                ShrinkResult result = Shrinker.forSimulation(
+                                rerun,
+                                Symptom.of(anomaly),
+                                times,
+                                jobs,
+                                directory.path(),
+                                budget,
+                                saving(directory, listener))
                         .shrink(original(), run.schedule().concrete(), anomalyTimes());
                 return save(withCompleteRun(result, runner, store), directory);
             }
@@ -91,16 +99,26 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
     }
 
     /** Candidates get neither a report nor a replay. This runs the result with both, under the name in its file. */
-    private ShrinkResult withCompleteRun(ShrinkResult result, TrialRunner runner, Path store) throws InterruptedException {
+    private ShrinkResult withCompleteRun(ShrinkResult result, TrialRunner runner, Path store)
+            throws InterruptedException {
         if (result.smallest().isEmpty() || result.rate().hits() == 0) {
             return result;
         }
-        Optional<TrialResult> complete = runner.sample(run.trial(ShrinkDirectory.renamed(result.smallest().get()), store), runner.executor());
+        Optional<TrialResult> complete = runner.sample(
+                run.trial(ShrinkDirectory.renamed(result.smallest().get()), store), runner.executor());
         Optional<Path> shown = complete.filter(Symptom.of(anomaly)::isShownBy).map(trial -> Path.of(trial.runPath()));
         Optional<String> problem = shown.isPresent()
                 ? Optional.empty()
-                : Optional.of(complete.map(trial -> "the smallest scenario did not show the anomaly again with its seed: " + trial.reason()).orElse("stopped"));
-        return new ShrinkResult(result.originalRate(), result.smallest(), result.rate(), shown.or(result::run), result.decisions(), result.unfinished().or(() -> problem));
+                : Optional.of(complete.map(trial ->
+                                "the smallest scenario did not show the anomaly again with its seed: " + trial.reason())
+                        .orElse("stopped"));
+        return new ShrinkResult(
+                result.originalRate(),
+                result.smallest(),
+                result.rate(),
+                shown.or(result::run),
+                result.decisions(),
+                result.unfinished().or(() -> problem));
     }
 
     /** Saves each accepted scenario at once, so that the best one survives a kill of this process. */
@@ -127,7 +145,8 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
         if (result.smallest().isEmpty() || result.originalRate().hits() == 0) {
             return new ShrinkReport(this, result, command, Optional.empty());
         }
-        directory.writeScenario(result.smallest().get(), heading(result.smallest().get(), result.rate()) + "\n" + command);
+        directory.writeScenario(
+                result.smallest().get(), heading(result.smallest().get(), result.rate()) + "\n" + command);
         // If the original is the smallest scenario, its trials were deleted. The saved run shows the same anomaly.
         Path evidence = result.run().filter(Files::isDirectory).orElse(run.directory());
         ShrinkReport report =
@@ -141,7 +160,9 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
         if (!isSimulated()) {
             return rate.toString();
         }
-        return rate.hits() > 0 ? "in simulation with seed " + scenario.seed() : "with none of " + rate.trials() + " seeds";
+        return rate.hits() > 0
+                ? "in simulation with seed " + scenario.seed()
+                : "with none of " + rate.trials() + " seeds";
     }
 
     private String heading(Scenario scenario, Proportion rate) {

@@ -65,10 +65,18 @@ public final class Shrinker {
      */
     public Shrinker(
             Rerun rerun, Symptom symptom, int times, Path directory, TimeBudget budget, ShrinkListener listener) {
-        this(new TrialEvaluator(rerun, symptom, new ResultFile(directory), budget, listener), evaluator -> new RateStrategy(evaluator, times), directory, listener);
+        this(
+                new TrialEvaluator(rerun, symptom, new ResultFile(directory), budget, listener),
+                evaluator -> new RateStrategy(evaluator, times),
+                directory,
+                listener);
     }
 
-    private Shrinker(TrialEvaluator evaluator, Function<TrialEvaluator, ShrinkStrategy> strategy, Path directory, ShrinkListener listener) {
+    private Shrinker(
+            TrialEvaluator evaluator,
+            Function<TrialEvaluator, ShrinkStrategy> strategy,
+            Path directory,
+            ShrinkListener listener) {
         this.evaluator = evaluator;
         this.strategy = strategy.apply(evaluator);
         this.runs = new RunStore(directory);
@@ -81,7 +89,14 @@ public final class Shrinker {
      * @param seeds the maximum number of seeds per candidate
      * @param jobs how many of them run at a time; above 1, {@code rerun} must be thread-safe
      */
-    public static Shrinker forSimulation(Rerun rerun, Symptom symptom, int seeds, int jobs, Path directory, TimeBudget budget, ShrinkListener listener) {
+    public static Shrinker forSimulation(
+            Rerun rerun,
+            Symptom symptom,
+            int seeds,
+            int jobs,
+            Path directory,
+            TimeBudget budget,
+            ShrinkListener listener) {
         return new Shrinker(
                 new TrialEvaluator(rerun, symptom, new ResultFile(directory), budget, listener),
                 evaluator -> new SeedStrategy(evaluator, symptom, seeds, jobs),
@@ -105,7 +120,8 @@ public final class Shrinker {
      *
      * @param anomalyTimes the times at which the original run may already have had the anomaly, ascending
      */
-    public ShrinkResult shrink(Scenario original, Scenario concrete, List<Duration> anomalyTimes) throws InterruptedException {
+    public ShrinkResult shrink(Scenario original, Scenario concrete, List<Duration> anomalyTimes)
+            throws InterruptedException {
         FaultTimes faultTimes = new FaultTimes(concrete);
         List<Reduction> reductions = new ArrayList<>();
         reductions.add(new Reduction("faults", faultTimes::withoutOneFault));
@@ -119,7 +135,8 @@ public final class Shrinker {
         return minimize(original, new FaultTimes(original), List.of(), List.of());
     }
 
-    private ShrinkResult minimize(Scenario original, FaultTimes faultTimes, List<Duration> anomalyTimes, List<Reduction> reductions)
+    private ShrinkResult minimize(
+            Scenario original, FaultTimes faultTimes, List<Duration> anomalyTimes, List<Reduction> reductions)
             throws InterruptedException {
         try {
             Evaluation measured = strategy.original(original);
@@ -157,8 +174,7 @@ public final class Shrinker {
         return accepted.getFirst().scenario();
     }
 
-    private void reduceFaults(Scenario original, FaultTimes faultTimes)
-            throws InterruptedException {
+    private void reduceFaults(Scenario original, FaultTimes faultTimes) throws InterruptedException {
         List<FaultSpec> needed = DeltaDebugging.minimal(
                 original.faults(),
                 faults -> !faults.isEmpty() && tryCandidate("faults", faultTimes.only(original, faults)),
@@ -191,11 +207,12 @@ public final class Shrinker {
     }
 
     /** Returns whether the candidate was accepted. A candidate that is not a valid scenario file is not run. */
-    private boolean tryCandidate(String step, Scenario candidate)
-            throws InterruptedException {
+    private boolean tryCandidate(String step, Scenario candidate) throws InterruptedException {
         Scenario parsed;
         try {
-            parsed = ScenarioFile.parse(candidate.name(), ScenarioWriter.textWithSecrets(candidate.withSeed(smallest().seed())));
+            parsed = ScenarioFile.parse(
+                    candidate.name(),
+                    ScenarioWriter.textWithSecrets(candidate.withSeed(smallest().seed())));
         } catch (ScenarioException e) {
             return false;
         }

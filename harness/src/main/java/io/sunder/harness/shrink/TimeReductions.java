@@ -32,12 +32,20 @@ final class TimeReductions {
 
     /** Ends the run soon after one of these times, without the faults that started later. */
     Reduction endAfter(List<Duration> anomalyTimes) {
-        return new Reduction("end after anomaly", scenario -> anomalyTimes.stream()
-                .map(time -> time.truncatedTo(ChronoUnit.MILLIS).plus(MARGIN))
-                .filter(limit -> limit.plus(MARGIN).compareTo(scenario.limits().time()) <= 0)
-                .map(limit -> times.only(scenario, scenario.faults().stream().filter(fault -> times.start(fault).compareTo(limit) < 0).toList())
-                        .withTimeLimit(limit))
-                .toList());
+        return new Reduction(
+                "end after anomaly",
+                scenario -> anomalyTimes.stream()
+                        .map(time -> time.truncatedTo(ChronoUnit.MILLIS).plus(MARGIN))
+                        .filter(limit ->
+                                limit.plus(MARGIN).compareTo(scenario.limits().time()) <= 0)
+                        .map(limit -> times.only(
+                                        scenario,
+                                        scenario.faults().stream()
+                                                .filter(fault ->
+                                                        times.start(fault).compareTo(limit) < 0)
+                                                .toList())
+                                .withTimeLimit(limit))
+                        .toList());
     }
 
     /** Removes all, or half, of the idle time before the first fault. */

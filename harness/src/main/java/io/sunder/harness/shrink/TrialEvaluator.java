@@ -133,11 +133,16 @@ final class TrialEvaluator {
                 listener.completed(result, symptom.rate(List.of(result)), budget.remaining());
             }
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException("a trial failed", e.getCause());
+            throw e.getCause() instanceof RuntimeException cause
+                    ? cause
+                    : new IllegalStateException("a trial failed", e.getCause());
         } finally {
             pool.shutdown();
         }
-        return scenarios.stream().map(scenario -> trialsOf(key(scenario))).map(all -> all.get(all.size() - 1)).toList();
+        return scenarios.stream()
+                .map(scenario -> trialsOf(key(scenario)))
+                .map(all -> all.get(all.size() - 1))
+                .toList();
     }
 
     /** Returns the number of trials that {@link #once} has run. */

@@ -39,10 +39,11 @@ final class TransactionFacts {
     /** Returns the facts for each batch of a transaction that a repeated marker with this outcome has ended. */
     Stream<Set<Fact>> ofRepeatedMarker(int transaction, boolean commits) {
         if (batchesByTransaction.isEmpty()) {
-            log.transactional().forEach(batch -> transactionOf(batch)
-                    .ifPresent(id -> batchesByTransaction
-                            .computeIfAbsent(id, unused -> new ArrayList<>())
-                            .add(batch)));
+            log.transactional()
+                    .forEach(batch -> transactionOf(batch)
+                            .ifPresent(id -> batchesByTransaction
+                                    .computeIfAbsent(id, unused -> new ArrayList<>())
+                                    .add(batch)));
         }
         return batchesByTransaction.getOrDefault(transaction, List.of()).stream()
                 .filter(batch -> firstAfter(batch, transaction)

@@ -27,7 +27,9 @@ public record Confirmation(List<ConfirmationAttempt> attempts) {
         private String describe() {
             return (hits > 0 ? "confirmed on " + nodes + " in " : "not confirmed on " + nodes + ": shown in ")
                     + hits + " of " + trials + " (" + symptom + ")"
-                    + (omittedFaults.isEmpty() ? "" : ", without the simulation-only faults " + String.join(", ", omittedFaults));
+                    + (omittedFaults.isEmpty()
+                            ? ""
+                            : ", without the simulation-only faults " + String.join(", ", omittedFaults));
         }
     }
 
@@ -66,6 +68,8 @@ public record Confirmation(List<ConfirmationAttempt> attempts) {
     }
 
     public void write(Path runDirectory) throws IOException {
-        AtomicFile.write(runDirectory.resolve(FILE), JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
+        AtomicFile.write(
+                runDirectory.resolve(FILE),
+                JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
     }
 }

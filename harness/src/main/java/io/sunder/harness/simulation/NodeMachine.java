@@ -111,9 +111,11 @@ final class NodeMachine implements SimulatedMachine, ClusterNode.NodeDisk {
     private void updateIntensity() {
         Intensity highest = preemptions.stream()
                 .map(raised -> raised.intensity)
-                .reduce(BACKGROUND_PREEMPTION, (first, second) -> new Intensity(
-                        Math.max(first.siteShare(), second.siteShare()),
-                        Collections.max(List.of(first.maxHold(), second.maxHold()))));
+                .reduce(
+                        BACKGROUND_PREEMPTION,
+                        (first, second) -> new Intensity(
+                                Math.max(first.siteShare(), second.siteShare()),
+                                Collections.max(List.of(first.maxHold(), second.maxHold()))));
         process.ifPresent(current -> current.preemption().setIntensity(highest));
     }
 
@@ -134,7 +136,8 @@ final class NodeMachine implements SimulatedMachine, ClusterNode.NodeDisk {
                 .dropWhile(frame -> frame.getClassName().equals(Preemption.class.getName()))
                 .limit(LOGGED_FRAMES)
                 .map(frame -> "\n\tat " + frame)
-                .collect(Collectors.joining("", String.format(Locale.ROOT, "Preempted for %.3f ms", hold.toNanos() / 1e6), ""));
+                .collect(Collectors.joining(
+                        "", String.format(Locale.ROOT, "Preempted for %.3f ms", hold.toNanos() / 1e6), ""));
     }
 
     private static String name(SimulatedThread thread) {
@@ -143,7 +146,8 @@ final class NodeMachine implements SimulatedMachine, ClusterNode.NodeDisk {
 
     @Override
     public Interference stall(Predicate<String> names, int limit, RandomGenerator random) {
-        List<SimulatedThread> chosen = new ArrayList<>(process.map(SimulatedProcess::threads).orElse(List.of()));
+        List<SimulatedThread> chosen =
+                new ArrayList<>(process.map(SimulatedProcess::threads).orElse(List.of()));
         chosen.removeIf(thread -> !names.test(name(thread)));
         while (chosen.size() > limit) {
             chosen.remove(random.nextInt(chosen.size()));

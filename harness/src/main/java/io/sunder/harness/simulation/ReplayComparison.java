@@ -35,12 +35,15 @@ public record ReplayComparison(boolean exact, List<String> differences) {
         try {
             SimulationRecord first = recordOf(original);
             SimulationRecord second = recordOf(replay);
-            boolean sameTrace = first.totals().traceHash().equals(second.totals().traceHash());
+            boolean sameTrace =
+                    first.totals().traceHash().equals(second.totals().traceHash());
             if (sameTrace && first.historyHash().equals(second.historyHash())) {
                 return new ReplayComparison(true, List.of());
             }
             List<String> differences = new ArrayList<>(
-                    sameTrace ? List.of("the steps are the same, but the histories differ") : firstDifference(original, replay));
+                    sameTrace
+                            ? List.of("the steps are the same, but the histories differ")
+                            : firstDifference(original, replay));
             differences.addAll(changedBuilds(first.builds(), second.builds()));
             return new ReplayComparison(false, differences);
         } catch (IOException e) {
@@ -64,7 +67,8 @@ public record ReplayComparison(boolean exact, List<String> differences) {
                 return List.of("the trace hashes differ, and " + steps + " is missing");
             }
             Optional<Divergence> found = StepReader.firstDifference(steps, replay.resolve(SimulationRecord.STEPS));
-            return found.map(at -> List.of("original: " + describe(at.original()), "replay:   " + describe(at.replay())))
+            return found.map(
+                            at -> List.of("original: " + describe(at.original()), "replay:   " + describe(at.replay())))
                     .orElse(List.of("the trace hashes differ, although the recorded steps do not"));
         } catch (IOException e) {
             return List.of("the trace hashes differ, and the steps cannot be read: " + IoReason.of(e));
@@ -79,10 +83,12 @@ public record ReplayComparison(boolean exact, List<String> differences) {
         List<String> changes = Stream.concat(original.keySet().stream(), replay.keySet().stream())
                 .distinct()
                 .filter(name -> !Objects.equals(original.get(name), replay.get(name)))
-                .map(name -> "the build of " + name + " was " + original.getOrDefault(name, "absent") + ", and is now " + replay.getOrDefault(name, "absent"))
+                .map(name -> "the build of " + name + " was " + original.getOrDefault(name, "absent") + ", and is now "
+                        + replay.getOrDefault(name, "absent"))
                 .toList();
         return changes.isEmpty()
-                ? List.of("the builds are the same; unless the run's files were edited, this is a bug in Sunder's simulator")
+                ? List.of(
+                        "the builds are the same; unless the run's files were edited, this is a bug in Sunder's simulator")
                 : changes;
     }
 
@@ -98,6 +104,8 @@ public record ReplayComparison(boolean exact, List<String> differences) {
     }
 
     public void write(Path runDirectory) throws IOException {
-        AtomicFile.write(runDirectory.resolve(FILE), JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
+        AtomicFile.write(
+                runDirectory.resolve(FILE),
+                JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
     }
 }

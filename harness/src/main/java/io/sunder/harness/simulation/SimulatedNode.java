@@ -68,11 +68,13 @@ final class SimulatedNode extends ClusterNode {
         JvmTarget program = target().jvm().orElseThrow();
         WorkerContext worker = WorkerContext.current();
         ClassLoader classes = worker.classLoader(program);
-        List<String> arguments = new ArrayList<>(
-                List.of(program.server().mainClass(), files().properties().toString(), files().data().toString()));
+        List<String> arguments = new ArrayList<>(List.of(
+                program.server().mainClass(),
+                files().properties().toString(),
+                files().data().toString()));
         arguments.addAll(program.formatArguments(layout, "simulation"));
-        ProcessSpec spec =
-                new ProcessSpec(node().name(), addresses.bindAddress(node()), hosts(), append(files().log()), classes, true);
+        ProcessSpec spec = new ProcessSpec(
+                node().name(), addresses.bindAddress(node()), hosts(), append(files().log()), classes, true);
         process = Simulation.current().start(spec, () -> runMain(classes, arguments));
         process.setClockOffset(clockSkew);
         machine.host(process);
@@ -94,7 +96,9 @@ final class SimulatedNode extends ClusterNode {
 
     private Map<String, InetAddress> hosts() {
         Map<String, InetAddress> hosts = new HashMap<>(Map.of("localhost", InetAddress.getLoopbackAddress()));
-        addresses.hosts(node()).forEach((name, literal) -> hosts.put(name, new InetSocketAddress(literal, 0).getAddress()));
+        addresses
+                .hosts(node())
+                .forEach((name, literal) -> hosts.put(name, new InetSocketAddress(literal, 0).getAddress()));
         return hosts;
     }
 

@@ -24,7 +24,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param historyHash the SHA-256 of the history file
  * @param builds a checksum or version of Sunder, of the JDK, and of each target
  */
-public record SimulationRecord(long seed, SimulationTotals totals, String historyHash, SortedMap<String, String> builds) {
+public record SimulationRecord(
+        long seed, SimulationTotals totals, String historyHash, SortedMap<String, String> builds) {
     public static final String FILE = "simulation.json";
 
     /** The file with the steps of the simulation, which {@link StepReader} reads. */
@@ -34,10 +35,13 @@ public record SimulationRecord(long seed, SimulationTotals totals, String histor
     public static final String STACKS = "threads.txt";
 
     /** Returns the record of a finished simulation. */
-    public static SimulationRecord of(long seed, SimulationTotals totals, Path history, Map<String, String> builds) throws IOException {
-        try (DigestInputStream in = new DigestInputStream(Files.newInputStream(history), MessageDigest.getInstance("SHA-256"))) {
+    public static SimulationRecord of(long seed, SimulationTotals totals, Path history, Map<String, String> builds)
+            throws IOException {
+        try (DigestInputStream in =
+                new DigestInputStream(Files.newInputStream(history), MessageDigest.getInstance("SHA-256"))) {
             in.transferTo(OutputStream.nullOutputStream());
-            return new SimulationRecord(seed, totals, HexFormat.of().formatHex(in.getMessageDigest().digest()), new TreeMap<>(builds));
+            return new SimulationRecord(
+                    seed, totals, HexFormat.of().formatHex(in.getMessageDigest().digest()), new TreeMap<>(builds));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }
@@ -49,6 +53,8 @@ public record SimulationRecord(long seed, SimulationTotals totals, String histor
     }
 
     public void write(Path runDirectory) throws IOException {
-        AtomicFile.write(runDirectory.resolve(FILE), JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
+        AtomicFile.write(
+                runDirectory.resolve(FILE),
+                JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
     }
 }

@@ -1,6 +1,5 @@
 package io.sunder.harness.simulation;
 
-import org.apache.commons.io.FileUtils;
 import io.sunder.harness.simulation.WorkerMessage.Kind;
 import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.target.ClusterException;
@@ -20,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.apache.commons.io.FileUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -57,11 +57,13 @@ public final class SimulationWorker implements AutoCloseable {
 
     private SimulationWorker(List<String> command, Path parent) throws IOException {
         this.command = command;
-        this.directory = Files.createTempDirectory(parent, ProcessHandle.current().pid() + "-");
+        this.directory =
+                Files.createTempDirectory(parent, ProcessHandle.current().pid() + "-");
         List<String> all = new ArrayList<>(IGNORE_TERMINAL_SIGNALS);
         all.addAll(List.of(command.get(0), "-Djava.io.tmpdir=" + directory));
         all.addAll(command.subList(1, command.size()));
-        ProcessBuilder builder = new ProcessBuilder(all).directory(directory.toFile()).redirectError(log().toFile());
+        ProcessBuilder builder =
+                new ProcessBuilder(all).directory(directory.toFile()).redirectError(log().toFile());
         List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS").forEach(builder.environment()::remove);
         this.process = builder.start();
         this.replies = process.inputReader(StandardCharsets.UTF_8);
@@ -127,7 +129,8 @@ public final class SimulationWorker implements AutoCloseable {
         WorkerMessage message = line.startsWith("{")
                 ? JsonMapper.shared().readValue(line, WorkerMessage.class)
                 : new WorkerMessage(Kind.OUTPUT, "worker    " + line);
-        return new WorkerMessage(message.kind(), message.text().replace(WorkerLoop.RUN_DIRECTORY.toString(), runDirectory));
+        return new WorkerMessage(
+                message.kind(), message.text().replace(WorkerLoop.RUN_DIRECTORY.toString(), runDirectory));
     }
 
     private Path log() {
@@ -136,7 +139,10 @@ public final class SimulationWorker implements AutoCloseable {
 
     private String logTail() {
         try {
-            return Files.readAllLines(log()).stream().limit(MAX_LOG_LINES).map(line -> "\n    " + line).collect(Collectors.joining());
+            return Files.readAllLines(log()).stream()
+                    .limit(MAX_LOG_LINES)
+                    .map(line -> "\n    " + line)
+                    .collect(Collectors.joining());
         } catch (IOException e) {
             return "";
         }

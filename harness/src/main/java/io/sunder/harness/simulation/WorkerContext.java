@@ -35,7 +35,8 @@ final class WorkerContext implements AutoCloseable {
     ClassLoader classLoader(Target target) {
         return loaders.computeIfAbsent(
                 request.classPaths().get(target.toString()),
-                jars -> new ProgramClassLoader(jars.stream().map(Path::of).toList(), List.of(LibraryHooks.class.getName())));
+                jars -> new ProgramClassLoader(
+                        jars.stream().map(Path::of).toList(), List.of(LibraryHooks.class.getName())));
     }
 
     LogLevel logLevel() {

@@ -7,7 +7,6 @@ import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.ProgramFiles;
 import io.sunder.harness.target.Target;
-import java.util.stream.Stream;
 import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.simulator.RewriteCache;
 import io.sunder.simulator.SimulatorJdk;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.metadata.PartitionRecord;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +69,8 @@ public final class WorkerInstallation {
     private static final Pattern SERVER_JARS = Pattern.compile("(kafka[-_]|sunder-target-broker).*");
 
     /** The simulator replaces the logging library of the nodes. */
-    private static final Pattern LOGGING_JARS = Pattern.compile("(log4j-(core|slf4j.*|1\\.2-api)|slf4j-(reload4j|log4j12))-.*");
+    private static final Pattern LOGGING_JARS =
+            Pattern.compile("(log4j-(core|slf4j.*|1\\.2-api)|slf4j-(reload4j|log4j12))-.*");
 
     private static final List<String> OPTIONS = List.of(
             "-Xms512m",
@@ -105,16 +106,19 @@ public final class WorkerInstallation {
     private WorkerInstallation(ClusterProgress progress) throws IOException {
         this.progress = progress;
         this.jdk = SimulatorJdk.find()
-                .orElseThrow(() -> new ClusterException("--runtime simulation needs a JDK " + SimulatorJdk.FEATURE + ": " + SimulatorJdk.advice()));
+                .orElseThrow(() -> new ClusterException(
+                        "--runtime simulation needs a JDK " + SimulatorJdk.FEATURE + ": " + SimulatorJdk.advice()));
         this.cacheDirectory = CacheDirectory.find(progress);
         this.cache = new RewriteCache(cacheDirectory.resolve("simulation"), step -> this.progress.step(step));
         List<Path> classPath = Stream.concat(LIBRARIES.stream(), CODECS.stream().flatMap(WorkerInstallation::load))
                 .map(RewriteCache::location)
                 .distinct()
                 .toList();
-        this.command = SimulatorJvm.command(jdk, cache, cache.rewritten(classPath, List.of(LibraryHooks.class), jar -> false));
+        this.command =
+                SimulatorJvm.command(jdk, cache, cache.rewritten(classPath, List.of(LibraryHooks.class), jar -> false));
         this.harnessBuild = ProgramFiles.checksum(
-                Stream.concat(Stream.of(RewriteCache.location(SimulatorJvm.class)), classPath.stream()).toList());
+                Stream.concat(Stream.of(RewriteCache.location(SimulatorJvm.class)), classPath.stream())
+                        .toList());
     }
 
     private static Stream<Class<?>> load(String name) {
@@ -133,9 +137,13 @@ public final class WorkerInstallation {
     public static synchronized WorkerInstallation get(ClusterProgress progress) {
         if (shared == null) {
             try {
-                shared = ClusterException.wrapIo("the simulator cannot be prepared", () -> new WorkerInstallation(progress));
+                shared = ClusterException.wrapIo(
+                        "the simulator cannot be prepared", () -> new WorkerInstallation(progress));
             } catch (MissingHookPointException e) {
-                throw new ClusterException(e.getMessage() + "; set " + SimulatorJdk.HOME_VARIABLE + " to another JDK " + SimulatorJdk.FEATURE, e);
+                throw new ClusterException(
+                        e.getMessage() + "; set " + SimulatorJdk.HOME_VARIABLE + " to another JDK "
+                                + SimulatorJdk.FEATURE,
+                        e);
             }
         }
         return shared;
@@ -148,7 +156,8 @@ public final class WorkerInstallation {
         // The worker runs in a private directory, but a scenario's relative paths refer to the user's.
         all.add("-Duser.dir=" + Path.of("").toAbsolutePath());
         for (String property : List.of("sunder.home", "user.home")) {
-            Optional.ofNullable(System.getProperty(property)).ifPresent(value -> all.add("-D" + property + "=" + value));
+            Optional.ofNullable(System.getProperty(property))
+                    .ifPresent(value -> all.add("-D" + property + "=" + value));
         }
         all.addAll(options);
         all.add(mainClass.getName());
@@ -161,11 +170,17 @@ public final class WorkerInstallation {
         return targets.computeIfAbsent(target, unused -> {
             List<Path> jars = target.jars(cacheDirectory, steps);
             List<Path> used = Stream.concat(Stream.of(NodeJar.in(cacheDirectory)), jars.stream())
-                    .filter(jar -> !LOGGING_JARS.matcher(jar.getFileName().toString()).matches())
+                    .filter(jar ->
+                            !LOGGING_JARS.matcher(jar.getFileName().toString()).matches())
                     .toList();
             List<Path> rewritten = ClusterException.wrapIo(
                     target + " cannot be prepared for simulation",
-                    () -> cache.rewritten(used, List.of(LibraryHooks.class, ProcessLog.class), jar -> SERVER_JARS.matcher(jar.getFileName().toString()).matches()));
+                    () -> cache.rewritten(
+                            used,
+                            List.of(LibraryHooks.class, ProcessLog.class),
+                            jar -> SERVER_JARS
+                                    .matcher(jar.getFileName().toString())
+                                    .matches()));
             return new NodeClassPath(rewritten.stream().map(Path::toString).toList(), ProgramFiles.checksum(jars));
         });
     }

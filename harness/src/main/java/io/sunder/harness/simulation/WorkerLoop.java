@@ -50,7 +50,8 @@ public final class WorkerLoop {
     private static final int FAILED = 70;
 
     private final Driver driver;
-    private final PrintStream replies = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+    private final PrintStream replies =
+            new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
     private final Map<List<String>, ClassLoader> loaders = new HashMap<>();
 
     /** The main program of a simulation. */
@@ -82,7 +83,9 @@ public final class WorkerLoop {
 
     private static void readRequests(BlockingQueue<String> requests) {
         try {
-            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines().forEach(requests::add);
+            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+                    .lines()
+                    .forEach(requests::add);
         } finally {
             Runtime.getRuntime().halt(0);
         }
@@ -120,7 +123,10 @@ public final class WorkerLoop {
                         () -> driver.run(request, console, text -> send(new WorkerMessage(Kind.PROGRESS, text))));
             }
             SimulationTotals totals = new SimulationTotals(
-                    trace.hash(), trace.steps(), TimeUnit.NANOSECONDS.toMillis(simulation.nowNanos()), latency.toNanos() / 1_000);
+                    trace.hash(),
+                    trace.steps(),
+                    TimeUnit.NANOSECONDS.toMillis(simulation.nowNanos()),
+                    latency.toNanos() / 1_000);
             return new WorkerMessage(Kind.FINISHED, JsonMapper.shared().writeValueAsString(totals));
         }
     }
@@ -142,9 +148,11 @@ public final class WorkerLoop {
             out.println();
             out.print(failure.stacks());
         } catch (IOException e) {
-            return new WorkerMessage(Kind.FAILED, "the simulation failed: " + failure.getMessage() + "\n" + failure.stacks());
+            return new WorkerMessage(
+                    Kind.FAILED, "the simulation failed: " + failure.getMessage() + "\n" + failure.stacks());
         }
-        return new WorkerMessage(Kind.FAILED, "the simulation failed: " + failure.getMessage() + "; the threads' stacks are in " + file);
+        return new WorkerMessage(
+                Kind.FAILED, "the simulation failed: " + failure.getMessage() + "; the threads' stacks are in " + file);
     }
 
     private void send(WorkerMessage message) {

@@ -71,7 +71,8 @@ public final class Reproduction {
         Optional<TrialResult> replay = runner.sample(trial, runner.executor());
         replay.ifPresent(replays::add);
         replay.filter(TrialResult::hasVerdict)
-                .ifPresent(result -> original.ifPresent(run -> comparisons.put(result, ReplayComparison.of(run, Path.of(result.runPath())))));
+                .ifPresent(result -> original.ifPresent(
+                        run -> comparisons.put(result, ReplayComparison.of(run, Path.of(result.runPath())))));
         replay.filter(result -> result.hasVerdict() && !kept().contains(result)).ifPresent(TrialResult::deleteRun);
         return replay;
     }
@@ -83,7 +84,9 @@ public final class Reproduction {
 
     /** Returns the replays that count, and whose run directories are kept. */
     public List<TrialResult> kept() {
-        List<TrialResult> trials = replays.stream().filter(replay -> symptom.counts(replay) || comparisons.containsKey(replay)).toList();
+        List<TrialResult> trials = replays.stream()
+                .filter(replay -> symptom.counts(replay) || comparisons.containsKey(replay))
+                .toList();
         return keepAll
                 ? trials
                 : Stream.of(true, false)
@@ -113,7 +116,9 @@ public final class Reproduction {
     public String summary() {
         if (!comparisons.isEmpty()) {
             // Replays of one seed are not independent trials, so they have no rate.
-            long exact = comparisons.values().stream().filter(ReplayComparison::exact).count();
+            long exact = comparisons.values().stream()
+                    .filter(ReplayComparison::exact)
+                    .count();
             return "exact      " + exact + " of " + replays.size() + (replays.size() == 1 ? " replay" : " replays");
         }
         Proportion rate = rate();

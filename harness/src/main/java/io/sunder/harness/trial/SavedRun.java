@@ -39,7 +39,8 @@ import java.util.stream.Stream;
  * @param simulated the scenario as it was requested, if the run was simulated; only this form replays it exactly
  * @param modified whether properties other than secrets were changed, so that a replay tests something else
  */
-public record SavedRun(Path directory, RecordedSchedule schedule, Verdict verdict, Optional<Scenario> simulated, boolean modified) {
+public record SavedRun(
+        Path directory, RecordedSchedule schedule, Verdict verdict, Optional<Scenario> simulated, boolean modified) {
     private static final String RUNTIME = "runtime";
 
     public Outcome outcome() {
@@ -87,8 +88,14 @@ public record SavedRun(Path directory, RecordedSchedule schedule, Verdict verdic
     public SavedRun withProperties(Map<String, String> properties) {
         RecordedSchedule changed = schedule.withProperties(properties);
         changed.concrete().requireSecrets();
-        boolean same = changed.concrete().withoutSecrets().equals(schedule.concrete().withoutSecrets());
-        return new SavedRun(directory, changed, verdict, simulated.map(scenario -> scenario.withProperties(properties)), modified || !same);
+        boolean same =
+                changed.concrete().withoutSecrets().equals(schedule.concrete().withoutSecrets());
+        return new SavedRun(
+                directory,
+                changed,
+                verdict,
+                simulated.map(scenario -> scenario.withProperties(properties)),
+                modified || !same);
     }
 
     /** Returns the runtime on which the run is repeated. */
@@ -104,7 +111,12 @@ public record SavedRun(Path directory, RecordedSchedule schedule, Verdict verdic
         Map<String, String> settings = new HashMap<>(schedule.run());
         settings.put(RUNTIME, YamlValue.keyword(runtime));
         settings.remove("toxiproxy");
-        return new SavedRun(directory, new RecordedSchedule(schedule.concrete(), schedule.planned(), settings), verdict, simulated, modified);
+        return new SavedRun(
+                directory,
+                new RecordedSchedule(schedule.concrete(), schedule.planned(), settings),
+                verdict,
+                simulated,
+                modified);
     }
 
     /** Returns the ids of the faults that the runtime cannot inject. */
@@ -119,7 +131,11 @@ public record SavedRun(Path directory, RecordedSchedule schedule, Verdict verdic
      * @throws RunException if the run directory cannot be written
      */
     public void recordConfirmation(Symptom symptom, Proportion rate) {
-        if (simulated.isEmpty() || runtime() == RuntimeKind.SIMULATION || modified || outcome() != Outcome.INVALID || rate.trials() == 0) {
+        if (simulated.isEmpty()
+                || runtime() == RuntimeKind.SIMULATION
+                || modified
+                || outcome() != Outcome.INVALID
+                || rate.trials() == 0) {
             return;
         }
         String nodes = switch (runtime()) {
@@ -127,8 +143,11 @@ public record SavedRun(Path directory, RecordedSchedule schedule, Verdict verdic
             case DOCKER -> "containers";
             default -> "real nodes";
         };
-        ConfirmationAttempt attempt = new ConfirmationAttempt(nodes, symptom.toString(), rate.hits(), rate.trials(), omittedFaults());
-        RunException.wrapIo(directory + " cannot be written", () -> Confirmation.read(directory).plus(attempt).write(directory));
+        ConfirmationAttempt attempt =
+                new ConfirmationAttempt(nodes, symptom.toString(), rate.hits(), rate.trials(), omittedFaults());
+        RunException.wrapIo(
+                directory + " cannot be written",
+                () -> Confirmation.read(directory).plus(attempt).write(directory));
         RunDirectory run = RunDirectory.of(directory);
         ReportFile.write(run.history(), run.report());
     }
@@ -169,7 +188,10 @@ public record SavedRun(Path directory, RecordedSchedule schedule, Verdict verdic
         // The schedule fixes the placement of replicas and omits faults, either of which changes a simulation.
         return simulated
                 .filter(scenario -> runtime() == RuntimeKind.SIMULATION)
-                .map(scenario -> trial(scenario, directory).settings().withRandomFaults(Clock.system()).scenario())
+                .map(scenario -> trial(scenario, directory)
+                        .settings()
+                        .withRandomFaults(Clock.system())
+                        .scenario())
                 .orElse(possible.planned());
     }
 

@@ -54,19 +54,27 @@ class SimulatedReplayTest {
     }
 
     /** Writes a run directory whose steps are writes with these contents. */
-    private Path simulatedRun(String traceHash, String historyHash, String kafkaBuild, String... writes) throws IOException {
+    private Path simulatedRun(String traceHash, String historyHash, String kafkaBuild, String... writes)
+            throws IOException {
         RunDirectory run = RunDirectory.create(store, "s", Instant.EPOCH);
         Files.writeString(run.scenario(), SCENARIO);
         Files.writeString(run.schedule(), SCENARIO.replace("at: 1s", "at: 1004ms") + "run: {runtime: simulation}\n");
-        try (OutputStream out = Compression.of(run.history()).compress(new BufferedOutputStream(Files.newOutputStream(run.history())))) {
+        try (OutputStream out = Compression.of(run.history())
+                .compress(new BufferedOutputStream(Files.newOutputStream(run.history())))) {
             Files.copy(Path.of("../histories/examples/lost-write.jsonl"), out);
         }
         try (StepTrace trace = new StepTrace(Files.newOutputStream(run.path().resolve(SimulationRecord.STEPS)))) {
             for (String data : writes) {
-                trace.sent(new InetSocketAddress(InetAddress.getLoopbackAddress(), 9092), data.getBytes(StandardCharsets.UTF_8));
+                trace.sent(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 9092),
+                        data.getBytes(StandardCharsets.UTF_8));
             }
         }
-        new SimulationRecord(7, new SimulationTotals(traceHash, writes.length, 1_000, 1_500), historyHash, new TreeMap<>(Map.of("kafka", kafkaBuild, "jdk", "25")))
+        new SimulationRecord(
+                        7,
+                        new SimulationTotals(traceHash, writes.length, 1_000, 1_500),
+                        historyHash,
+                        new TreeMap<>(Map.of("kafka", kafkaBuild, "jdk", "25")))
                 .write(run.path());
         return run.path();
     }
@@ -79,8 +87,11 @@ class SimulatedReplayTest {
         SavedRun saved = open();
         Reproduction reproduction = new Reproduction(saved.outcome(), saved.anomalies(), false);
         reproduction.expectExactly(original);
-        TrialResult result = Results.of("s", 7, status, status == Status.INVALID ? Map.of("lost-write", 1L) : Map.of()).withRunPath(replay.toString());
-        reproduction.replay(new TrialRunner(new OngoingRuns(), (trial, created) -> result, System::nanoTime), saved.trial(saved.exactScenario().orElseThrow(), store));
+        TrialResult result = Results.of("s", 7, status, status == Status.INVALID ? Map.of("lost-write", 1L) : Map.of())
+                .withRunPath(replay.toString());
+        reproduction.replay(
+                new TrialRunner(new OngoingRuns(), (trial, created) -> result, System::nanoTime),
+                saved.trial(saved.exactScenario().orElseThrow(), store));
         return reproduction;
     }
 
@@ -92,7 +103,8 @@ class SimulatedReplayTest {
     void onlyTheUnchangedScenarioFileInSimulationIsExact() {
         assertThat(open().exactScenario()).contains(ScenarioFile.parse("s", SCENARIO));
         assertThat(open().on(RuntimeKind.PROCESS).exactScenario()).isEmpty();
-        assertThat(open().withProperties(Map.of("num.io.threads", "3")).exactScenario()).isEmpty();
+        assertThat(open().withProperties(Map.of("num.io.threads", "3")).exactScenario())
+                .isEmpty();
     }
 
     @Test
@@ -117,14 +129,20 @@ class SimulatedReplayTest {
 
             assertThat(ReplayCommand.exitCode(diverged, 1)).isEqualTo(ExitCode.UNKNOWN);
             assertThat(diverged.json(original, 1))
-                    .contains("original: step 2 ", "sends 6 bytes", "sends 9 bytes", "the build of kafka was 1, and is now 2")
+                    .contains(
+                            "original: step 2 ",
+                            "sends 6 bytes",
+                            "sends 9 bytes",
+                            "the build of kafka was 1, and is now 2")
                     .doesNotContain("build of jdk");
         }
     }
 
     @Test
     void theSameStepsWithAnotherHistoryAreNotExact() throws IOException {
-        assertThat(ReplayComparison.of(original, simulatedRun("aaaa", "other", "1", "first", "second")).exact()).isFalse();
+        assertThat(ReplayComparison.of(original, simulatedRun("aaaa", "other", "1", "first", "second"))
+                        .exact())
+                .isFalse();
     }
 
     @Test
@@ -138,7 +156,9 @@ class SimulatedReplayTest {
     @Test
     void theReportSaysWhetherRealNodesHaveConfirmedTheFinding() throws IOException {
         open().recordConfirmation(LOST, new Proportion(1, 1));
-        open().on(RuntimeKind.PROCESS).withProperties(Map.of("num.io.threads", "3")).recordConfirmation(LOST, new Proportion(1, 1));
+        open().on(RuntimeKind.PROCESS)
+                .withProperties(Map.of("num.io.threads", "3"))
+                .recordConfirmation(LOST, new Proportion(1, 1));
         assertThat(report()).contains("seed 7, trace aaaa, network latency 1.5 ms", "not yet tried on real nodes");
 
         open().on(RuntimeKind.PROCESS).recordConfirmation(LOST, new Proportion(0, 2));

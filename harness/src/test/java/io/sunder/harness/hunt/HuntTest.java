@@ -268,7 +268,8 @@ class HuntTest {
             assertThat(ScenarioWriter.text(ScenarioFile.parse("episode", text))).isEqualTo(text);
         });
         runtime = RuntimeKind.PROCESS;
-        assertThatThrownBy(() -> Hunt.open(settings(Duration.ZERO), runs, console)).hasMessageContaining("other settings");
+        assertThatThrownBy(() -> Hunt.open(settings(Duration.ZERO), runs, console))
+                .hasMessageContaining("other settings");
     }
 
     @Test

@@ -47,24 +47,35 @@ class SeedStrategyTest {
 
     /** Without the noise, the bug needs another seed than the original's. */
     private static Status bug(Scenario scenario) {
-        boolean shown = ids(scenario).containsAll(List.of("cause", "effect")) && scenario.seed() == (ids(scenario).contains("noise") ? 10 : 12);
+        boolean shown = ids(scenario).containsAll(List.of("cause", "effect"))
+                && scenario.seed() == (ids(scenario).contains("noise") ? 10 : 12);
         return shown ? Status.INVALID : Status.VALID;
     }
 
-    private ShrinkResult shrink(Path folder, int jobs, Function<Scenario, Status> simulation) throws InterruptedException {
+    private ShrinkResult shrink(Path folder, int jobs, Function<Scenario, Status> simulation)
+            throws InterruptedException {
         Rerun rerun = candidate -> {
             executed.add(candidate);
             Status status = simulation.apply(candidate);
-            return Optional.of(Results.of("four", candidate.seed(), status, status == Status.INVALID ? Map.of("lost-write", 1L) : Map.of()));
+            return Optional.of(Results.of(
+                    "four", candidate.seed(), status, status == Status.INVALID ? Map.of("lost-write", 1L) : Map.of()));
         };
         TimeBudget budget = new TimeBudget(TimeBudget.UNLIMITED);
-        return Shrinker.forSimulation(rerun, Symptom.anyOf(List.of("lost-write")), SEEDS, jobs, folder, budget, new ShrinkListener() {})
+        return Shrinker.forSimulation(
+                        rerun,
+                        Symptom.anyOf(List.of("lost-write")),
+                        SEEDS,
+                        jobs,
+                        folder,
+                        budget,
+                        new ShrinkListener() {})
                 .shrink(ORIGINAL, ORIGINAL, List.of(Duration.ofSeconds(4)));
     }
 
     @Test
     void theResultHasASeedThatShowsTheSymptomAndNoPairIsRunTwice() throws InterruptedException {
-        Scenario smallest = shrink(directory, 1, SeedStrategyTest::bug).smallest().orElseThrow();
+        Scenario smallest =
+                shrink(directory, 1, SeedStrategyTest::bug).smallest().orElseThrow();
 
         assertThat(ids(smallest)).containsExactly("cause", "effect");
         assertThat(smallest.seed()).isEqualTo(12);
@@ -85,12 +96,15 @@ class SeedStrategyTest {
     void theDecisionsDoNotDependOnTheNumberOfJobs(@TempDir Path other) throws InterruptedException {
         assertThat(shrink(other, 2, SeedStrategyTest::bug).decisions())
                 .map(Decision::candidate)
-                .isEqualTo(shrink(directory, 1, SeedStrategyTest::bug).decisions().stream().map(Decision::candidate).toList());
+                .isEqualTo(shrink(directory, 1, SeedStrategyTest::bug).decisions().stream()
+                        .map(Decision::candidate)
+                        .toList());
     }
 
     @Test
     void harnessErrorsStopTheShrinkingAndOnlyTheyAreRunAgain() throws InterruptedException {
-        ShrinkResult stopped = shrink(directory, 1, scenario -> executed.size() > 2 ? Status.HARNESS_ERROR : bug(scenario));
+        ShrinkResult stopped =
+                shrink(directory, 1, scenario -> executed.size() > 2 ? Status.HARNESS_ERROR : bug(scenario));
         assertThat(stopped.unfinished()).get().asString().contains("can no longer run");
         executed.clear();
 
@@ -108,6 +122,7 @@ class SeedStrategyTest {
 
     @Test
     void anOriginalThatCannotRunIsAnError() {
-        assertThatThrownBy(() -> shrink(directory, 1, scenario -> Status.HARNESS_ERROR)).isInstanceOf(RunException.class);
+        assertThatThrownBy(() -> shrink(directory, 1, scenario -> Status.HARNESS_ERROR))
+                .isInstanceOf(RunException.class);
     }
 }

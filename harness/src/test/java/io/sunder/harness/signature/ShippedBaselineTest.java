@@ -128,7 +128,11 @@ class ShippedBaselineTest {
             int consumed = Integer.parseInt(parts[1]);
             String send = "[['poll'],['send','orders-0'," + ++value + "]]";
             add(1, "invoke", "txn", send);
-            add(1, parts[0], "txn", send + ",'consumed':{'group':'g','input-0':" + List.of(consumed, consumed + 1) + "}");
+            add(
+                    1,
+                    parts[0],
+                    "txn",
+                    send + ",'consumed':{'group':'g','input-0':" + List.of(consumed, consumed + 1) + "}");
         }
 
         assertThat(groups(SyntheticRun.header("3.9.1"), dump(log)))

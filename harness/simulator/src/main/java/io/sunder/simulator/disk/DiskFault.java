@@ -114,7 +114,8 @@ public abstract sealed class DiskFault {
 
         @Override
         long apply(Access access) throws IOException {
-            boolean chosen = remaining > 0 && access.operation() == operation && files.test(access.file()) && --remaining == 0;
+            boolean chosen =
+                    remaining > 0 && access.operation() == operation && files.test(access.file()) && --remaining == 0;
             if (chosen || (isFull() && access.grows())) {
                 affected(access);
                 throw new IOException(fills ? "No space left on device" : "Input/output error");

@@ -66,6 +66,8 @@ public record FileDamage(String file, Outcome outcome, long bytes) {
         FileState.contentOf(file).read(sector, current);
         file.seek(sector);
         file.write(durable);
-        return (int) IntStream.range(0, durable.length).filter(i -> current[i] != durable[i]).count();
+        return (int) IntStream.range(0, durable.length)
+                .filter(i -> current[i] != durable[i])
+                .count();
     }
 }

@@ -79,7 +79,8 @@ final class FileState {
     /** Precedes a writable mapping. Its writes are invisible, so the content is saved now and compared later. */
     void map(Content content) throws IOException {
         mapped = true;
-        syncedBytes = Math.min(syncedBytes, Math.max(usedBytes(content), saved.isEmpty() ? 0 : saved.lastKey() + SECTOR_BYTES));
+        syncedBytes = Math.min(
+                syncedBytes, Math.max(usedBytes(content), saved.isEmpty() ? 0 : saved.lastKey() + SECTOR_BYTES));
         save(0, syncedBytes, content);
     }
 
@@ -127,14 +128,17 @@ final class FileState {
     SortedMap<Long, byte[]> unsyncedSectors(Content content) throws IOException {
         SortedSet<Long> candidates = new TreeSet<>(saved.keySet());
         long end = changedBytes(content);
-        for (long sector = syncedBytes - syncedBytes % SECTOR_BYTES; sector < end && syncedBytes < end; sector += SECTOR_BYTES) {
+        for (long sector = syncedBytes - syncedBytes % SECTOR_BYTES;
+                sector < end && syncedBytes < end;
+                sector += SECTOR_BYTES) {
             candidates.add(sector);
         }
         SortedMap<Long, byte[]> sectors = new TreeMap<>();
         for (long sector : candidates) {
             byte[] current = read(sector, content);
             byte[] durable = saved.getOrDefault(sector, current).clone();
-            Arrays.fill(durable, (int) Math.max(0, Math.min(SECTOR_BYTES, syncedBytes - sector)), SECTOR_BYTES, (byte) 0);
+            Arrays.fill(
+                    durable, (int) Math.max(0, Math.min(SECTOR_BYTES, syncedBytes - sector)), SECTOR_BYTES, (byte) 0);
             if (!Arrays.equals(current, durable) || Math.min(sector + SECTOR_BYTES, length) > durableLength) {
                 sectors.put(sector, durable);
             }

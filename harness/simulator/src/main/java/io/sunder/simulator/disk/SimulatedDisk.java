@@ -76,7 +76,9 @@ public final class SimulatedDisk implements MountedFiles {
     /** Returns the disk that the current process has mounted. */
     public static Optional<SimulatedDisk> mounted() {
         Fiber fiber = Fiber.running();
-        return fiber != null && fiber.mountedFiles() instanceof SimulatedDisk disk ? Optional.of(disk) : Optional.empty();
+        return fiber != null && fiber.mountedFiles() instanceof SimulatedDisk disk
+                ? Optional.of(disk)
+                : Optional.empty();
     }
 
     private boolean contains(String path) {
@@ -140,7 +142,8 @@ public final class SimulatedDisk implements MountedFiles {
     private SortedMap<String, Path> list() throws IOException {
         SortedMap<String, Path> found = new TreeMap<>();
         try (Stream<Path> paths = Files.walk(root)) {
-            paths.filter(Files::isRegularFile).forEach(file -> found.put(root.relativize(file).toString(), file));
+            paths.filter(Files::isRegularFile)
+                    .forEach(file -> found.put(root.relativize(file).toString(), file));
         }
         return found;
     }
@@ -149,8 +152,11 @@ public final class SimulatedDisk implements MountedFiles {
     public boolean hasUnsyncedWrites(Predicate<String> selected) throws IOException {
         for (Map.Entry<String, Path> entry : list().entrySet()) {
             if (selected.test(entry.getKey())) {
-                try (RandomAccessFile file = new RandomAccessFile(entry.getValue().toFile(), "r")) {
-                    if (!state(entry.getValue(), false).unsyncedSectors(FileState.contentOf(file)).isEmpty()) {
+                try (RandomAccessFile file =
+                        new RandomAccessFile(entry.getValue().toFile(), "r")) {
+                    if (!state(entry.getValue(), false)
+                            .unsyncedSectors(FileState.contentOf(file))
+                            .isEmpty()) {
                         return true;
                     }
                 }
@@ -173,7 +179,8 @@ public final class SimulatedDisk implements MountedFiles {
             for (Map.Entry<String, FileState> entry : states.entrySet()) {
                 String path = entry.getKey();
                 if (selected.test(path)) {
-                    try (RandomAccessFile file = new RandomAccessFile(root.resolve(path).toFile(), "rw")) {
+                    try (RandomAccessFile file =
+                            new RandomAccessFile(root.resolve(path).toFile(), "rw")) {
                         RandomGenerator random = simulation.streams().next("power loss of " + name + " " + path);
                         FileDamage.inflict(path, entry.getValue(), file, random).ifPresent(losses::add);
                     }
@@ -200,7 +207,8 @@ public final class SimulatedDisk implements MountedFiles {
             files.clear();
             for (Map.Entry<String, Path> entry : list().entrySet()) {
                 FileState state = state(entry.getValue(), true);
-                state.setModifiedMillis(before.getOrDefault(entry.getKey(), state).modifiedMillis());
+                state.setModifiedMillis(
+                        before.getOrDefault(entry.getKey(), state).modifiedMillis());
             }
         }
     }
@@ -233,7 +241,8 @@ public final class SimulatedDisk implements MountedFiles {
 
         /** The descriptor may be write-only, and reading must not move its position. */
         private void read(long position, byte[] bytes) throws IOException {
-            try (RandomAccessFile file = new RandomAccessFile(descriptor.handle().toFile(), "r")) {
+            try (RandomAccessFile file =
+                    new RandomAccessFile(descriptor.handle().toFile(), "r")) {
                 FileState.contentOf(file).read(position, bytes);
             }
         }
@@ -243,7 +252,9 @@ public final class SimulatedDisk implements MountedFiles {
             if (descriptor.isOpen()) {
                 Path target = Files.readSymbolicLink(descriptor.handle());
                 Path realRoot = root.toRealPath();
-                path = target.startsWith(realRoot) && !target.equals(realRoot) ? realRoot.relativize(target).toString() : path;
+                path = target.startsWith(realRoot) && !target.equals(realRoot)
+                        ? realRoot.relativize(target).toString()
+                        : path;
             }
             return path;
         }

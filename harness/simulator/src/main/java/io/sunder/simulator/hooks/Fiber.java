@@ -52,7 +52,8 @@ public abstract class Fiber {
     @SwitchesThread
     protected final void resume() {
         Thread carrier = JdkInternals.carrier();
-        // The JVM reports a debugger's events for the current thread, and the debugger exits unless that thread is alive.
+        // The JVM reports a debugger's events for the current thread, and the debugger exits unless that thread is
+        // alive.
         JdkInternals.setNativeThread(thread, JdkInternals.nativeThread(carrier));
         JdkInternals.setCurrentThread(carrier, thread);
         try {

@@ -13,7 +13,6 @@ import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +67,9 @@ public final class FileHooks {
     }
 
     /** Closing the channel of a killed process releases its file locks. A stream shares its descriptor. */
-    @Hook(value = CHANNEL + "<init>(Ljava/io/FileDescriptor;Ljava/lang/String;ZZZZLjava/io/Closeable;)V", at = Point.EXIT)
+    @Hook(
+            value = CHANNEL + "<init>(Ljava/io/FileDescriptor;Ljava/lang/String;ZZZZLjava/io/Closeable;)V",
+            at = Point.EXIT)
     public static void openedChannel(
             FileChannel channel,
             FileDescriptor descriptor,
@@ -108,7 +109,8 @@ public final class FileHooks {
     }
 
     @Hook(value = CHANNEL + "write([Ljava/nio/ByteBuffer;II)J", at = Point.ENTRY)
-    public static void writeBuffers(FileChannel channel, ByteBuffer[] sources, int offset, int count) throws IOException {
+    public static void writeBuffers(FileChannel channel, ByteBuffer[] sources, int offset, int count)
+            throws IOException {
         long length = 0;
         for (int i = offset; i < offset + count; i++) {
             length += sources[i].remaining();
@@ -148,7 +150,8 @@ public final class FileHooks {
     }
 
     @Hook(value = STREAM + "write([BII)V", at = Point.ENTRY)
-    public static void writeStreamRange(FileOutputStream stream, byte[] bytes, int offset, int length) throws IOException {
+    public static void writeStreamRange(FileOutputStream stream, byte[] bytes, int offset, int length)
+            throws IOException {
         write(stream.getFD(), length);
     }
 
@@ -179,9 +182,11 @@ public final class FileHooks {
     }
 
     @Hook(
-            value = CHANNEL + "mapInternal(Ljava/nio/channels/FileChannel$MapMode;JJIZ)Lsun/nio/ch/FileChannelImpl$Unmapper;",
+            value = CHANNEL
+                    + "mapInternal(Ljava/nio/channels/FileChannel$MapMode;JJIZ)Lsun/nio/ch/FileChannelImpl$Unmapper;",
             at = Point.ENTRY)
-    public static void map(FileChannel channel, FileChannel.MapMode mode, long position, long length) throws IOException {
+    public static void map(FileChannel channel, FileChannel.MapMode mode, long position, long length)
+            throws IOException {
         OpenFile file = observer(JdkInternals.descriptor(channel));
         if (file != null && FileChannel.MapMode.READ_WRITE.equals(mode)) {
             file.map(position, length);
@@ -190,7 +195,8 @@ public final class FileHooks {
 
     /** A mapping has a placeholder for a descriptor, which inherits the observer. */
     @Hook(
-            value = "sun/nio/ch/UnixFileDispatcherImpl.duplicateForMapping(Ljava/io/FileDescriptor;)Ljava/io/FileDescriptor;",
+            value =
+                    "sun/nio/ch/UnixFileDispatcherImpl.duplicateForMapping(Ljava/io/FileDescriptor;)Ljava/io/FileDescriptor;",
             at = Point.BODY,
             when = "isSimulating")
     public static FileDescriptor descriptorOfMapping(Object dispatcher, FileDescriptor descriptor) {
@@ -223,7 +229,10 @@ public final class FileHooks {
     }
 
     /** Forcing a part of a mapping forces all of it, as the operating system may. */
-    @Hook(value = "java/nio/MappedByteBuffer.force(II)Ljava/nio/MappedByteBuffer;", at = Point.BODY, when = "isSimulating")
+    @Hook(
+            value = "java/nio/MappedByteBuffer.force(II)Ljava/nio/MappedByteBuffer;",
+            at = Point.BODY,
+            when = "isSimulating")
     public static MappedByteBuffer forceMapping(MappedByteBuffer mapping) {
         FileDescriptor descriptor = JdkInternals.descriptor(mapping);
         OpenFile file = descriptor == null ? null : JdkInternals.openFile(descriptor);

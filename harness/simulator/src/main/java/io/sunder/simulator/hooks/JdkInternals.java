@@ -71,6 +71,7 @@ public final class JdkInternals {
 
     @Internal("java/lang/Thread.eetop")
     static native void setNativeThread(Thread thread, long address);
+
     @Internal(value = "java/io/FileDescriptor.openFile", added = true)
     static native MountedFiles.@Nullable OpenFile openFile(FileDescriptor descriptor);
 

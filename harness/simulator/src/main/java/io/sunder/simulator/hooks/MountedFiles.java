@@ -58,5 +58,6 @@ public interface MountedFiles {
     void opening(String path);
 
     /** Follows the opening of a file, and returns null if the file is not observed. */
-    @Nullable OpenFile opened(String path, Descriptor descriptor) throws IOException;
+    @Nullable
+    OpenFile opened(String path, Descriptor descriptor) throws IOException;
 }

@@ -1,10 +1,10 @@
 package io.sunder.simulator.kernel;
 
-import java.util.Deque;
-import java.util.ArrayDeque;
 import io.sunder.simulator.hooks.Fiber;
 import io.sunder.simulator.hooks.Hook;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.Lock;

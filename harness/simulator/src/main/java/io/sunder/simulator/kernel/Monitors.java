@@ -159,7 +159,8 @@ public final class Monitors {
 
     @Hook("java/lang/Thread.holdsLock(Ljava/lang/Object;)Z")
     public static boolean holdsLock(Object monitor) {
-        return Fiber.running() instanceof SimulatedThread self && self.monitors().holds(monitor);
+        return Fiber.running() instanceof SimulatedThread self
+                && self.monitors().holds(monitor);
     }
 
     @Hook("java/lang/Object.wait()V")

@@ -51,7 +51,8 @@ public final class Preemption {
 
     /** Called by rewritten code before each site. {@code site} is a hash of its position. */
     public static void reach(int site) {
-        if (Fiber.running() instanceof SimulatedThread thread && thread.isolation().isPreemptible()) {
+        if (Fiber.running() instanceof SimulatedThread thread
+                && thread.isolation().isPreemptible()) {
             Preemption preemption = thread.process().preemption();
             if (((site + preemption.salt) * 0x9E3779B97F4A7C15L) >>> Integer.SIZE < preemption.threshold) {
                 preemption.hold(thread, site);

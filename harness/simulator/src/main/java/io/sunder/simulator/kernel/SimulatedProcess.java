@@ -107,7 +107,8 @@ public final class SimulatedProcess {
         mountedFiles = files;
     }
 
-    @Nullable MountedFiles mountedFiles() {
+    @Nullable
+    MountedFiles mountedFiles() {
         return mountedFiles;
     }
 

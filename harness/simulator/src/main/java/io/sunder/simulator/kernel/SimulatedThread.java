@@ -53,7 +53,8 @@ public final class SimulatedThread extends Fiber {
         this.simulation = process.simulation();
         this.number = simulation.nextThreadNumber();
         // The numbers in a thread's name may come from a counter that all simulations of the JVM share.
-        this.scheduling = process.streams().next(DIGITS.matcher(thread.getName()).replaceAll(""));
+        this.scheduling =
+                process.streams().next(DIGITS.matcher(thread.getName()).replaceAll(""));
         this.random = scheduling.split();
     }
 

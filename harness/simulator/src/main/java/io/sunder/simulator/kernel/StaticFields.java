@@ -73,7 +73,8 @@ public final class StaticFields {
      * @param shared the value of a static field; its class must have a constructor without parameters
      */
     public static Object perProcess(Object shared) {
-        if (!(Fiber.running() instanceof SimulatedThread thread) || thread.isolation().isInitializing()) {
+        if (!(Fiber.running() instanceof SimulatedThread thread)
+                || thread.isolation().isInitializing()) {
             return shared;
         }
         return thread.process().local(new Identity(shared), Object.class, () -> newInstance(shared.getClass()));

@@ -51,7 +51,9 @@ public final class StepReader implements Closeable {
             Divergence steps;
             do {
                 steps = new Divergence(first.next(), second.next());
-                if (!steps.original().map(TraceStep::identity).equals(steps.replay().map(TraceStep::identity))) {
+                if (!steps.original()
+                        .map(TraceStep::identity)
+                        .equals(steps.replay().map(TraceStep::identity))) {
                     return Optional.of(steps);
                 }
             } while (steps.original().isPresent());
@@ -76,11 +78,17 @@ public final class StepReader implements Closeable {
                 thread = threads.getOrDefault(second, "thread " + second);
                 yield "runs";
             }
-            case StepTrace.SENT -> String.format(
-                    Locale.ROOT,
-                    "sends %d bytes with checksum %08x to %d.%d.%d.%d:%d",
-                    second >>> Integer.SIZE, (int) second,
-                    first >>> 40 & 0xff, first >>> 32 & 0xff, first >>> 24 & 0xff, first >>> 16 & 0xff, first & 0xffff);
+            case StepTrace.SENT ->
+                String.format(
+                        Locale.ROOT,
+                        "sends %d bytes with checksum %08x to %d.%d.%d.%d:%d",
+                        second >>> Integer.SIZE,
+                        (int) second,
+                        first >>> 40 & 0xff,
+                        first >>> 32 & 0xff,
+                        first >>> 24 & 0xff,
+                        first >>> 16 & 0xff,
+                        first & 0xffff);
             default -> throw new IOException("the trace has a step of the unknown kind " + kind);
         };
         return Optional.of(new TraceStep(++index, timeNanos, thread, action, List.of((long) kind, first, second)));

@@ -42,7 +42,8 @@ public final class StepTrace implements Closeable {
 
     /** Creates a trace that writes its steps to a stream, and closes it. */
     public StepTrace(OutputStream destination) {
-        out = new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(destination, deflater), BUFFER_BYTES));
+        out = new DataOutputStream(
+                new BufferedOutputStream(new DeflaterOutputStream(destination, deflater), BUFFER_BYTES));
     }
 
     /** Returns a trace that only computes the hash. */
@@ -72,7 +73,10 @@ public final class StepTrace implements Closeable {
         checksum.reset();
         checksum.update(data);
         long address = Integer.toUnsignedLong(destination.getAddress().hashCode());
-        record(SENT, address << Short.SIZE | destination.getPort(), (long) data.length << Integer.SIZE | checksum.getValue());
+        record(
+                SENT,
+                address << Short.SIZE | destination.getPort(),
+                (long) data.length << Integer.SIZE | checksum.getValue());
     }
 
     private void record(int kind, long first, long second) {

@@ -82,7 +82,8 @@ final class BlockingSocket extends SocketImpl {
 
     @Override
     protected void bind(InetAddress host, int localPort) throws IOException {
-        localport = channel().bind(new InetSocketAddress(host, localPort)).socket().getLocalPort();
+        localport =
+                channel().bind(new InetSocketAddress(host, localPort)).socket().getLocalPort();
     }
 
     @Override

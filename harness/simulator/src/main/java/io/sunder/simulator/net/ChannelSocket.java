@@ -40,22 +40,29 @@ final class ChannelSocket extends Socket {
 
     @Override
     public @Nullable InetAddress getInetAddress() {
-        return channel.getRemoteAddress() == null ? null : channel.getRemoteAddress().getAddress();
+        return channel.getRemoteAddress() == null
+                ? null
+                : channel.getRemoteAddress().getAddress();
     }
 
     @Override
     public int getPort() {
-        return channel.getRemoteAddress() == null ? 0 : channel.getRemoteAddress().getPort();
+        return channel.getRemoteAddress() == null
+                ? 0
+                : channel.getRemoteAddress().getPort();
     }
 
     @Override
     public InetAddress getLocalAddress() {
-        return Objects.requireNonNullElseGet(channel.getLocalAddress(), () -> new InetSocketAddress(0)).getAddress();
+        return Objects.requireNonNullElseGet(channel.getLocalAddress(), () -> new InetSocketAddress(0))
+                .getAddress();
     }
 
     @Override
     public int getLocalPort() {
-        return channel.getLocalAddress() == null ? -1 : channel.getLocalAddress().getPort();
+        return channel.getLocalAddress() == null
+                ? -1
+                : channel.getLocalAddress().getPort();
     }
 
     @Override

@@ -53,7 +53,8 @@ public final class SimulatedNetwork {
     }
 
     long meanLatencyNanos(SimulatedProcess from, InetSocketAddress to) {
-        boolean local = listener(to).filter(server -> server.process().equals(from)).isPresent();
+        boolean local =
+                listener(to).filter(server -> server.process().equals(from)).isPresent();
         return local ? SAME_PROCESS_LATENCY_NANOS : latencyNanos;
     }
 
@@ -75,7 +76,8 @@ public final class SimulatedNetwork {
         if (wanted.isUnresolved()) {
             throw new UnresolvedAddressException();
         }
-        InetAddress host = wanted.getAddress().isAnyLocalAddress() ? process.spec().address() : wanted.getAddress();
+        InetAddress host =
+                wanted.getAddress().isAnyLocalAddress() ? process.spec().address() : wanted.getAddress();
         int port = wanted.getPort() != 0
                 ? wanted.getPort()
                 : FIRST_EPHEMERAL_PORT + usedPorts.merge(host, 1, Integer::sum) % EPHEMERAL_PORTS;

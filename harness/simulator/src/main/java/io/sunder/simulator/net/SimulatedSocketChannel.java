@@ -70,8 +70,9 @@ public final class SimulatedSocketChannel extends SocketChannel implements Chann
         return switch (phase) {
             case UNCONNECTED, CONNECTING -> 0;
             case ACCEPTED, REFUSED -> SelectionKey.OP_CONNECT;
-            case CONNECTED -> (wires().incoming().hasData() || endOfStream || inputShutdown ? SelectionKey.OP_READ : 0)
-                    | (wires().outgoing().freeWindowBytes() > 0 || reset ? SelectionKey.OP_WRITE : 0);
+            case CONNECTED ->
+                (wires().incoming().hasData() || endOfStream || inputShutdown ? SelectionKey.OP_READ : 0)
+                        | (wires().outgoing().freeWindowBytes() > 0 || reset ? SelectionKey.OP_WRITE : 0);
         };
     }
 
@@ -185,7 +186,9 @@ public final class SimulatedSocketChannel extends SocketChannel implements Chann
     @Override
     public long read(ByteBuffer[] targets, int offset, int length) throws IOException {
         long total = 0;
-        for (int i = offset; i < offset + length && (total == 0 || wires().incoming().hasData()); i++) {
+        for (int i = offset;
+                i < offset + length && (total == 0 || wires().incoming().hasData());
+                i++) {
             int count = read(targets[i]);
             if (count < 0) {
                 return count;

@@ -9,12 +9,18 @@ import java.util.Set;
 /** The options of a socket. Only {@code SO_LINGER} has an effect; the others are merely stored. */
 final class SocketSettings {
     private static final Map<SocketOption<?>, Object> DEFAULTS = Map.of(
-            StandardSocketOptions.SO_SNDBUF, Wire.WINDOW_BYTES,
-            StandardSocketOptions.SO_RCVBUF, Wire.WINDOW_BYTES,
-            StandardSocketOptions.SO_KEEPALIVE, false,
-            StandardSocketOptions.SO_REUSEADDR, false,
-            StandardSocketOptions.SO_LINGER, -1,
-            StandardSocketOptions.TCP_NODELAY, false);
+            StandardSocketOptions.SO_SNDBUF,
+            Wire.WINDOW_BYTES,
+            StandardSocketOptions.SO_RCVBUF,
+            Wire.WINDOW_BYTES,
+            StandardSocketOptions.SO_KEEPALIVE,
+            false,
+            StandardSocketOptions.SO_REUSEADDR,
+            false,
+            StandardSocketOptions.SO_LINGER,
+            -1,
+            StandardSocketOptions.TCP_NODELAY,
+            false);
 
     private final Map<SocketOption<?>, Object> values = new HashMap<>();
 

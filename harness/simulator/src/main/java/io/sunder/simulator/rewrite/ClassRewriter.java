@@ -106,7 +106,8 @@ final class ClassRewriter {
     private static void reportStaticFields(ClassNode type) {
         List<FieldNode> fields = type.fields.stream()
                 .filter(field -> (field.access & Opcodes.ACC_STATIC) != 0 && !field.name.startsWith("$SWITCH_TABLE$"))
-                .filter(field -> (field.access & Opcodes.ACC_FINAL) == 0 || ATOMIC.matcher(field.desc).matches())
+                .filter(field -> (field.access & Opcodes.ACC_FINAL) == 0
+                        || ATOMIC.matcher(field.desc).matches())
                 .toList();
         if (fields.isEmpty()) {
             return;

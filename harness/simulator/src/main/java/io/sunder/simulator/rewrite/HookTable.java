@@ -1,6 +1,5 @@
 package io.sunder.simulator.rewrite;
 
-import org.objectweb.asm.tree.InsnNode;
 import io.sunder.simulator.hooks.Hook;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -99,15 +99,17 @@ final class HookTable {
     private void redirectReference(String user, InvokeDynamicInsnNode lambda) {
         Handle target = (Handle) lambda.bsmArgs[1];
         int operands = Type.getArgumentCount(target.getDesc()) + (target.getTag() == Opcodes.H_INVOKESTATIC ? 0 : 1);
-        use(user, target.getOwner(), target.getName(), target.getDesc()).filter(binding -> binding.method().getParameterCount() == operands).ifPresent(binding -> {
-            MethodInsnNode hook = binding.call();
-            lambda.bsmArgs[1] = new Handle(Opcodes.H_INVOKESTATIC, hook.owner, hook.name, hook.desc, false);
-            // A captured receiver must have exactly the type of the hook's first parameter.
-            if (Type.getArgumentCount(lambda.desc) == 1) {
-                lambda.desc = Type.getMethodDescriptor(
-                        Type.getReturnType(lambda.desc), Type.getArgumentTypes(hook.desc)[0]);
-            }
-        });
+        use(user, target.getOwner(), target.getName(), target.getDesc())
+                .filter(binding -> binding.method().getParameterCount() == operands)
+                .ifPresent(binding -> {
+                    MethodInsnNode hook = binding.call();
+                    lambda.bsmArgs[1] = new Handle(Opcodes.H_INVOKESTATIC, hook.owner, hook.name, hook.desc, false);
+                    // A captured receiver must have exactly the type of the hook's first parameter.
+                    if (Type.getArgumentCount(lambda.desc) == 1) {
+                        lambda.desc = Type.getMethodDescriptor(
+                                Type.getReturnType(lambda.desc), Type.getArgumentTypes(hook.desc)[0]);
+                    }
+                });
     }
 
     /** The final methods of {@code Object} may be called through any class. */
@@ -117,8 +119,10 @@ final class HookTable {
         }
         return Stream.of(owner, "java/lang/Object")
                 .flatMap(type -> byMember.getOrDefault(type + "." + name + descriptor, List.of()).stream())
-                .filter(binding -> binding.hook().at() == Hook.Point.USE && Stream.of(binding.hook().in()).anyMatch(user::startsWith))
-                .filter(binding -> !Type.getInternalName(binding.method().getDeclaringClass()).equals(user))
+                .filter(binding -> binding.hook().at() == Hook.Point.USE
+                        && Stream.of(binding.hook().in()).anyMatch(user::startsWith))
+                .filter(binding -> !Type.getInternalName(binding.method().getDeclaringClass())
+                        .equals(user))
                 .findFirst();
     }
 

@@ -101,7 +101,8 @@ final class Instructions {
         method.instructions.insert(enter);
         method.instructions.add(handler);
         if ((owner.version & 0xffff) >= Opcodes.V1_6) {
-            method.instructions.add(new FrameNode(Opcodes.F_FULL, 0, new Object[0], 1, new Object[] {"java/lang/Throwable"}));
+            method.instructions.add(
+                    new FrameNode(Opcodes.F_FULL, 0, new Object[0], 1, new Object[] {"java/lang/Throwable"}));
         }
         method.instructions.add(exit.get());
         method.instructions.add(new InsnNode(Opcodes.ATHROW));

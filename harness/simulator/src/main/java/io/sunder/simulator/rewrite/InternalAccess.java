@@ -36,7 +36,8 @@ final class InternalAccess {
     List<String> implement(ClassNode copy, Class<?> original) {
         List<String> missing = new ArrayList<>();
         for (Method declared : original.getDeclaredMethods()) {
-            MethodNode method = find(copy, declared.getName(), Type.getMethodDescriptor(declared)).orElseThrow();
+            MethodNode method = find(copy, declared.getName(), Type.getMethodDescriptor(declared))
+                    .orElseThrow();
             if (declared.isAnnotationPresent(SwitchesThread.class)) {
                 method.visitAnnotation("Ljdk/internal/vm/annotation/ChangesCurrentThread;", true);
             }
@@ -96,12 +97,16 @@ final class InternalAccess {
             Type type = writes ? Type.getArgumentTypes(descriptor)[1] : Type.getReturnType(descriptor);
             owner.fields.add(new FieldNode(Opcodes.ACC_TRANSIENT, name, type.getDescriptor(), null, null));
         }
-        return owner.fields.stream().filter(field -> field.name.equals(name)).findFirst().map(field -> {
-            field.access = published(field.access);
-            InsnList code = load(descriptor, List.of(Type.getObjectType(owner.name), Type.getType(field.desc)));
-            code.add(new FieldInsnNode(writes ? Opcodes.PUTFIELD : Opcodes.GETFIELD, owner.name, name, field.desc));
-            return code;
-        });
+        return owner.fields.stream()
+                .filter(field -> field.name.equals(name))
+                .findFirst()
+                .map(field -> {
+                    field.access = published(field.access);
+                    InsnList code = load(descriptor, List.of(Type.getObjectType(owner.name), Type.getType(field.desc)));
+                    code.add(new FieldInsnNode(
+                            writes ? Opcodes.PUTFIELD : Opcodes.GETFIELD, owner.name, name, field.desc));
+                    return code;
+                });
     }
 
     /** Loads the parameters of the generated method, and casts each to the type of its operand. */

@@ -26,8 +26,8 @@ public final class JarRewriter {
             List.of(ValueHooks.class, Monitors.class, Isolation.class, RuntimeShim.class, FileShim.class);
 
     /** Signatures no longer match, and the classes for newer JDKs would not be found without the manifest. */
-    private static final Pattern DROPPED =
-            Pattern.compile("META-INF/(versions/.*|MANIFEST\\.MF|INDEX\\.LIST|[^/]*\\.(SF|RSA|DSA|EC))|module-info\\.class");
+    private static final Pattern DROPPED = Pattern.compile(
+            "META-INF/(versions/.*|MANIFEST\\.MF|INDEX\\.LIST|[^/]*\\.(SF|RSA|DSA|EC))|module-info\\.class");
 
     private final HookTable hooks;
     private final boolean preemptible;
@@ -39,7 +39,8 @@ public final class JarRewriter {
      * @param preemptible whether to insert the sites of {@link Preemption}
      */
     public JarRewriter(List<Class<?>> hookClasses, boolean preemptible) {
-        this.hooks = new HookTable(Stream.concat(STANDARD_HOOKS.stream(), hookClasses.stream()).toList());
+        this.hooks = new HookTable(
+                Stream.concat(STANDARD_HOOKS.stream(), hookClasses.stream()).toList());
         this.preemptible = preemptible;
     }
 
@@ -56,9 +57,11 @@ public final class JarRewriter {
     public Map<String, byte[]> rewrite(Path jarOrDirectory) throws IOException {
         Map<String, byte[]> files = read(jarOrDirectory);
         files.keySet().removeIf(DROPPED.asMatchPredicate());
-        List<String> classes = files.keySet().stream().filter(name -> name.endsWith(".class")).toList();
+        List<String> classes =
+                files.keySet().stream().filter(name -> name.endsWith(".class")).toList();
         Optional<PreemptionSites> sites = preemptible
-                ? Optional.of(new PreemptionSites(classes.stream().map(files::get).toList()))
+                ? Optional.of(
+                        new PreemptionSites(classes.stream().map(files::get).toList()))
                 : Optional.empty();
         ClassRewriter rewriter = new ClassRewriter(hooks, sites);
         for (String name : classes) {

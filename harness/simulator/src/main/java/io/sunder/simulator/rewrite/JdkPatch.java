@@ -50,8 +50,7 @@ public final class JdkPatch {
     private static final List<Class<?>> OTHER_COPIES = List.of(Fiber.class, JdkInternals.class, MountedFiles.class);
 
     /** The classes in which uses are redirected. Archives are left out, because they are read only on first use. */
-    private static final Pattern USERS =
-            Pattern.compile("java/util/(?!zip/|jar/).*|java/time/.*|java/lang/Thread");
+    private static final Pattern USERS = Pattern.compile("java/util/(?!zip/|jar/).*|java/time/.*|java/lang/Thread");
 
     /** The classes that call other code while they hold a monitor. That code may wait, and another thread may run. */
     private static final Pattern SYNCHRONIZED_COLLECTIONS = Pattern.compile(
@@ -78,7 +77,8 @@ public final class JdkPatch {
     }
 
     static Map<String, byte[]> of(Path javaHome, List<Class<?>> hookClasses) throws IOException {
-        try (FileSystem image = FileSystems.newFileSystem(URI.create("jrt:/"), Map.of("java.home", javaHome.toString()))) {
+        try (FileSystem image =
+                FileSystems.newFileSystem(URI.create("jrt:/"), Map.of("java.home", javaHome.toString()))) {
             return new JdkPatch(image.getPath("/modules/java.base"), hookClasses).apply(hookClasses);
         }
     }
@@ -91,7 +91,8 @@ public final class JdkPatch {
         List<String> missing = new ArrayList<>();
         unapplied.forEach(binding -> missing.add(binding.member()));
         InternalAccess internals = new InternalAccess(this::edit);
-        for (Class<?> type : Stream.concat(hookClasses.stream(), OTHER_COPIES.stream()).toList()) {
+        for (Class<?> type :
+                Stream.concat(hookClasses.stream(), OTHER_COPIES.stream()).toList()) {
             for (Class<?> member : type.getNestMembers()) {
                 ClassNode copy = Instructions.read(classFile(member));
                 missing.addAll(internals.implement(copy, member));
@@ -162,7 +163,8 @@ public final class JdkPatch {
         code.add(Instructions.forward(binding.method()));
         code.add(Instructions.cast(Type.getReturnType(binding.method()), result));
         code.add(new InsnNode(result.getOpcode(Opcodes.IRETURN)));
-        code.add(Instructions.list(original, new FrameNode(Opcodes.F_SAME, 0, null, 0, null), new InsnNode(Opcodes.NOP)));
+        code.add(Instructions.list(
+                original, new FrameNode(Opcodes.F_SAME, 0, null, 0, null), new InsnNode(Opcodes.NOP)));
         return code;
     }
 

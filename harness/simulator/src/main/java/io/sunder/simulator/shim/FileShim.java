@@ -72,7 +72,8 @@ public final class FileShim {
     }
 
     /** A file that is not on a simulated disk appears to be older than the simulation. */
-    @Hook("java/nio/file/Files.getLastModifiedTime(Ljava/nio/file/Path;[Ljava/nio/file/LinkOption;)Ljava/nio/file/attribute/FileTime;")
+    @Hook(
+            "java/nio/file/Files.getLastModifiedTime(Ljava/nio/file/Path;[Ljava/nio/file/LinkOption;)Ljava/nio/file/attribute/FileTime;")
     public static FileTime lastModifiedTime(Path file, LinkOption... options) throws IOException {
         FileTime real = Files.getLastModifiedTime(file, options);
         Optional<SimulatedDisk> disk = SimulatedDisk.containing(file);
@@ -92,7 +93,8 @@ public final class FileShim {
         }
     }
 
-    @Hook("java/nio/file/Files.setLastModifiedTime(Ljava/nio/file/Path;Ljava/nio/file/attribute/FileTime;)Ljava/nio/file/Path;")
+    @Hook(
+            "java/nio/file/Files.setLastModifiedTime(Ljava/nio/file/Path;Ljava/nio/file/attribute/FileTime;)Ljava/nio/file/Path;")
     public static Path setLastModifiedTime(Path file, FileTime time) throws IOException {
         Optional<SimulatedDisk> disk = SimulatedDisk.containing(file);
         if (disk.isEmpty()) {
@@ -111,7 +113,8 @@ public final class FileShim {
         return created;
     }
 
-    @Hook("java/nio/file/Files.copy(Ljava/nio/file/Path;Ljava/nio/file/Path;[Ljava/nio/file/CopyOption;)Ljava/nio/file/Path;")
+    @Hook(
+            "java/nio/file/Files.copy(Ljava/nio/file/Path;Ljava/nio/file/Path;[Ljava/nio/file/CopyOption;)Ljava/nio/file/Path;")
     public static Path copy(Path source, Path target, CopyOption... options) throws IOException {
         reportCreated(Files.copy(source, target, options));
         return target;
@@ -135,7 +138,9 @@ public final class FileShim {
     }
 
     private static long space(File file, Function<SimulatedDisk, Long> bytes) {
-        return file.exists() ? SimulatedDisk.containing(file.toPath()).map(bytes).orElse(DISK_BYTES) : 0;
+        return file.exists()
+                ? SimulatedDisk.containing(file.toPath()).map(bytes).orElse(DISK_BYTES)
+                : 0;
     }
 
     /** A store does not know the path that it was found by, so every store is the disk of the process. */

@@ -1,6 +1,5 @@
 package io.sunder.simulator.shim;
 
-import java.time.format.DateTimeFormatter;
 import io.sunder.simulator.hooks.Fiber;
 import io.sunder.simulator.hooks.Hook;
 import io.sunder.simulator.kernel.Isolation;
@@ -13,6 +12,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -78,7 +78,10 @@ public final class ProcessLog {
         return process.local(
                 ProcessLog.class,
                 ProcessLog.class,
-                () -> new ProcessLog(Set.of(), LogLevel.INFO, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)));
+                () -> new ProcessLog(
+                        Set.of(),
+                        LogLevel.INFO,
+                        new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)));
     }
 
     /** Returns whether the current process logs a level. */
@@ -89,7 +92,8 @@ public final class ProcessLog {
     }
 
     /** Writes a message of the current process. It is computed in {@link Isolation}, and may have several lines. */
-    public static void write(LogLevel level, String logger, Supplier<String> message, Supplier<Optional<Throwable>> cause) {
+    public static void write(
+            LogLevel level, String logger, Supplier<String> message, Supplier<Optional<Throwable>> cause) {
         SimulatedProcess process = SimulatedProcess.current();
         ProcessLog log = of(process);
         boolean toOutput = level.compareTo(log.quietLoggers.contains(logger) ? LogLevel.WARN : LogLevel.INFO) >= 0;

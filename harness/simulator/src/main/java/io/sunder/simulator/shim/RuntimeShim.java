@@ -39,7 +39,9 @@ public final class RuntimeShim {
     private static PrintStream perProcess(PrintStream outside) {
         OutputStream router = new OutputStream() {
             private PrintStream target() {
-                return Fiber.running() instanceof SimulatedThread thread ? thread.process().spec().output() : outside;
+                return Fiber.running() instanceof SimulatedThread thread
+                        ? thread.process().spec().output()
+                        : outside;
             }
 
             @Override
@@ -84,20 +86,24 @@ public final class RuntimeShim {
     /** A hook of a class initializer is dropped, because it would exist only in the JVM's first simulation. */
     @Hook("java/lang/Runtime.addShutdownHook(Ljava/lang/Thread;)V")
     public static void addShutdownHook(Runtime runtime, Thread hook) {
-        if (Fiber.running() instanceof SimulatedThread thread && !thread.isolation().isInitializing()) {
+        if (Fiber.running() instanceof SimulatedThread thread
+                && !thread.isolation().isInitializing()) {
             thread.process().shutdownHooks().add(hook);
         }
     }
 
     @Hook("java/lang/Runtime.removeShutdownHook(Ljava/lang/Thread;)Z")
     public static boolean removeShutdownHook(Runtime runtime, Thread hook) {
-        return Fiber.running() instanceof SimulatedThread thread && thread.process().shutdownHooks().remove(hook);
+        return Fiber.running() instanceof SimulatedThread thread
+                && thread.process().shutdownHooks().remove(hook);
     }
 
     @Hook("java/lang/ProcessBuilder.start()Ljava/lang/Process;")
     public static Process start(ProcessBuilder builder) throws IOException {
         if (Fiber.running() != null) {
-            throw Simulation.current().unsupported("external programs, such as " + builder.command().get(0));
+            throw Simulation.current()
+                    .unsupported(
+                            "external programs, such as " + builder.command().get(0));
         }
         return builder.start();
     }

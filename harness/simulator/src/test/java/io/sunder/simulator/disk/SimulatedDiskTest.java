@@ -60,7 +60,8 @@ class SimulatedDiskTest {
     /** Like a second process, the test has no disk while the power is off. */
     private static Map<String, FileDamage> losePower(SimulatedDisk disk) throws Exception {
         List<FileDamage> damage = new ArrayList<>();
-        assertThat(Simulations.exitStatus(Simulations.start("outage", () -> damage.addAll(disk.losePower(file -> true)))))
+        assertThat(Simulations.exitStatus(
+                        Simulations.start("outage", () -> damage.addAll(disk.losePower(file -> true)))))
                 .isZero();
         return damage.stream().collect(Collectors.toMap(FileDamage::file, one -> one));
     }
@@ -76,11 +77,15 @@ class SimulatedDiskTest {
     }
 
     private static byte[] join(byte[] first, byte[] second) {
-        return ByteBuffer.allocate(first.length + second.length).put(first).put(second).array();
+        return ByteBuffer.allocate(first.length + second.length)
+                .put(first)
+                .put(second)
+                .array();
     }
 
     /** Writes 20 files, so that each outcome occurs, and compares each with its content before and after the fsync. */
-    private static void assertLosesExactly(Path root, FileWriter writer, byte[] synced, byte[] written) throws Exception {
+    private static void assertLosesExactly(Path root, FileWriter writer, byte[] synced, byte[] written)
+            throws Exception {
         SimulatedDisk disk = mount(root);
         for (int i = 0; i < 20; i++) {
             writer.write(root.resolve("file-" + i));
@@ -113,7 +118,9 @@ class SimulatedDiskTest {
             int to = Math.min(from + SECTOR, left.length);
             boolean isNew = Arrays.equals(left, from, to, written, from, to);
             boolean isOld = Arrays.equals(left, from, to, synced, from, to);
-            assertThat(isNew || isOld).as("the sector at %d is old or new", from).isTrue();
+            assertThat(isNew || isOld)
+                    .as("the sector at %d is old or new", from)
+                    .isTrue();
             if (isNew != isOld) {
                 kept.add(isNew);
             }
@@ -136,7 +143,8 @@ class SimulatedDiskTest {
     @InSimulation(seeds = 1)
     void overwrittenBytesReturnAfterARename(@TempDir Path root) throws Exception {
         FileWriter writer = file -> {
-            try (RandomAccessFile out = new RandomAccessFile(root.resolve("draft").toFile(), "rw")) {
+            try (RandomAccessFile out =
+                    new RandomAccessFile(root.resolve("draft").toFile(), "rw")) {
                 out.write(filled(3_000, 1));
                 out.getFD().sync();
                 Files.move(root.resolve("draft"), file);
@@ -161,7 +169,10 @@ class SimulatedDiskTest {
             mapping.put(100, filled(2_000, 2));
         };
         assertLosesExactly(
-                root, writer, Arrays.copyOf(filled(700, 1), 8_192), Arrays.copyOf(join(filled(100, 1), filled(2_000, 2)), 8_192));
+                root,
+                writer,
+                Arrays.copyOf(filled(700, 1), 8_192),
+                Arrays.copyOf(join(filled(100, 1), filled(2_000, 2)), 8_192));
     }
 
     @InSimulation(seeds = 1)
@@ -255,7 +266,8 @@ class SimulatedDiskTest {
     void aChannelCanBeClosedDuringADelayedWrite(@TempDir Path root) throws Exception {
         mount(root).attach(DiskFault.latency(Duration.ofSeconds(1), Duration.ZERO));
         FileChannel channel = FileChannel.open(root.resolve("file"), CREATE, WRITE);
-        Background<Integer> writer = Background.call(() -> channel.write(buffer(9, 1))).waiting();
+        Background<Integer> writer =
+                Background.call(() -> channel.write(buffer(9, 1))).waiting();
         channel.close();
         assertThatThrownBy(writer::result).isInstanceOf(ClosedChannelException.class);
     }
@@ -283,7 +295,8 @@ class SimulatedDiskTest {
     void aFailedFsyncMakesNothingDurable(@TempDir Path root) throws Exception {
         SimulatedDisk disk = mount(root);
         try (RandomAccessFile file = new RandomAccessFile(root.resolve("file").toFile(), "rw")) {
-            MappedByteBuffer mapping = file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 9).put((byte) 1);
+            MappedByteBuffer mapping =
+                    file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 9).put((byte) 1);
             disk.attach(DiskFault.ioError(Operation.FSYNC, 1, name -> true));
             assertThatThrownBy(() -> file.getFD().sync()).isInstanceOf(SyncFailedException.class);
             disk.attach(DiskFault.ioError(Operation.FSYNC, 1, name -> true));
@@ -303,7 +316,8 @@ class SimulatedDiskTest {
             file.write(buffer(9, 1));
             assertThat(root.toFile().getUsableSpace()).isEqualTo(CAPACITY);
             assertThatThrownBy(() -> file.write(buffer(1, 2))).hasMessage("No space left on device");
-            assertThatThrownBy(() -> Files.write(root.resolve("other"), new byte[1])).hasMessage("No space left on device");
+            assertThatThrownBy(() -> Files.write(root.resolve("other"), new byte[1]))
+                    .hasMessage("No space left on device");
             assertThat(Files.getFileStore(root).getUsableSpace()).isZero();
             file.write(buffer(9, 3), 0);
             disk.detach(full);

@@ -62,8 +62,9 @@ class DeterminismTest {
 
     private static List<Integer> race() throws Exception {
         List<Integer> order = new ArrayList<>();
-        List<Background<Boolean>> threads =
-                IntStream.range(0, 4).mapToObj(number -> Background.call(() -> order.add(number))).toList();
+        List<Background<Boolean>> threads = IntStream.range(0, 4)
+                .mapToObj(number -> Background.call(() -> order.add(number)))
+                .toList();
         for (Background<Boolean> thread : threads) {
             thread.result();
         }
@@ -219,13 +220,16 @@ class DeterminismTest {
     void theFirstDifferenceOfTwoTracesIsFound(@TempDir Path directory) throws Exception {
         Path original = trace(directory.resolve("original"), 10, 10, 10);
 
-        assertThat(StepReader.firstDifference(original, trace(directory.resolve("same"), 10, 10, 10))).isEmpty();
+        assertThat(StepReader.firstDifference(original, trace(directory.resolve("same"), 10, 10, 10)))
+                .isEmpty();
 
-        Divergence later = StepReader.firstDifference(original, trace(directory.resolve("later"), 10, 500, 10)).orElseThrow();
+        Divergence later = StepReader.firstDifference(original, trace(directory.resolve("later"), 10, 500, 10))
+                .orElseThrow();
         assertThat(later.original().orElseThrow().describe()).matches("step 3 at 0\\.020\\d+ s: test/main runs");
         assertThat(later.replay().orElseThrow().describe()).matches("step 3 at 0\\.510\\d+ s: test/main runs");
 
-        Divergence longer = StepReader.firstDifference(original, trace(directory.resolve("longer"), 10, 10, 10, 10)).orElseThrow();
+        Divergence longer = StepReader.firstDifference(original, trace(directory.resolve("longer"), 10, 10, 10, 10))
+                .orElseThrow();
         assertThat(longer.replay().orElseThrow().index()).isGreaterThan(4);
     }
 

@@ -24,8 +24,9 @@ class MonitorsTest {
 
     @RealAndSimulated
     void aMonitorExcludesOthersWhileItsOwnerSleeps() throws Exception {
-        List<Background<Boolean>> threads =
-                Stream.generate(() -> Background.run(this::incrementSlowly)).limit(4).toList();
+        List<Background<Boolean>> threads = Stream.generate(() -> Background.run(this::incrementSlowly))
+                .limit(4)
+                .toList();
         for (Background<Boolean> thread : threads) {
             thread.result();
         }
@@ -109,13 +110,15 @@ class MonitorsTest {
             Thread.sleep(5);
             assertThat(waiters).noneMatch(waiter -> waiter.task().isDone());
         }
-        Simulations.until(() -> waiters.stream().anyMatch(waiter -> waiter.task().isDone()));
+        Simulations.until(
+                () -> waiters.stream().anyMatch(waiter -> waiter.task().isDone()));
         Thread.sleep(10);
         assertThat(waiters).filteredOn(waiter -> waiter.task().isDone()).hasSize(1);
         synchronized (monitor) {
             monitor.notifyAll();
         }
-        Simulations.until(() -> waiters.stream().allMatch(waiter -> waiter.task().isDone()));
+        Simulations.until(
+                () -> waiters.stream().allMatch(waiter -> waiter.task().isDone()));
     }
 
     @RealAndSimulated
@@ -133,11 +136,11 @@ class MonitorsTest {
     @RealAndSimulated
     void anInterruptedWaiterThrowsOnlyOnceItHasTheMonitorAgain() throws Exception {
         Background<List<Boolean>> waiter = Background.call(() -> {
-                    synchronized (monitor) {
-                        assertThatThrownBy(monitor::wait).isInstanceOf(InterruptedException.class);
-                        return List.of(Thread.holdsLock(monitor), Thread.interrupted(), counter == 1);
-                    }
-                });
+            synchronized (monitor) {
+                assertThatThrownBy(monitor::wait).isInstanceOf(InterruptedException.class);
+                return List.of(Thread.holdsLock(monitor), Thread.interrupted(), counter == 1);
+            }
+        });
         Simulations.until(() -> Stream.of(waiter.thread().getState()).anyMatch(Thread.State.WAITING::equals));
         synchronized (monitor) {
             waiter.thread().interrupt();
@@ -149,7 +152,8 @@ class MonitorsTest {
 
     @RealAndSimulated
     void aNotificationIsNotLostOnAWaiterThatWasInterrupted() throws Exception {
-        Background<Boolean> interrupted = Background.run(this::awaitNotification).waiting();
+        Background<Boolean> interrupted =
+                Background.run(this::awaitNotification).waiting();
         Background<Boolean> second = Background.run(this::awaitNotification).waiting();
         interrupted.thread().interrupt();
         assertThatThrownBy(interrupted::result).isInstanceOf(InterruptedException.class);

@@ -186,12 +186,19 @@ class SchedulerTest {
 
     @RealAndSimulated
     void completableFuturesRunAsynchronouslyAndTimeOut() throws Exception {
-        assertThat(CompletableFuture.supplyAsync(() -> 20).thenApplyAsync(value -> value + 1).get()).isEqualTo(21);
+        assertThat(CompletableFuture.supplyAsync(() -> 20)
+                        .thenApplyAsync(value -> value + 1)
+                        .get())
+                .isEqualTo(21);
         assertThatThrownBy(new CompletableFuture<>().orTimeout(5, TimeUnit.MILLISECONDS)::get)
                 .hasCauseInstanceOf(TimeoutException.class);
-        assertThat(new CompletableFuture<>().completeOnTimeout("late", 5, TimeUnit.MILLISECONDS).get()).isEqualTo("late");
+        assertThat(new CompletableFuture<>()
+                        .completeOnTimeout("late", 5, TimeUnit.MILLISECONDS)
+                        .get())
+                .isEqualTo("late");
         Executor delayed = CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS);
-        assertThat(CompletableFuture.supplyAsync(() -> "delayed", delayed).get()).isEqualTo("delayed");
+        assertThat(CompletableFuture.supplyAsync(() -> "delayed", delayed).get())
+                .isEqualTo("delayed");
     }
 
     @RealAndSimulated
@@ -205,7 +212,9 @@ class SchedulerTest {
         Condition changed = lock.newCondition();
         lock.lock();
         try {
-            assertThat(Background.call(() -> lock.tryLock(2, TimeUnit.MILLISECONDS)).result()).isFalse();
+            assertThat(Background.call(() -> lock.tryLock(2, TimeUnit.MILLISECONDS))
+                            .result())
+                    .isFalse();
             assertThat(awaitOnce(changed, Duration.ofMillis(2))).isFalse();
             Background<Boolean> signaller = Background.run(() -> {
                 lock.lock();

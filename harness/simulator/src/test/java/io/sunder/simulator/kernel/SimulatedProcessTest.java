@@ -110,7 +110,8 @@ class SimulatedProcessTest {
     @InSimulation
     @SuppressWarnings("SystemExitOutsideMain")
     void exitRunsTheHooksAndHaltDoesNot() throws Exception {
-        List<Runnable> ends = List.of(() -> System.exit(3), () -> Runtime.getRuntime().halt(4));
+        List<Runnable> ends =
+                List.of(() -> System.exit(3), () -> Runtime.getRuntime().halt(4));
         for (Runnable end : ends) {
             SimulatedProcess process = Simulations.start("exiting", () -> {
                 Background.run(this::serveForever).waiting();
@@ -132,7 +133,8 @@ class SimulatedProcessTest {
                     throw new AssertionError("expected");
                 });
         for (Simulation.Program program : programs) {
-            assertThat(Simulations.exitStatus(Simulations.start("failing", program))).isEqualTo(1);
+            assertThat(Simulations.exitStatus(Simulations.start("failing", program)))
+                    .isEqualTo(1);
         }
     }
 

@@ -64,7 +64,9 @@ class SimulationFailureTest {
             });
             Thread.sleep(60_000);
         });
-        assertThat(failure).hasMessageStartingWith("deadlock: ").hasMessageContainingAll("node/main", "node/background");
+        assertThat(failure)
+                .hasMessageStartingWith("deadlock: ")
+                .hasMessageContainingAll("node/main", "node/background");
         assertThat(failure.stacks()).contains("\"node/main\" WAITING", "\"node/background\" WAITING", frame);
     }
 
@@ -75,9 +77,18 @@ class SimulationFailureTest {
         Lock c = new ReentrantLock();
         Object x = new Object();
         Object y = new Object();
-        assertDeadlock(() -> withMonitor(x, () -> withMonitor(y, () -> {})), () -> withMonitor(y, () -> withMonitor(x, () -> {})), ".withMonitor(");
-        assertDeadlock(() -> withLock(a, () -> withLock(b, () -> {})), () -> withLock(b, () -> withLock(a, () -> {})), ".withLock(");
-        assertDeadlock(() -> withLock(c, () -> withMonitor(x, () -> {})), () -> withMonitor(x, () -> withLock(c, () -> {})), ".withLock(");
+        assertDeadlock(
+                () -> withMonitor(x, () -> withMonitor(y, () -> {})),
+                () -> withMonitor(y, () -> withMonitor(x, () -> {})),
+                ".withMonitor(");
+        assertDeadlock(
+                () -> withLock(a, () -> withLock(b, () -> {})),
+                () -> withLock(b, () -> withLock(a, () -> {})),
+                ".withLock(");
+        assertDeadlock(
+                () -> withLock(c, () -> withMonitor(x, () -> {})),
+                () -> withMonitor(x, () -> withLock(c, () -> {})),
+                ".withLock(");
     }
 
     @RealAndSimulated
@@ -110,7 +121,8 @@ class SimulationFailureTest {
             Simulation simulation = new Simulation(1, trace);
             SimulationFailure failure = catchThrowableOfType(
                     SimulationFailure.class,
-                    () -> simulation.run(Simulations.spec("test"), Duration.ofSeconds(1), () -> spinOn(new AtomicBoolean()::get)));
+                    () -> simulation.run(
+                            Simulations.spec("test"), Duration.ofSeconds(1), () -> spinOn(new AtomicBoolean()::get)));
             assertThat(failure).hasMessage("the simulation did not finish in 1 s of virtual time");
             assertThat(failure.stacks()).contains(".spinOn(");
         }

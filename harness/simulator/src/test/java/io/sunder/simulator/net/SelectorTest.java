@@ -24,7 +24,8 @@ import java.nio.channels.SocketChannel;
 import java.util.List;
 
 class SelectorTest {
-    private static SelectionKey register(SelectableChannel channel, Selector selector, int operations) throws IOException {
+    private static SelectionKey register(SelectableChannel channel, Selector selector, int operations)
+            throws IOException {
         return channel.configureBlocking(false).register(selector, operations);
     }
 
@@ -147,7 +148,8 @@ class SelectorTest {
             selector.select();
             key.cancel();
             assertThatThrownBy(key::readyOps).isInstanceOf(CancelledKeyException.class);
-            assertThatThrownBy(() -> pair.client().register(selector, OP_READ)).isInstanceOf(CancelledKeyException.class);
+            assertThatThrownBy(() -> pair.client().register(selector, OP_READ))
+                    .isInstanceOf(CancelledKeyException.class);
             assertThat(selector.keys()).containsExactly(key);
 
             assertThat(selector.selectNow()).isZero();
@@ -169,7 +171,10 @@ class SelectorTest {
             Thread.sleep(10);
             selector.close();
             assertThatThrownBy(selecting::result).isInstanceOf(ClosedSelectorException.class);
-            assertThat(List.of(key.isValid(), pair.client().isRegistered(), pair.client().isOpen()))
+            assertThat(List.of(
+                            key.isValid(),
+                            pair.client().isRegistered(),
+                            pair.client().isOpen()))
                     .containsExactly(false, false, true);
         }
     }

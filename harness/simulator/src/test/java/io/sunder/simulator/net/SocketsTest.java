@@ -45,7 +45,8 @@ class SocketsTest {
             }
             assertThat(receive(pair.server(), 6)).isEqualTo("abcdef");
             assertThat(pair.server().getRemoteAddress()).isEqualTo(pair.client().getLocalAddress());
-            assertThat(pair.client().socket().getRemoteSocketAddress()).isEqualTo(pair.server().socket().getLocalSocketAddress());
+            assertThat(pair.client().socket().getRemoteSocketAddress())
+                    .isEqualTo(pair.server().socket().getLocalSocketAddress());
         }
     }
 
@@ -156,7 +157,8 @@ class SocketsTest {
     @RealAndSimulated
     void aBlockingSocketTimesOutAndRemainsUsable() throws Exception {
         try (ServerSocketChannel listener = Loopback.listen();
-                Socket socket = new Socket(InetAddress.getLoopbackAddress(), listener.socket().getLocalPort());
+                Socket socket = new Socket(
+                        InetAddress.getLoopbackAddress(), listener.socket().getLocalPort());
                 SocketChannel server = listener.accept()) {
             socket.setSoTimeout(11);
             long startNanos = System.nanoTime();
@@ -173,7 +175,9 @@ class SocketsTest {
     @RealAndSimulated
     void writesGatherAndReadsScatter() throws Exception {
         try (Loopback pair = Loopback.connect()) {
-            ByteBuffer[] sources = Stream.of("skipped", "ab", "", "cde").map(StandardCharsets.UTF_8::encode).toArray(ByteBuffer[]::new);
+            ByteBuffer[] sources = Stream.of("skipped", "ab", "", "cde")
+                    .map(StandardCharsets.UTF_8::encode)
+                    .toArray(ByteBuffer[]::new);
             assertThat(pair.client().write(sources, 1, 3)).isEqualTo(5);
             ByteBuffer[] targets = {ByteBuffer.allocate(0), ByteBuffer.allocateDirect(3), ByteBuffer.allocate(9)};
             assertThat(pair.server().read(targets)).isEqualTo(5);

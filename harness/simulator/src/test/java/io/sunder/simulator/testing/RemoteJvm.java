@@ -47,7 +47,9 @@ public final class RemoteJvm implements AutoCloseable {
         CompletableFuture<Void> timeout = CompletableFuture.runAsync(
                 jvm::destroyForcibly, CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS));
         try {
-            jvm.outputWriter(StandardCharsets.UTF_8).append(String.join("\t", request) + "\n").flush();
+            jvm.outputWriter(StandardCharsets.UTF_8)
+                    .append(String.join("\t", request) + "\n")
+                    .flush();
             String failure = readReply(jvm.inputReader(StandardCharsets.UTF_8));
             if (!failure.isEmpty()) {
                 throw new AssertionError(failure);
@@ -74,8 +76,8 @@ public final class RemoteJvm implements AutoCloseable {
     private static Process start() throws IOException {
         SimulatorJdk jdk = jdk();
         RewriteCache cache = new RewriteCache(Path.of("target", "rewritten").toAbsolutePath(), step -> {});
-        List<Path> classPath = new ArrayList<>(
-                cache.rewritten(List.of(RewriteCache.location(RemoteTests.class)), List.of(ProcessLog.class), true));
+        List<Path> classPath = new ArrayList<>(cache.rewritten(
+                List.of(RewriteCache.location(RemoteTests.class)), List.of(ProcessLog.class), jar -> true));
         Pattern.compile(File.pathSeparator)
                 .splitAsStream(System.getProperty("java.class.path"))
                 .forEach(entry -> classPath.add(Path.of(entry)));

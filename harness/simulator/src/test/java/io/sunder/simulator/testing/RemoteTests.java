@@ -59,8 +59,9 @@ public final class RemoteTests {
         }
         Class<?> type = Class.forName(request.get(0));
         Constructor<?> constructor = type.getDeclaredConstructor();
-        Method method =
-                type.getDeclaredMethod(request.get(1), Collections.nCopies(directories.size(), Path.class).toArray(new Class<?>[0]));
+        Method method = type.getDeclaredMethod(
+                request.get(1),
+                Collections.nCopies(directories.size(), Path.class).toArray(new Class<?>[0]));
         constructor.setAccessible(true);
         method.setAccessible(true);
         return () -> {

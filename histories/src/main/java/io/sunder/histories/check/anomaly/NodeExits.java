@@ -72,12 +72,14 @@ final class NodeExits {
         if (controllers.stream().anyMatch(id -> fault.effects().on(id, Effect.DATA_LOSS, Effect.CORRUPTION))) {
             return Optional.of(" damaged the metadata log of a controller");
         }
-        boolean withoutController = fault.effects().on(exit.node(), Effect.CONTROLLER_PARTITION, Effect.PAUSE, Effect.SLOWDOWN)
-                || controllers.stream()
-                        .anyMatch(id -> fault.effects().on(id, Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE, Effect.SLOWDOWN))
-                || controllers.stream()
-                        .anyMatch(id -> controllers.stream()
-                                .anyMatch(other -> fault.effects().on(id + ">" + other, Effect.PARTITION)));
+        boolean withoutController =
+                fault.effects().on(exit.node(), Effect.CONTROLLER_PARTITION, Effect.PAUSE, Effect.SLOWDOWN)
+                        || controllers.stream()
+                                .anyMatch(id -> fault.effects()
+                                        .on(id, Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE, Effect.SLOWDOWN))
+                        || controllers.stream()
+                                .anyMatch(id -> controllers.stream()
+                                        .anyMatch(other -> fault.effects().on(id + ">" + other, Effect.PARTITION)));
         return exit.cause() == ExitCause.REGISTRATION_TIMEOUT
                         && withoutController
                         && !endedBefore(fault, exit.startedEvent())
