@@ -295,8 +295,8 @@ class SimulatedDiskTest {
     void aFailedFsyncMakesNothingDurable(@TempDir Path root) throws Exception {
         SimulatedDisk disk = mount(root);
         try (RandomAccessFile file = new RandomAccessFile(root.resolve("file").toFile(), "rw")) {
-            MappedByteBuffer mapping =
-                    file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 9).put((byte) 1);
+            MappedByteBuffer mapping = file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 9);
+            mapping.put((byte) 1);
             disk.attach(DiskFault.ioError(Operation.FSYNC, 1, name -> true));
             assertThatThrownBy(() -> file.getFD().sync()).isInstanceOf(SyncFailedException.class);
             disk.attach(DiskFault.ioError(Operation.FSYNC, 1, name -> true));
