@@ -54,6 +54,7 @@ final class BrokerMetrics implements MultiCollector, AutoCloseable {
                 .name(PREFIX + name)
                 .help(help)
                 .labelNames("from")
+                .withoutExemplars() // their sampler starts a thread that all brokers of a JVM would share
                 .build();
     }
 
