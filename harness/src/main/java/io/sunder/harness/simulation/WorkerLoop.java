@@ -45,7 +45,7 @@ public final class WorkerLoop {
     public static final Path RUN_DIRECTORY = Path.of("/proc/self/cwd/simulation");
 
     /** The real time that one step may take. The first steps load thousands of classes, possibly on a busy machine. */
-    private static final Duration STEP_TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration STEP_TIMEOUT = Duration.ofMinutes(2);
 
     private static final int FAILED = 70;
 

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,7 +24,7 @@ public final class Reproduction {
     /** The simulated run that each replay must equal, if any. */
     private Optional<Path> original = Optional.empty();
 
-    private final Map<TrialResult, ReplayComparison> comparisons = new IdentityHashMap<>();
+    private final IdentityHashMap<TrialResult, ReplayComparison> comparisons = new IdentityHashMap<>();
 
     /**
      * Creates a reproduction without replays.

@@ -84,6 +84,7 @@ public final class SimulatedThread extends Fiber {
         simulation.events().schedule(nextStep, wakeUpDelayNanos());
     }
 
+    @SuppressWarnings("DoNotCall") // this is the thread, on which the JVM would make the same call
     private void body() {
         try {
             thread().run();

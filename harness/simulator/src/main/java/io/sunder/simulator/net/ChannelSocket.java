@@ -106,6 +106,7 @@ final class ChannelSocket extends Socket {
     }
 
     @Override
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // not synchronized in the simulator's JDK
     public void close() throws IOException {
         channel.close();
     }

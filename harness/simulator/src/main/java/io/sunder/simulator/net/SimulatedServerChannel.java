@@ -134,6 +134,7 @@ final class SimulatedServerChannel extends ServerSocketChannel implements Channe
         }
 
         @Override
+        @SuppressWarnings("UnsynchronizedOverridesSynchronized") // not synchronized in the simulator's JDK
         public void setReceiveBufferSize(int bytes) {
             settings.set(StandardSocketOptions.SO_RCVBUF, bytes);
         }

@@ -127,7 +127,10 @@ public final class SimulatedSocketChannel extends SocketChannel implements Chann
         server.ifPresent(listener -> {
             SimulatedSocketChannel accepted = new SimulatedSocketChannel(provider(), listener.process());
             accepted.local = listener.getLocalAddress();
-            accepted.wires = new Wires(Objects.requireNonNull(local), wires().incoming(), wires().outgoing());
+            accepted.wires = new Wires(
+                    Objects.requireNonNull(local),
+                    /* outgoing= */ wires().incoming(),
+                    /* incoming= */ wires().outgoing());
             accepted.phase = Phase.CONNECTED;
             accepted.peer = this;
             peer = accepted;

@@ -79,7 +79,7 @@ final class Wire {
         while (target.hasRemaining() && hasData()) {
             ByteBuffer first = received.element();
             int count = Math.min(first.remaining(), target.remaining());
-            target.put(first.array(), first.position(), count);
+            target.put(first.array(), first.arrayOffset() + first.position(), count);
             total += count;
             if (!first.position(first.position() + count).hasRemaining()) {
                 received.remove();

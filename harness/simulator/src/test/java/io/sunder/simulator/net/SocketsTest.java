@@ -181,7 +181,8 @@ class SocketsTest {
             assertThat(pair.client().write(sources, 1, 3)).isEqualTo(5);
             ByteBuffer[] targets = {ByteBuffer.allocate(0), ByteBuffer.allocateDirect(3), ByteBuffer.allocate(9)};
             assertThat(pair.server().read(targets)).isEqualTo(5);
-            assertThat(StandardCharsets.UTF_8.decode(targets[2].flip()).toString()).isEqualTo("de");
+            assertThat(StandardCharsets.UTF_8.decode(targets[2].flip()).toString())
+                    .isEqualTo("de");
         }
     }
 
