@@ -212,7 +212,7 @@ public final class SimulatedProcess {
         spawn("main", () -> {
             try {
                 main.run();
-            } catch (Exception e) {
+            } catch (Throwable e) {
                 statusAfterLastThread = 1;
                 uncaught(Thread.currentThread(), e);
             }

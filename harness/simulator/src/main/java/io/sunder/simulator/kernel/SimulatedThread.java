@@ -88,7 +88,7 @@ public final class SimulatedThread extends Fiber {
     private void body() {
         try {
             thread().run();
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) { // Scala throws checked exceptions without declaring them
             process.uncaught(thread(), e);
         } finally {
             state = Thread.State.TERMINATED;

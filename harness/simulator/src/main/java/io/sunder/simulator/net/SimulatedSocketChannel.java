@@ -52,6 +52,9 @@ public final class SimulatedSocketChannel extends SocketChannel implements Chann
     private @Nullable Socket socket;
     private boolean endOfStream;
     private boolean reset;
+    /** After a FIN, a reset fails only writes. */
+    private boolean resetBeforeEndOfStream;
+
     private boolean inputShutdown;
     private boolean outputShutdown;
 
@@ -173,10 +176,10 @@ public final class SimulatedSocketChannel extends SocketChannel implements Chann
         }
         Wire incoming = wires().incoming();
         if (inputShutdown || !incoming.hasData()) {
-            if (reset && !inputShutdown) {
+            if (resetBeforeEndOfStream && !inputShutdown) {
                 throw new SocketException("Connection reset");
             }
-            return inputShutdown || endOfStream ? -1 : 0;
+            return inputShutdown || (endOfStream && target.hasRemaining()) ? -1 : 0;
         }
         boolean wasFull = incoming.freeWindowBytes() == 0;
         int count = incoming.read(target);
@@ -259,6 +262,7 @@ public final class SimulatedSocketChannel extends SocketChannel implements Chann
     private void sendEnd(boolean withReset) {
         wires().outgoing().send(() -> {
             if (peer != null) {
+                peer.resetBeforeEndOfStream |= withReset && !peer.endOfStream;
                 peer.endOfStream = true;
                 peer.reset |= withReset;
                 peer.readiness.changed();

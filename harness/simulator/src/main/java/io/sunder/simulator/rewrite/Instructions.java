@@ -94,17 +94,22 @@ final class Instructions {
 
     /** Turns the body of a method into {@code enter; try { body } finally { exit }}. */
     static void wrap(ClassNode owner, MethodNode method, InsnList enter, Supplier<InsnList> exit) {
+        beforeReturns(method, exit);
+        beforeAbruptExit(owner, method, exit.get());
+        method.instructions.insert(enter);
+    }
+
+    /** Runs code whenever an exception leaves a method, which must not be a constructor. */
+    static void beforeAbruptExit(ClassNode owner, MethodNode method, InsnList code) {
         LabelNode start = new LabelNode();
         LabelNode handler = new LabelNode();
-        beforeReturns(method, exit);
-        enter.add(start);
-        method.instructions.insert(enter);
+        method.instructions.insert(start);
         method.instructions.add(handler);
         if ((owner.version & 0xffff) >= Opcodes.V1_6) {
             method.instructions.add(
                     new FrameNode(Opcodes.F_FULL, 0, new Object[0], 1, new Object[] {"java/lang/Throwable"}));
         }
-        method.instructions.add(exit.get());
+        method.instructions.add(code);
         method.instructions.add(new InsnNode(Opcodes.ATHROW));
         method.tryCatchBlocks.add(new TryCatchBlockNode(start, handler, handler, null));
     }

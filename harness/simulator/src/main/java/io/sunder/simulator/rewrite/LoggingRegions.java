@@ -54,7 +54,15 @@ final class LoggingRegions {
         for (AbstractInsnNode entry : entries) {
             calls.put(entry, Instructions.callWith(region, Isolation.class, "enterLogging"));
         }
-        for (AbstractInsnNode exit : exits(entries, always)) {
+        Set<AbstractInsnNode> exits = exits(entries, always);
+        // An exception also ends logging code. A "finally" handler is left alone: it covers itself, and throws again.
+        method.tryCatchBlocks.stream()
+                .filter(block -> block.type != null)
+                .forEach(block -> exits.add(Instructions.firstReal(block.handler)));
+        if (!method.name.equals("<init>")) {
+            Instructions.beforeAbruptExit(type, method, Instructions.callWith(region, Isolation.class, "exitLogging"));
+        }
+        for (AbstractInsnNode exit : exits) {
             calls.computeIfAbsent(exit, unused -> new InsnList())
                     .add(Instructions.callWith(region, Isolation.class, "exitLogging"));
         }

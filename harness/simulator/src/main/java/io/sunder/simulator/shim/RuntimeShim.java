@@ -2,6 +2,7 @@ package io.sunder.simulator.shim;
 
 import io.sunder.simulator.hooks.Fiber;
 import io.sunder.simulator.hooks.Hook;
+import io.sunder.simulator.kernel.BusyLoop;
 import io.sunder.simulator.kernel.SimulatedThread;
 import io.sunder.simulator.kernel.Simulation;
 import java.io.IOException;
@@ -96,6 +97,13 @@ public final class RuntimeShim {
     public static boolean removeShutdownHook(Runtime runtime, Thread hook) {
         return Fiber.running() instanceof SimulatedThread thread
                 && thread.process().shutdownHooks().remove(hook);
+    }
+
+    @Hook("java/lang/Thread.onSpinWait()V")
+    public static void onSpinWait() {
+        if (Fiber.running() instanceof SimulatedThread thread) {
+            thread.spin(BusyLoop.Work.POLL);
+        }
     }
 
     @Hook("java/lang/ProcessBuilder.start()Ljava/lang/Process;")

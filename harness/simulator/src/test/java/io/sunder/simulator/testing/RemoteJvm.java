@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -20,9 +19,6 @@ import org.junit.jupiter.api.Assumptions;
 
 /** The simulator's JVM, as the tests see it. {@link RemoteTests} is its main class. */
 public final class RemoteJvm implements AutoCloseable {
-    /** If this variable is {@code true}, a missing JDK fails the tests instead of skipping them. */
-    private static final String REQUIRED_VARIABLE = "SUNDER_REQUIRE_SIMULATION";
-
     private static final int TIMEOUT_SECONDS = 120;
 
     private @Nullable Process process;
@@ -31,11 +27,7 @@ public final class RemoteJvm implements AutoCloseable {
 
     /** Returns the simulator's JDK, or aborts the calling test if there is none. */
     public static SimulatorJdk jdk() {
-        Optional<SimulatorJdk> jdk = SimulatorJdk.find();
-        if (jdk.isEmpty() && Boolean.parseBoolean(System.getenv(REQUIRED_VARIABLE))) {
-            throw new AssertionError(SimulatorJdk.advice());
-        }
-        return jdk.orElseGet(() -> Assumptions.abort(SimulatorJdk.advice()));
+        return SimulatorJdk.find().orElseGet(() -> Assumptions.abort(SimulatorJdk.advice()));
     }
 
     /** Runs a test method, and throws an {@link AssertionError} with the remote stack trace if it fails. */

@@ -1,8 +1,12 @@
-package io.sunder.simulator.kernel;
+package io.sunder.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.sunder.simulator.kernel.Simulation;
+import io.sunder.simulator.kernel.SimulationFailure;
+import io.sunder.simulator.kernel.StepTrace;
+import io.sunder.simulator.kernel.Watchdog;
 import io.sunder.simulator.testing.Background;
 import io.sunder.simulator.testing.InSimulatorJvm;
 import io.sunder.simulator.testing.RealAndSimulated;
@@ -15,13 +19,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
+/** Not in the package of the kernel, whose frames a thread dump omits. */
 class SimulationFailureTest {
     /** Waits in its initializer, where the JVM cannot suspend a thread. */
     private static final class Sleepy {
@@ -122,15 +126,17 @@ class SimulationFailureTest {
             SimulationFailure failure = catchThrowableOfType(
                     SimulationFailure.class,
                     () -> simulation.run(
-                            Simulations.spec("test"), Duration.ofSeconds(1), () -> spinOn(new AtomicBoolean()::get)));
+                            Simulations.spec("test"),
+                            Duration.ofSeconds(1),
+                            () -> spinOn(() -> false, Thread::onSpinWait)));
             assertThat(failure).hasMessage("the simulation did not finish in 1 s of virtual time");
             assertThat(failure.stacks()).contains(".spinOn(");
         }
     }
 
-    private static void spinOn(BooleanSupplier condition) {
+    private static void spinOn(BooleanSupplier condition, Runnable pause) {
         while (!condition.getAsBoolean()) {
-            Thread.onSpinWait();
+            pause.run();
         }
     }
 
@@ -143,7 +149,7 @@ class SimulationFailureTest {
             simulation.run(Simulations.spec("test"), Simulations.TIME_LIMIT, () -> {
                 simulation.schedule(0, () -> watch(simulation, stuck, released));
                 Thread.sleep(1);
-                spinOn(released::tryAcquire);
+                spinOn(released::tryAcquire, () -> {});
             });
         }
         assertThat(stuck.get()).hasMessageStartingWith("test/main has run for");
