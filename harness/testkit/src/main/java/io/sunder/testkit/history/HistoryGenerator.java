@@ -10,7 +10,7 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
-import io.sunder.testkit.history.SimulatedCluster.SimulatedClient;
+import io.sunder.testkit.history.SimulatedBrokers.SimulatedClient;
 import io.sunder.testkit.history.SimulatedConsumer.ConsumerGroup;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,14 +32,14 @@ public final class HistoryGenerator {
     private final HistoryShape shape;
     private final Random random;
     private final Journal journal;
-    private final SimulatedCluster cluster;
+    private final SimulatedBrokers cluster;
     private final List<SimulatedClient> clients = new ArrayList<>();
 
     private HistoryGenerator(HistoryShape shape) {
         this.shape = shape;
         this.random = new Random(shape.seed());
         this.journal = new Journal(random);
-        this.cluster = new SimulatedCluster(shape, random, journal);
+        this.cluster = new SimulatedBrokers(shape, random, journal);
     }
 
     /** Generates a history of the given shape. */
@@ -101,7 +101,7 @@ public final class HistoryGenerator {
     static final class EndOffsetClient extends SimulatedClient {
         private List<String> requested = List.of();
 
-        EndOffsetClient(SimulatedCluster cluster) {
+        EndOffsetClient(SimulatedBrokers cluster) {
             super(cluster, cluster.journal().newProcess());
         }
 

@@ -2,7 +2,7 @@ package io.sunder.testkit.history;
 
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
-import io.sunder.testkit.history.SimulatedCluster.SimulatedClient;
+import io.sunder.testkit.history.SimulatedBrokers.SimulatedClient;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,19 +25,19 @@ final class SimulatedConsumer extends SimulatedClient {
     private Map<String, Integer> truncationsBefore = Map.of();
     private boolean open;
 
-    private SimulatedConsumer(SimulatedCluster cluster, int process, Optional<ConsumerGroup> group) {
+    private SimulatedConsumer(SimulatedBrokers cluster, int process, Optional<ConsumerGroup> group) {
         super(cluster, process);
         this.group = group;
         assignOrSubscribe(true);
     }
 
     /** Creates a consumer without a group that reads all partitions from the beginning. */
-    static SimulatedConsumer standalone(SimulatedCluster cluster, int process) {
+    static SimulatedConsumer standalone(SimulatedBrokers cluster, int process) {
         return new SimulatedConsumer(cluster, process, Optional.empty());
     }
 
     /** Creates a member of a group. */
-    static SimulatedConsumer of(ConsumerGroup group, SimulatedCluster cluster) {
+    static SimulatedConsumer of(ConsumerGroup group, SimulatedBrokers cluster) {
         return new SimulatedConsumer(cluster, cluster.journal().newProcess(), Optional.of(group));
     }
 
@@ -216,13 +216,13 @@ final class SimulatedConsumer extends SimulatedClient {
      */
     static final class ConsumerGroup {
         private final Random random;
-        private final SimulatedCluster cluster;
+        private final SimulatedBrokers cluster;
         private final boolean recordsRebalances;
         private final List<SimulatedConsumer> members = new ArrayList<>();
         private final Map<String, Long> committed = new HashMap<>();
         private final Map<String, Integer> truncationsKnown = new HashMap<>();
 
-        ConsumerGroup(SimulatedCluster cluster) {
+        ConsumerGroup(SimulatedBrokers cluster) {
             this.cluster = cluster;
             this.random = cluster.random();
             this.recordsRebalances = random.nextBoolean();

@@ -3,7 +3,7 @@ package io.sunder.testkit.history;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
-import io.sunder.testkit.history.SimulatedCluster.SimulatedClient;
+import io.sunder.testkit.history.SimulatedBrokers.SimulatedClient;
 import io.sunder.testkit.history.SimulatedPartition.RecordWrite;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ final class SimulatedProducer extends SimulatedClient {
     private Optional<RecordWrite> delayed = Optional.empty();
     private boolean everWritten;
 
-    SimulatedProducer(SimulatedCluster cluster) {
+    SimulatedProducer(SimulatedBrokers cluster) {
         super(cluster, cluster.journal().newProcess());
     }
 

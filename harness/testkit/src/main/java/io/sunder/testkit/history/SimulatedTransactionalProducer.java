@@ -3,7 +3,7 @@ package io.sunder.testkit.history;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
-import io.sunder.testkit.history.SimulatedCluster.SimulatedClient;
+import io.sunder.testkit.history.SimulatedBrokers.SimulatedClient;
 import io.sunder.testkit.history.SimulatedPartition.RecordWrite;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,7 +39,7 @@ final class SimulatedTransactionalProducer extends SimulatedClient {
     private boolean abort;
     private boolean responded;
 
-    SimulatedTransactionalProducer(SimulatedCluster cluster) {
+    SimulatedTransactionalProducer(SimulatedBrokers cluster) {
         super(cluster, cluster.journal().newProcess());
         this.input = SimulatedConsumer.standalone(cluster, process);
         boolean alone = shape.contract().assignment() == Assignment.ASSIGN;

@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /** Simulates partitions and their leaders, with replication, elections, faults and deletion. */
-final class SimulatedCluster {
+final class SimulatedBrokers {
     private static final int BROKERS = 3;
     private static final List<String> KINDS = List.of("cut", "blackhole", "stall", "isolate", "pause", "kill");
     private static final long HUGE = 1L << 40;
@@ -34,7 +34,7 @@ final class SimulatedCluster {
     private String faultKind = "";
     private int faults;
 
-    SimulatedCluster(HistoryShape shape, Random random, Journal journal) {
+    SimulatedBrokers(HistoryShape shape, Random random, Journal journal) {
         this.shape = shape;
         this.random = random;
         this.journal = journal;
@@ -226,14 +226,14 @@ final class SimulatedCluster {
 
     /** A client of a simulated run. */
     abstract static class SimulatedClient {
-        final SimulatedCluster cluster;
+        final SimulatedBrokers cluster;
         final HistoryShape shape;
         final Random random;
         final Journal journal;
         /** Changes after an operation with an unknown outcome. */
         int process;
 
-        SimulatedClient(SimulatedCluster cluster, int process) {
+        SimulatedClient(SimulatedBrokers cluster, int process) {
             this.cluster = cluster;
             this.shape = cluster.shape;
             this.random = cluster.random;
