@@ -36,6 +36,11 @@
       </dependency>
       <dependency>
         <groupId>io.sunder</groupId>
+        <artifactId>sunder-simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
         <artifactId>sunder-harness</artifactId>
         <version>${project.version}</version>
       </dependency>
