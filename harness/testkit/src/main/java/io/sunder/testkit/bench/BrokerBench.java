@@ -3,6 +3,7 @@ package io.sunder.testkit.bench;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.cluster.ProcessCluster;
+import io.sunder.harness.cluster.ResidentMemory;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.CacheDirectory;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -45,7 +47,7 @@ public final class BrokerBench {
     private static final int RECORD_BYTES = 200;
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
-    private static final double KIB_PER_MIB = 1024;
+    private static final double BYTES_PER_MIB = 1024 * 1024;
 
     private final Settings settings;
     private final LongSupplier nanoTime;
@@ -148,19 +150,14 @@ public final class BrokerBench {
     }
 
     /** Returns the largest resident set size of a broker, or NaN on systems without /proc. */
-    private static double residentMb(ProcessCluster cluster) throws IOException {
+    private static double residentMb(ProcessCluster cluster) {
         double largest = 0;
         for (Node broker : brokers(cluster)) {
-            Path status =
-                    Path.of("/proc", Long.toString(cluster.pid(broker.id()).orElseThrow()), "status");
-            if (!Files.isReadable(status)) {
+            OptionalLong bytes = ResidentMemory.bytes(cluster.pid(broker.id()).orElseThrow());
+            if (bytes.isEmpty()) {
                 return Double.NaN;
             }
-            for (String line : Files.readAllLines(status)) {
-                if (line.startsWith("VmRSS:")) {
-                    largest = Math.max(largest, Long.parseLong(line.replaceAll("[^0-9]", "")) / KIB_PER_MIB);
-                }
-            }
+            largest = Math.max(largest, bytes.getAsLong() / BYTES_PER_MIB);
         }
         return largest;
     }
