@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Confines to one simulated process what would otherwise affect the whole JVM. */
 public final class RuntimeShim {
+    private static final int PROCESSORS = 2;
+
     /** Accepts every registration and holds no MBean, because processes would overwrite each other's. */
     private static final MBeanServer EMPTY_MBEAN_SERVER = (MBeanServer) Proxy.newProxyInstance(
             RuntimeShim.class.getClassLoader(),
@@ -104,6 +106,12 @@ public final class RuntimeShim {
         if (Fiber.running() instanceof SimulatedThread thread) {
             thread.spin(BusyLoop.Work.POLL);
         }
+    }
+
+    /** Programs size their thread pools by this number, so it must not depend on the options of the JVM. */
+    @Hook("java/lang/Runtime.availableProcessors()I")
+    public static int availableProcessors() {
+        return PROCESSORS;
     }
 
     @Hook("java/lang/ProcessBuilder.start()Ljava/lang/Process;")
