@@ -2,8 +2,13 @@ package io.sunder.harness.simulation;
 
 import io.sunder.simulator.hooks.Hook;
 import io.sunder.simulator.kernel.StaticFields;
+import java.io.File;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** What the simulator must know about Kafka and Netty: the static state that processes must not share. */
 public final class LibraryHooks {
@@ -15,7 +20,39 @@ public final class LibraryHooks {
                     "(kafka|org\\.apache\\.kafka|io\\.sunder)\\..*|io\\.netty\\..*\\.(nextSequence|poolId)")
             .asMatchPredicate();
 
+    /** The numbers of the native libraries that this JVM has unpacked. A plain counter would be restored. */
+    private static final BitSet UNPACKED_LIBRARIES = new BitSet();
+
     private LibraryHooks() {}
+
+    /**
+     * Each class loader unpacks the native code of zstd and LZ4 under a random name, and the JVM refuses to load one
+     * name twice. All class initializers draw the same random numbers, so the names must differ in another way.
+     */
+    @Hook(
+            value = "java/io/File.createTempFile(Ljava/lang/String;Ljava/lang/String;Ljava/io/File;)Ljava/io/File;",
+            in = "com/github/luben/zstd/")
+    public static File nativeLibraryIn(String prefix, String suffix, @Nullable File directory) throws IOException {
+        return File.createTempFile(prefix + nextLibraryNumber() + "-", suffix, directory);
+    }
+
+    /** See {@link #nativeLibraryIn}. */
+    @Hook(value = "java/io/File.createTempFile(Ljava/lang/String;Ljava/lang/String;)Ljava/io/File;", in = "net/jpountz/")
+    public static File nativeLibrary(String prefix, String suffix) throws IOException {
+        return nativeLibraryIn(prefix, suffix, null);
+    }
+
+    /** Snappy names its native library with a UUID; see {@link #nativeLibraryIn}. */
+    @Hook(value = "java/util/UUID.randomUUID()Ljava/util/UUID;", in = "org/xerial/snappy/")
+    public static UUID nativeLibraryId() {
+        return new UUID(0, nextLibraryNumber());
+    }
+
+    private static int nextLibraryNumber() {
+        int number = UNPACKED_LIBRARIES.length();
+        UNPACKED_LIBRARIES.set(number);
+        return number;
+    }
 
     /** Singletons with threads or state that depends on time. */
     @Hook({

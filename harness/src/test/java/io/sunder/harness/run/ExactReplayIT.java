@@ -67,7 +67,10 @@ class ExactReplayIT {
             "name: txn, transactors: 2",
             "name: group, stay: 3s",
             "name: follower-read",
-            "name: log, producer: {compression.type: zstd, linger.ms: 20}");
+            "name: log, producer: {compression.type: CODEC, linger.ms: 20}");
+
+    /** Clients and nodes each load the native code of these codecs. */
+    private static final List<String> CODECS = List.of("lz4", "snappy", "zstd");
 
     /** Not every target supports these. With them, as without, the count has no factor in common with the DEBUG runs. */
     private static final List<String> NEWEST_WORKLOADS =
@@ -158,7 +161,9 @@ class ExactReplayIT {
         if (isNewestTarget()) {
             workloads.addAll(NEWEST_WORKLOADS);
         }
-        return workloads.get(Math.floorMod(seed - 1, workloads.size()));
+        return workloads
+                .get(Math.floorMod(seed - 1, workloads.size()))
+                .replace("CODEC", CODECS.get(Math.floorMod(seed, CODECS.size())));
     }
 
     private static String scenario(long seed) {
