@@ -1,10 +1,12 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.run.RunClients;
 import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.FetchedKafka;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.trial.UsageException;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -20,21 +22,30 @@ final class FetchCommand implements Runnable {
     @Parameters(
             paramLabel = "TARGET",
             defaultValue = "kafka",
-            description = "kafka or kafka:VERSION (default: ${DEFAULT-VALUE}).")
+            description = "kafka, kafka:VERSION, or the client java:VERSION (default: ${DEFAULT-VALUE}).")
     private List<String> targets = List.of();
 
     @Override
     public void run() {
-        for (ApacheKafka.Release release :
-                targets.stream().map(FetchCommand::release).toList()) {
-            System.out.println(release + " is in " + FetchedKafka.fetch(release, System.out::println));
+        // All targets are validated before the first download.
+        targets.stream().map(FetchCommand::download).toList().forEach(Runnable::run);
+    }
+
+    private static Runnable download(String target) {
+        Optional<String> client = RunClients.release(target);
+        if (client.isPresent()) {
+            RunClients.requireSupported(target);
+            return () ->
+                    System.out.println(target + " is in " + FetchedKafka.fetchClients(client.get(), System.out::println));
         }
+        ApacheKafka.Release release = release(target);
+        return () -> System.out.println(release + " is in " + FetchedKafka.fetch(release, System.out::println));
     }
 
     private static ApacheKafka.Release release(String target) {
         if (UsageException.wrapInvalid(() -> Target.parse(target)) instanceof ApacheKafka.Release release) {
             return release;
         }
-        throw new UsageException(target + " is not a release; use kafka or kafka:VERSION");
+        throw new UsageException(target + " is not a release; use kafka, kafka:VERSION or java:VERSION");
     }
 }

@@ -191,7 +191,8 @@ public final class RunClients implements AutoCloseable {
                 JavaAdapter.class.getName());
     }
 
-    private static void requireSupported(String client) {
+    /** Throws {@link ScenarioException} unless the client is a command or a supported release. */
+    public static void requireSupported(String client) {
         if (client.isBlank()
                 || client.equals(Workload.CLIENT.defaultValue())
                 || (client.startsWith(RELEASE) && !SUPPORTED.matcher(client).matches())) {
@@ -220,7 +221,7 @@ public final class RunClients implements AutoCloseable {
     }
 
     /** Returns the version in {@code java:VERSION}, or empty for any other client. */
-    static Optional<String> release(String client) {
+    public static Optional<String> release(String client) {
         return client.startsWith(RELEASE) ? Optional.of(client.substring(RELEASE.length())) : Optional.empty();
     }
 

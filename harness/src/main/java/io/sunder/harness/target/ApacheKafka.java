@@ -45,8 +45,10 @@ public sealed interface ApacheKafka extends JvmTarget {
 
     /** Returns the jars of a kafka-clients release, or throws {@link ClusterException} if a download fails. */
     static List<Path> clients(String version, Path cacheDirectory, ClusterProgress progress) {
-        return new ClassPathCache(cacheDirectory)
-                .get("clients-" + version, () -> new MavenClassPath(version, progress).resolveClients());
+        String name = FetchedKafka.clientsName(version);
+        return FetchedKafka.jars(name)
+                .orElseGet(() -> new ClassPathCache(cacheDirectory)
+                        .get(name, () -> new MavenClassPath(version, progress).resolveClients()));
     }
 
     @Override
