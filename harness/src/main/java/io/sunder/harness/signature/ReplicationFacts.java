@@ -74,20 +74,36 @@ final class ReplicationFacts {
         }
         if (partition
                 .truncations(violation.firstEvent(), violation.lastEvent())
-                .anyMatch(cut -> isStale(cut, offset))) {
+                .anyMatch(cut -> isStale(cut, offset) || followsStaleLeader(cut, offset))) {
             facts.add(Fact.TRUNCATED_TO_EARLIER_EPOCH);
         }
         return facts;
     }
 
-    private boolean isStale(ReplicaReport truncation, long offset) {
-        Optional<ReplicaReport> current = roles.stream()
+    /** A replica that was elected after a stale truncation makes its followers truncate the same offsets. */
+    private boolean followsStaleLeader(ReplicaReport truncation, long offset) {
+        return leaderOf(truncation)
+                .filter(start -> truncation.truncatedTo() <= offset && start.logEnd() == truncation.truncatedTo())
+                .flatMap(start -> partition.truncations().stream()
+                        .filter(own -> own.broker() == start.broker() && own.time() <= start.time())
+                        .max(Comparator.comparingLong(ReplicaReport::time)))
+                .filter(own -> own.truncatedTo() == truncation.truncatedTo() && isStale(own, offset))
+                .isPresent();
+    }
+
+    /** Returns the election of the leader that a broker followed when it truncated. */
+    private Optional<ReplicaReport> leaderOf(ReplicaReport truncation) {
+        return roles.stream()
                 .filter(role -> role.broker() == truncation.broker() && role.time() <= truncation.time())
                 .reduce((earlier, later) -> later)
                 .flatMap(own -> elections()
                         .filter(start -> start.epoch() == own.epoch())
                         .findFirst())
-                .filter(start -> start.broker() != truncation.broker() && start.logEnd() > offset);
+                .filter(start -> start.broker() != truncation.broker());
+    }
+
+    private boolean isStale(ReplicaReport truncation, long offset) {
+        Optional<ReplicaReport> current = leaderOf(truncation).filter(start -> start.logEnd() > offset);
         return truncation.truncatedTo() <= offset
                 && current.isPresent()
                 && elections()

@@ -118,6 +118,7 @@ final class TransactionFacts {
                         .anyMatch(report -> report.isPolled()
                                 && report.event() < requestedEvent
                                 && report.highWatermark() > marker.last())
+                || partition.index().endOffsets().requestedSince(0).highestBefore(requestedEvent) > marker.last()
                 || records.firstBetween(marker.last(), Long.MAX_VALUE, row -> records.firstSeen(row) < requestedEvent)
                         != Records.NONE;
     }

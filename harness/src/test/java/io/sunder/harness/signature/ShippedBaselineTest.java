@@ -102,6 +102,21 @@ class ShippedBaselineTest {
         assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), dump(log)), name);
     }
 
+    /** Value 2 is read before its commit is requested. Its marker is at offset 3, and has the right outcome. */
+    @ParameterizedTest
+    @CsvSource({"4, KAFKA-17754", "3, new"})
+    void anEndOffsetShowsThatAMarkerWasEarly(int endOffset, String expected) {
+        add(1, "invoke", "txn", "[['send','orders-0',1]]");
+        add(1, "ok", "txn", "[['send','orders-0',[0,1]]],'commit-invoked':" + rows.size());
+        add(1, "invoke", "txn", "[['send','orders-0',2]]");
+        add(2, "invoke", "end-offsets", "['orders-0']");
+        add(2, "ok", "end-offsets", "{'orders-0':" + endOffset + "}");
+        poll("[[0,1],[2,2]]");
+        add(1, "ok", "txn", "[['send','orders-0',[2,2]]],'commit-invoked':" + rows.size());
+
+        assertEquals(expected, ticket(SyntheticRun.header("3.9.1"), dump("1:0 COMMIT:0 2:0 COMMIT:0")));
+    }
+
     /**
      * Transaction {@code n} of one producer writes value {@code n}. Each is given as its outcome and the offset that it
      * consumed.
@@ -158,6 +173,34 @@ class ShippedBaselineTest {
         poll("[[5,2]]");
 
         assertEquals(expected, ticket(SyntheticRun.header(version), List.of()));
+    }
+
+    /** Broker 3 truncates and is elected. Broker 2, which still had offset 5 afterwards, then follows it. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            the leader's truncation was stale     | 3 | 3 | 3 | KAFKA-18991
+            it was not to an earlier epoch        | 4 | 4 | 4 | new
+            the leader had caught up in between   | 3 | 6 | 3 | new
+            the follower truncated somewhere else | 3 | 3 | 2 | new
+            """)
+    void aFollowerInheritsTheStaleTruncationOfItsLeader(
+            String name, int leaderTruncatedTo, int electedAt, int followerTruncatedTo, String expected) {
+        observe("replica", "'replica':2,'role':'leader','epoch':1,'leo':3,'hw':3");
+        observe("replica", "'replica':2,'role':'follower','epoch':2,'leo':3,'hw':3");
+        observe("replica", "'replica':2,'role':'leader','epoch':3,'leo':6,'hw':6");
+        observe("replica", "'replica':3,'role':'follower','epoch':3,'leo':6,'hw':6");
+        observe("replica", "'replica':3,'truncated-to':" + leaderTruncatedTo);
+        observe("replica", "'replica':2,'epoch':3,'leo':6,'hw':6");
+        add(1, "invoke", "send", "[['send','orders-0',1]]");
+        add(1, "ok", "send", "[['send','orders-0',[5,1]]]");
+        observe("replica", "'replica':3,'role':'leader','epoch':4,'leo':" + electedAt + ",'hw':3");
+        observe("replica", "'replica':2,'role':'follower','epoch':4,'leo':6,'hw':6");
+        observe("replica", "'replica':2,'truncated-to':" + followerTruncatedTo);
+        add(1, "invoke", "send", "[['send','orders-0',2]]");
+        add(1, "ok", "send", "[['send','orders-0',[5,2]]]");
+        poll("[[5,2]]");
+
+        assertEquals(expected, ticket(SyntheticRun.header("3.9.0"), List.of()), name);
     }
 
     @ParameterizedTest
