@@ -18,6 +18,23 @@ class GroupCheckersTest extends HistoryCases {
 
     private static final String READ_AND_COMMITTED = "2: subscribe t\n2: read a 0=10 1=11\n2: commits a=2\n";
 
+    /** The log has the offsets 0 to 3. A fetch beyond offset 4 is out of range, and the member resets its position. */
+    @TestFactory
+    Stream<DynamicTest> commitsBeyondTheLogEnd() {
+        String commits = SENT + "2: subscribe t\n2: read a 0=10 1=11\n2: commits a=";
+        String again = "\n3: subscribe t\n3: read a 0=10 1=11 2=12 3=13\n" + ALL;
+        String positioned = "\n3: subscribe t\n3: poll\n3: rebalanced a=%d\n3: ok a 0=10 1=11 2=12 3=13\n" + ALL;
+        String lost = "invalid lost-commit/violation*1";
+        return Stream.of(
+                historyCase("a new member resets", "valid", commits + 5 + again),
+                historyCase("the log end is in range", lost, commits + 4 + again),
+                historyCase(
+                        "a member resets after it was given the offset",
+                        "valid redelivery/note*1",
+                        commits + 5 + positioned.formatted(5)),
+                historyCase("it was given the log end", lost, commits + 4 + positioned.formatted(4)));
+    }
+
     @TestFactory
     Stream<DynamicTest> startOffsets() {
         String lost = "invalid lost-commit/violation*1";

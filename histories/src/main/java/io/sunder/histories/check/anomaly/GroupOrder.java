@@ -56,7 +56,11 @@ public final class GroupOrder {
         boolean back = move.hasPreviousPosition() ? move.to() < move.from() : move.again();
         boolean below =
                 move.committed().filter(commit -> move.to() < commit.offset()).isPresent();
-        if (below && (rebalanced || back)) {
+        if ((below || back) && mayHaveBeenOutOfRange(move)) {
+            if (back) {
+                checkRegression(move, row, true);
+            }
+        } else if (below && (rebalanced || back)) {
             lostCommit(move, row);
         } else if (back) {
             checkRegression(move, row, rebalanced);
@@ -70,6 +74,29 @@ public final class GroupOrder {
                 skipped(move, move.highestCommit());
             }
         }
+    }
+
+    /**
+     * Returns whether the member had to start at an offset that a client had committed ahead, and that the log may not
+     * have reached yet. The fetch then fails with {@code OFFSET_OUT_OF_RANGE}, and {@code auto.offset.reset} applies.
+     */
+    private boolean mayHaveBeenOutOfRange(Move move) {
+        long startOffset = move.hasPreviousPosition()
+                ? move.from()
+                : move.committed().map(Commits.Floor::offset).orElse((long) Records.NONE);
+        if (progress.commitsAhead().stream()
+                .noneMatch(ahead -> ahead.committed() == startOffset && ahead.event() < move.event() && skips(ahead))) {
+            return false;
+        }
+        int row = partition.firstSeenAtOrBeyond(startOffset - 1);
+        return row == Records.NONE || partition.seenEvent(row) > Math.max(move.offsetFetchAfter(), move.fromEvent());
+    }
+
+    /** A correct client also commits beyond its last record, if transaction markers and aborted records follow it. */
+    private boolean skips(CommitAhead ahead) {
+        return !partition.index().hasTransactions()
+                || first(ahead.from(), ahead.committed(), true) != Records.NONE
+                || first(ahead.from(), ahead.committed(), false) != Records.NONE;
     }
 
     private void lostCommit(Move move, int row) {
