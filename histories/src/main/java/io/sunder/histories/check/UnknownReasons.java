@@ -97,10 +97,15 @@ final class UnknownReasons {
         List<StalledService> stalls = checked.partitions().stream()
                 .flatMap(partition -> partition.stalls().stream())
                 .toList();
-        stalls.stream()
-                .filter(stall -> !stall.isViolation())
+        List<StalledService> undecided =
+                stalls.stream().filter(stall -> !stall.isViolation()).toList();
+        // A broker that hangs misses its heartbeats too, but then the cluster also fails in other ways.
+        boolean overloaded =
+                undecided.stream().allMatch(stall -> stall.evidence() == StalledService.Evidence.LEADER_FENCED)
+                        && reasons.stream().noneMatch(reason -> reason.category() == UnknownReason.Category.CLUSTER);
+        undecided.stream()
                 .limit(MAX_LISTED)
-                .forEach(stall -> add(Kind.STALLED, stall.describe()));
+                .forEach(stall -> add(overloaded ? Kind.MISSED_HEARTBEATS : Kind.STALLED, stall.describe()));
         if (stalls.isEmpty()) {
             history.progress().pendingClients().stream()
                     .limit(MAX_LISTED)

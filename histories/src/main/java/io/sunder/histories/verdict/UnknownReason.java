@@ -53,6 +53,8 @@ public record UnknownReason(Kind kind, String message) {
         STALLED(Category.CLUSTER),
         /** A node was still starting, or a replica still advanced, when the wait for recovery reached its limit. */
         STILL_RECOVERING(Category.MACHINE),
+        /** The cluster recovered and was read, but clients stalled while leaders missed their heartbeats. */
+        MISSED_HEARTBEATS(Category.MACHINE),
         /** A node exited, and the machine or an earlier fault may be the cause. */
         NODE_EXITED(Category.MACHINE),
         /** The history file is truncated. */

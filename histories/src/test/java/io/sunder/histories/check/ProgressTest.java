@@ -215,7 +215,18 @@ class ProgressTest {
     void aStallIsNoViolationWhileLeadersMissTheirHeartbeats() throws Exception {
         String stall = START + FAULT + rounds(20, SEND_A + "2: send b #\n2: fail\n");
         String election = "observer: a 1 epoch=0 isr=1,2,3\nobserver: a 2 epoch=1 isr=%s\n@100s";
-        assertEquals("stalled", check(stall.replace("@100s", election.formatted("2,3"))));
+        assertEquals("missed-heartbeats", check(stall.replace("@100s", election.formatted("2,3"))));
         assertEquals("no-progress", check(stall.replace("@100s", election.formatted("1,2,3"))));
+    }
+
+    @Test
+    void missedHeartbeatsExplainAStallOnlyIfTheClusterFailedInNoOtherWay() throws Exception {
+        String fenced = "observer: a 1 epoch=0 isr=1,2,3\nobserver: a 2 epoch=1 isr=2,3\n@30s";
+        String stall = START + FAULT + rounds(5, SEND_A + "2: send b #\n2: fail\n");
+        assertEquals("stalled", check(stall));
+        assertEquals("missed-heartbeats", check(stall.replace("@30s", fenced)));
+        assertEquals(
+                "not-recovered stalled",
+                check(stall.replace("@30s", fenced) + "nemesis: recovery recovery note broker-1 does not respond\n"));
     }
 }

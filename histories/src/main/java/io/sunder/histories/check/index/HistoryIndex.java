@@ -79,9 +79,7 @@ public final class HistoryIndex implements HistoryVisitor {
         index.byPartition.forEach(partition -> partition.windows().end(index.times.lastTime()));
         if (index.requiresProgress()) {
             index.stalls = index.progress.stalls().stream()
-                    .map(stall -> index.cluster.wasLeaderFenced(stall.firstEvent(), stall.lastEvent())
-                            ? stall.unattributed()
-                            : stall)
+                    .map(index::withClusterEvidence)
                     .collect(Collectors.groupingBy(StalledService::partition));
         }
         index.progress
@@ -89,6 +87,17 @@ public final class HistoryIndex implements HistoryVisitor {
                 .orphanedPartitions()
                 .forEach(name -> index.partition(index.partitionIds.id(name)));
         return index;
+    }
+
+    /** A simulation has no machine that could be overloaded, so it does not explain a fenced leader. */
+    private StalledService withClusterEvidence(StalledService stall) {
+        if (!cluster.wasLeaderFenced(stall.firstEvent(), stall.lastEvent())) {
+            return stall;
+        }
+        boolean simulated = header.flatMap(HistoryHeader::provenance)
+                .filter(tested -> tested.simulated())
+                .isPresent();
+        return simulated ? stall.unattributed() : stall.withFencedLeader();
     }
 
     @Override

@@ -20,6 +20,8 @@ public record StalledService(
         WITHIN_LIMIT,
         /** The stall exceeds the limit, but the machine or something that is not recorded may have caused it. */
         UNATTRIBUTED,
+        /** A leader missed its heartbeats during the stall, although there was no fault. */
+        LEADER_FENCED,
         /** The stall exceeds the limit, and other clients or partitions were served during it. */
         PEERS_SERVED
     }
@@ -36,12 +38,18 @@ public record StalledService(
                 : this;
     }
 
+    /** Returns a copy for a stall during which a leader was fenced. It is not a violation. */
+    public StalledService withFencedLeader() {
+        return new StalledService(partition, description, firstEvent, lastEvent, nanos, Evidence.LEADER_FENCED);
+    }
+
     /** Returns the description, the length and the evidence as one sentence. */
     public String describe() {
         return description + " for the last " + TimeUnit.NANOSECONDS.toSeconds(nanos) + " s without a fault"
                 + switch (evidence) {
                     case WITHIN_LIMIT -> "; a timeout may explain that";
                     case UNATTRIBUTED -> "; the history does not show that the cluster or the client is the cause";
+                    case LEADER_FENCED -> "; leaders missed their heartbeats meanwhile, as on an overloaded machine";
                     case PEERS_SERVED -> ", while other requests were served";
                 };
     }
