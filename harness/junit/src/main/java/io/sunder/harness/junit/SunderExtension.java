@@ -1,10 +1,14 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.run.RunSettings;
 import io.sunder.histories.verdict.Verdict.Outcome;
+import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -40,12 +44,30 @@ final class SunderExtension
         // The run's threads inherit this class loader.
         thread.setContextClassLoader(new RelocatingClassLoader());
         try {
-            TestRun run = TestRun.begin(
-                    TestSettings.of(annotation, test, context.getUniqueId(), context::getConfigurationParameter),
-                    !annotation.scenario().isEmpty());
+            RunSettings settings =
+                    TestSettings.of(annotation, test, context.getUniqueId(), context::getConfigurationParameter);
+            if (settings.isSimulated()) {
+                requireNoLiveParameters(test, context.getRequiredTestMethod());
+            }
+            TestRun run = settings.isSimulated()
+                    ? TestRun.simulate(settings)
+                    : TestRun.begin(settings, !annotation.scenario().isEmpty());
             context.getStore(NAMESPACE).put(TestRun.class, run);
         } finally {
             thread.setContextClassLoader(originalLoader);
+        }
+    }
+
+    private static void requireNoLiveParameters(String test, Method method) {
+        List<String> live = Stream.of(method.getParameterTypes())
+                .filter(type -> PARAMETERS.containsKey(type) && type != Run.class)
+                .map(Class::getSimpleName)
+                .toList();
+        if (!live.isEmpty()) {
+            throw new ExtensionConfigurationException(
+                    test + " cannot have parameters of type " + String.join(", ", live)
+                            + " in simulation, because neither a test's code nor its own clients can reach a simulated cluster;"
+                            + " write the faults into the scenario, or use another runtime");
         }
     }
 

@@ -33,7 +33,11 @@ public @interface SunderTest {
      */
     String target() default "";
 
-    /** Where nodes run: {@code process}, {@code docker} or {@code auto}, as for {@code sunder run}. */
+    /**
+     * Where nodes run: {@code process}, {@code docker}, {@code auto} or {@code simulation}, as for {@code sunder run}. A
+     * simulation runs the {@link #scenario} or the {@link #settings} in full before the test method, whose only
+     * parameter from Sunder may be {@link Run}. It needs the system property {@code sunder.home}.
+     */
     String runtime() default "process";
 
     /** The number of brokers. Defaults to the scenario's, or 3. */

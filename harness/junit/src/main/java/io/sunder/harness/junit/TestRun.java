@@ -1,15 +1,14 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.report.Console;
 import io.sunder.harness.run.Interruption;
+import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunListener;
 import io.sunder.harness.run.RunListener.LiveRun;
 import io.sunder.harness.run.RunSettings;
+import io.sunder.histories.check.HistoryCheck;
 import io.sunder.workloads.client.Clock;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -62,11 +61,27 @@ final class TestRun implements RunListener, AutoCloseable {
         }
     }
 
-    private void execute() {
-        Console silent = new Console(
-                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), false, false, 80);
+    /** Runs a scenario to its end in a simulation, so that the test can only examine the result. */
+    static TestRun simulate(RunSettings settings) {
+        settings.requireRunnable();
+        InstalledSunder sunder = InstalledSunder.get();
+        TestRun run = new TestRun(settings, true);
+        RunDirectory directory =
+                RunDirectory.create(settings.store(), settings.scenario().name(), Instant.now());
+        run.created(directory);
         try {
-            result.complete(new io.sunder.harness.run.ScenarioRun(settings, silent, stop, Clock.system())
+            sunder.simulate(settings, directory);
+        } catch (InvocationTargetException e) {
+            throw run.failure(e.getCause());
+        }
+        run.result.complete(
+                io.sunder.harness.run.ScenarioRun.Result.of(directory, HistoryCheck.examine(directory.history())));
+        return run;
+    }
+
+    private void execute() {
+        try {
+            result.complete(new io.sunder.harness.run.ScenarioRun(settings, OngoingRuns.silent(), stop, Clock.system())
                     .execute(Instant.now(), this));
             // A cluster that never became ready has a verdict, but no workload to wait for.
             live.completeExceptionally(new IllegalStateException(
@@ -124,6 +139,10 @@ final class TestRun implements RunListener, AutoCloseable {
 
     /** Like {@link #live}, but also succeeds after the run has ended. */
     LiveRun liveOrEnded() throws InterruptedException {
+        if (settings.isSimulated()) {
+            throw new IllegalStateException("in simulation, the run ends before the test starts, and only run.history()"
+                    + " and run.directory() are available; write the faults into the scenario, or use another runtime");
+        }
         if (result.isCompletedExceptionally()) {
             get(result);
         }
@@ -159,11 +178,15 @@ final class TestRun implements RunListener, AutoCloseable {
         try {
             return future.get();
         } catch (ExecutionException e) {
-            String kept = directory
-                    .map(runDirectory -> "\n" + FailureNote.of(runDirectory.path()))
-                    .orElse("");
-            throw new IllegalStateException("the run failed: " + e.getCause() + kept, e.getCause());
+            throw failure(e.getCause());
         }
+    }
+
+    private IllegalStateException failure(Throwable cause) {
+        String kept = directory
+                .map(runDirectory -> "\n" + FailureNote.of(runDirectory.path()))
+                .orElse("");
+        return new IllegalStateException("the run failed: " + cause + kept, cause);
     }
 
     /** Stops the run if it is still active. It heals its faults and stops its nodes within seconds. */

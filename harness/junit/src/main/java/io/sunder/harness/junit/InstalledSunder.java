@@ -1,0 +1,98 @@
+package io.sunder.harness.junit;
+
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.run.SimulationEntry;
+import io.sunder.harness.scenario.ScenarioWriter;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+
+/**
+ * Runs simulations with the jars of the installation in {@code sunder.home}. This jar cannot: the simulator finds
+ * Kafka's classes by their names, which are relocated here. A seed also holds only for one build, and this way it is the
+ * build that {@code sunder replay} uses.
+ */
+final class InstalledSunder {
+    /** The directory of the jars in a source checkout, and in an unpacked release. */
+    private static final List<String> LIBRARIES = List.of("harness/target/sunder/lib", "lib");
+
+    /** Never closed, because it keeps the warm workers for the next test. */
+    private static @Nullable InstalledSunder shared;
+
+    private final ClassLoader loader;
+    private final Method entry;
+
+    private InstalledSunder(Path home) {
+        loader = new URLClassLoader(jars(home), ClassLoader.getPlatformClassLoader());
+        try {
+            entry = loader.loadClass(SimulationEntry.class.getName())
+                    .getMethod("run", String.class, String.class, Duration.class, Path.class);
+        } catch (ReflectiveOperationException e) {
+            throw new ExtensionConfigurationException(home + " has another version of Sunder than sunder-junit", e);
+        }
+    }
+
+    /** Returns the installation, or throws {@link ExtensionConfigurationException} if there is none. */
+    static synchronized InstalledSunder get() {
+        if (shared == null) {
+            shared = new InstalledSunder(
+                    Path.of(System.getProperty("sunder.home", "")).toAbsolutePath());
+        }
+        return shared;
+    }
+
+    static URL[] jars(Path home) {
+        for (String directory : LIBRARIES) {
+            try (Stream<Path> files = Files.list(home.resolve(directory))) {
+                List<Path> jars = files.filter(file -> file.toString().endsWith(".jar"))
+                        .sorted()
+                        .toList();
+                if (jars.stream().anyMatch(jar -> jar.getFileName().toString().startsWith("sunder-harness-"))) {
+                    return jars.stream().map(InstalledSunder::url).toArray(URL[]::new);
+                }
+            } catch (IOException absent) {
+                continue;
+            }
+        }
+        throw new ExtensionConfigurationException("a simulation needs an installation of Sunder, but there is none in "
+                + home + "; set the system property sunder.home to an unpacked release or a built checkout");
+    }
+
+    private static URL url(Path jar) {
+        try {
+            return jar.toUri().toURL();
+        } catch (MalformedURLException e) {
+            throw new IllegalArgumentException(jar + " has no URL", e);
+        }
+    }
+
+    /**
+     * Simulates a run to its end.
+     *
+     * @throws InvocationTargetException with the failure of the run
+     */
+    void simulate(RunSettings settings, RunDirectory directory) throws InvocationTargetException {
+        Thread thread = Thread.currentThread();
+        ClassLoader original = thread.getContextClassLoader();
+        thread.setContextClassLoader(loader);
+        try {
+            String scenario = ScenarioWriter.textWithSecrets(settings.scenario());
+            entry.invoke(null, scenario, settings.text(), settings.readyTimeout(), directory.path());
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(entry + " is not public", e);
+        } finally {
+            thread.setContextClassLoader(original);
+        }
+    }
+}
