@@ -53,7 +53,8 @@ final class ReplayPass {
         RunDirectory directory = RunDirectory.create(store, settings.scenario().name(), Instant.now());
         count++;
         try {
-            return new Run(directory, Optional.of(runs.simulate(settings, directory).verdict()), "");
+            return new Run(
+                    directory, Optional.of(runs.simulate(settings, directory).verdict()), "");
         } catch (SunderException e) {
             return new Run(directory, Optional.empty(), String.valueOf(e.getMessage()));
         }
