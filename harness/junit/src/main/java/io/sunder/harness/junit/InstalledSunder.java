@@ -1,5 +1,6 @@
 package io.sunder.harness.junit;
 
+import java.io.File;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.SimulationEntry;
@@ -54,15 +55,9 @@ final class InstalledSunder {
 
     static URL[] jars(Path home) {
         for (String directory : LIBRARIES) {
-            try (Stream<Path> files = Files.list(home.resolve(directory))) {
-                List<Path> jars = files.filter(file -> file.toString().endsWith(".jar"))
-                        .sorted()
-                        .toList();
-                if (jars.stream().anyMatch(jar -> jar.getFileName().toString().startsWith("sunder-harness-"))) {
-                    return jars.stream().map(InstalledSunder::url).toArray(URL[]::new);
-                }
-            } catch (IOException absent) {
-                continue;
+            File[] jars = home.resolve(directory).toFile().listFiles((parent, name) -> name.endsWith(".jar"));
+            if (jars != null && Stream.of(jars).anyMatch(jar -> jar.getName().startsWith("sunder-harness-"))) {
+                return Stream.of(jars).sorted().map(jar -> url(jar.toPath())).toArray(URL[]::new);
             }
         }
         throw new ExtensionConfigurationException("a simulation needs an installation of Sunder, but there is none in "
