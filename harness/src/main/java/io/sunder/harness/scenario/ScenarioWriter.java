@@ -45,6 +45,7 @@ public final class ScenarioWriter {
         DumpSettings settings = DumpSettings.builder()
                 .setDefaultFlowStyle(FlowStyle.AUTO)
                 .setWidth(WIDTH)
+                .setDereferenceAliases(true) // equal scenarios have the same text, whichever lists they share
                 .build();
         return new Dump(settings).dumpToString(entries);
     }
