@@ -1,5 +1,6 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.cluster.SimulatedMachine;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterNode.Incarnation;
@@ -158,6 +159,11 @@ public final class FakeCluster extends BrokerCluster {
         FakeNode(int id) {
             super(new Node(id, Node.Role.of(id)), new NodeFiles(Path.of("nowhere")), SPEC, Optional.of(new FakeDisk()));
             this.id = id;
+        }
+
+        @Override
+        public SimulatedMachine machine() {
+            return new FakeMachine(id == 1);
         }
 
         @Override

@@ -1,5 +1,8 @@
 package io.sunder.harness.hunt;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -57,6 +60,10 @@ class EpisodeGeneratorTest {
     private final RandomDraws draws = new RandomDraws(new SplittableRandom(1));
 
     private static EpisodeGenerator generator(String... faults) {
+        return generator(RuntimeKind.PROCESS, faults);
+    }
+
+    private static EpisodeGenerator generator(RuntimeKind runtime, String... faults) {
         return new EpisodeGenerator(new HuntSettings(
                 "kafka",
                 List.of(),
@@ -70,22 +77,25 @@ class EpisodeGeneratorTest {
                 false,
                 Path.of(""),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                runtime));
     }
 
-    @Test
-    void everyPlanIsASafeAndValidScenarioAndEveryFaultKindIsDrawn() {
+    @ParameterizedTest
+    @EnumSource(names = {"PROCESS", "SIMULATION"})
+    void everyPlanIsASafeAndValidScenarioAndEveryFaultKindIsDrawn(RuntimeKind runtime) {
+        EpisodeGenerator generator = generator(runtime);
         // These are drawn only if the user gives them.
         Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew", "run"));
-        EpisodePlan plan = GENERATOR.draw(draws);
-        for (int i = 0; i < 1_500; i++) {
-            plan = GENERATOR.mutate(GENERATOR.draw(draws), plan, draws);
-            Scenario scenario = GENERATOR.scenario(plan, "t", i);
+        EpisodePlan plan = generator.draw(draws);
+        for (int i = 0; i < 750; i++) {
+            plan = generator.mutate(generator.draw(draws), plan, draws);
+            Scenario scenario = generator.scenario(plan, "t", i);
             assertEquals(scenario, ScenarioFile.parse("episode", ScenarioWriter.text(scenario)));
             assertThat(scenario.faults()).hasSizeBetween(1, EpisodeGenerator.MAX_FAULTS);
             List<String> crashes = scenario.faults().stream()
                     .map(FaultSpec::fault)
-                    .filter(fault -> fault.name().matches("wipe|corrupt|lose-unflushed|kill")
+                    .filter(fault -> fault.name().matches("wipe|corrupt|lose-unflushed|power-loss|kill")
                             && !fault.selectors().get(0).isController())
                     .map(Fault::name)
                     .toList();
@@ -94,7 +104,7 @@ class EpisodeGeneratorTest {
         }
         assertThat(kinds)
                 .containsExactlyInAnyOrderElementsOf(
-                        FaultKinds.ALL.stream().map(FaultKind::name).toList());
+                        FaultKinds.ALL.stream().filter(kind -> runtime == RuntimeKind.SIMULATION || !kind.needsSimulation()).map(FaultKind::name).toList());
     }
 
     @Test

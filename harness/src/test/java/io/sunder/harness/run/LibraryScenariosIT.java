@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -130,6 +131,12 @@ class LibraryScenariosIT {
                 simulateValid("leader-shuffle", "target-broker", LIGHT_RATE).verdict();
 
         assertThat(witnesses(verdict).get("shuffled")).matches("the controller held \\d+ elections");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"power-loss", "disk-error", "slow-disk", "preemption", "stalled-threads"})
+    void faultsThatOnlyASimulationCanInjectTakeEffectAndLoseNothing(String scenario) throws InterruptedException {
+        simulateValid(scenario, "kafka", LIGHT_RATE);
     }
 
     private static Scenario library(String name) {
