@@ -62,6 +62,13 @@ record Diagnosis(Verdict verdict, TrialResult result, Optional<String> symptom) 
         return verdict.unknown().stream().anyMatch(reason -> reason.category() != UnknownReason.Category.VACUOUS);
     }
 
+    /** Returns whether a run with this verdict may have left its cluster unfit for another. */
+    static boolean mayHaveBrokenCluster(Verdict verdict) {
+        return isInconclusive(verdict)
+                || verdict.count(AnomalyKind.NO_PROGRESS) > 0
+                || verdict.count(AnomalyKind.NODE_EXIT, AnomalyKind.AnomalyClass.VIOLATION) > 0;
+    }
+
     private static Optional<String> symptomOf(Verdict verdict, TrialResult result) {
         if (!result.newFindings().isEmpty()) {
             return Optional.of(name(result.newFindings().get(0), verdict));

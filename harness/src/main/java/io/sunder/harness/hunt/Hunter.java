@@ -290,9 +290,7 @@ final class Hunter implements TrialSource {
     /** Returns whether the last run may have left the cluster broken. */
     private boolean isClusterSuspect() {
         return diagnosis
-                .map(found -> Diagnosis.isInconclusive(found.verdict())
-                        || found.verdict().count(AnomalyKind.NO_PROGRESS) > 0
-                        || found.verdict().count(AnomalyKind.NODE_EXIT, AnomalyKind.AnomalyClass.VIOLATION) > 0)
+                .map(found -> Diagnosis.mayHaveBrokenCluster(found.verdict()))
                 .orElse(true);
     }
 

@@ -103,13 +103,14 @@ public final class WorkerInstallation {
     /** The rewritten jars of a target, and a checksum of the originals. */
     public record NodeClassPath(List<String> jars, String build) {}
 
-    private WorkerInstallation(ClusterProgress progress) throws IOException {
+    private WorkerInstallation(ClusterProgress progress, Optional<Path> otherCache) throws IOException {
         this.progress = progress;
         this.jdk = SimulatorJdk.find()
                 .orElseThrow(() -> new ClusterException(
                         "--runtime simulation needs a JDK " + SimulatorJdk.FEATURE + ": " + SimulatorJdk.advice()));
         this.cacheDirectory = CacheDirectory.find(progress);
-        this.cache = new RewriteCache(cacheDirectory.resolve("simulation"), step -> this.progress.step(step));
+        this.cache = new RewriteCache(
+                otherCache.orElse(cacheDirectory.resolve("simulation")), step -> this.progress.step(step));
         List<Path> classPath = Stream.concat(LIBRARIES.stream(), CODECS.stream().flatMap(WorkerInstallation::load))
                 .map(RewriteCache::location)
                 .distinct()
@@ -138,7 +139,7 @@ public final class WorkerInstallation {
         if (shared == null) {
             try {
                 shared = ClusterException.wrapIo(
-                        "the simulator cannot be prepared", () -> new WorkerInstallation(progress));
+                        "the simulator cannot be prepared", () -> new WorkerInstallation(progress, Optional.empty()));
             } catch (MissingHookPointException e) {
                 throw new ClusterException(
                         e.getMessage() + "; set " + SimulatorJdk.HOME_VARIABLE + " to another JDK "
@@ -147,6 +148,12 @@ public final class WorkerInstallation {
             }
         }
         return shared;
+    }
+
+    /** Patches the JDK and rewrites the jars into another directory, so that the first use can be measured again. */
+    public static void prepareIn(Path directory, JvmTarget target) throws IOException {
+        new WorkerInstallation(ClusterProgress.silent(), Optional.of(directory))
+                .classPath(target, ClusterProgress.silent());
     }
 
     /** Returns the command that starts a worker. {@code options} take precedence over the defaults. */

@@ -11,6 +11,7 @@ import io.sunder.testkit.bench.HuntBench;
 import io.sunder.testkit.bench.LinkBench;
 import io.sunder.testkit.bench.LinkBench.LinkFigures;
 import io.sunder.testkit.bench.RecorderBench;
+import io.sunder.testkit.bench.SimulationBench;
 import io.sunder.workloads.client.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Parameters;
 /** {@code sunder bench}: benchmarks Sunder's components. Each comparison is made within one run. */
 @Command(
         name = "bench",
-        subcommands = HuntBench.class,
+        subcommands = {HuntBench.class, SimulationBench.class},
         description = "Measures parts of Sunder on this machine, each against a baseline in the same run.",
         footer = {"", "Results from a busy machine are unreliable: compare the ratios, and run the benchmark twice."})
 public final class BenchCommand implements Main.Subcommand {
