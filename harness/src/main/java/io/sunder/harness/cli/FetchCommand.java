@@ -35,8 +35,8 @@ final class FetchCommand implements Runnable {
         Optional<String> client = RunClients.release(target);
         if (client.isPresent()) {
             RunClients.requireSupported(target);
-            return () ->
-                    System.out.println(target + " is in " + FetchedKafka.fetchClients(client.get(), System.out::println));
+            return () -> System.out.println(
+                    target + " is in " + FetchedKafka.fetchClients(client.get(), System.out::println));
         }
         ApacheKafka.Release release = release(target);
         return () -> System.out.println(release + " is in " + FetchedKafka.fetch(release, System.out::println));

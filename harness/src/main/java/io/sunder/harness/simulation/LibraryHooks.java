@@ -37,7 +37,9 @@ public final class LibraryHooks {
     }
 
     /** See {@link #nativeLibraryIn}. */
-    @Hook(value = "java/io/File.createTempFile(Ljava/lang/String;Ljava/lang/String;)Ljava/io/File;", in = "net/jpountz/")
+    @Hook(
+            value = "java/io/File.createTempFile(Ljava/lang/String;Ljava/lang/String;)Ljava/io/File;",
+            in = "net/jpountz/")
     public static File nativeLibrary(String prefix, String suffix) throws IOException {
         return nativeLibraryIn(prefix, suffix, null);
     }

@@ -1,6 +1,5 @@
 package io.sunder.harness.fault;
 
-import io.sunder.harness.cluster.SimulatedMachine;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterNode.Incarnation;
@@ -9,6 +8,7 @@ import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.LoopbackAddresses;
 import io.sunder.harness.cluster.MeshCheck;
 import io.sunder.harness.cluster.NodeFiles;
+import io.sunder.harness.cluster.SimulatedMachine;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeRecipe;

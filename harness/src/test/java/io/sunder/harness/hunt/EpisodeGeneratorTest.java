@@ -1,8 +1,5 @@
 package io.sunder.harness.hunt;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.sunder.harness.run.RunSettings.RuntimeKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,6 +19,7 @@ import io.sunder.harness.nemesis.FaultTemplates;
 import io.sunder.harness.nemesis.RandomDraws;
 import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.Privileges;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -53,6 +51,8 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class EpisodeGeneratorTest {
     private static final EpisodeGenerator GENERATOR = generator();
@@ -103,8 +103,10 @@ class EpisodeGeneratorTest {
             scenario.faults().forEach(fault -> kinds.add(fault.fault().name()));
         }
         assertThat(kinds)
-                .containsExactlyInAnyOrderElementsOf(
-                        FaultKinds.ALL.stream().filter(kind -> runtime == RuntimeKind.SIMULATION || !kind.needsSimulation()).map(FaultKind::name).toList());
+                .containsExactlyInAnyOrderElementsOf(FaultKinds.ALL.stream()
+                        .filter(kind -> runtime == RuntimeKind.SIMULATION || !kind.needsSimulation())
+                        .map(FaultKind::name)
+                        .toList());
     }
 
     @Test

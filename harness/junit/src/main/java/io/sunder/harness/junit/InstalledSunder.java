@@ -1,17 +1,15 @@
 package io.sunder.harness.junit;
 
-import java.io.File;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.SimulationEntry;
 import io.sunder.harness.scenario.ScenarioWriter;
-import java.io.IOException;
+import java.io.File;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -9,7 +9,8 @@ import java.util.Locale;
  * @param units the number of episodes or runs that each cost covers
  */
 record RuntimeCosts(SearchCost processes, SearchCost simulation, int units) {
-    static final String HEADER = String.format(Locale.ROOT, "%-32s%12s%12s%10s", "", "processes", "simulation", "ratio");
+    static final String HEADER =
+            String.format(Locale.ROOT, "%-32s%12s%12s%10s", "", "processes", "simulation", "ratio");
 
     String cpuRow(String label) {
         return row(label, processes.cpu(), simulation.cpu());

@@ -208,7 +208,8 @@ public final class SimulationBench implements Callable<Integer> {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> !option.startsWith("-XX:TieredStopAtLevel") && !option.startsWith("-Dsunder.terminal"))
+                .filter(option ->
+                        !option.startsWith("-XX:TieredStopAtLevel") && !option.startsWith("-Dsunder.terminal"))
                 .forEach(command::add);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(List.of("run", scenario, "--target", target, "--runtime", YamlValue.keyword(runtime)));
