@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param anomalies the anomalies that it causes
  * @param facts a violation must have exactly the mechanism among these facts, and at least the circumstances; without
  *     any, the entry matches only violations without any
+ * @param error a part of the error with which a node exits; without it, the entry matches only violations without one
  * @param scenario the only scenario in which it is known, if there is such a limit
  */
 public record BaselineEntry(
@@ -34,41 +35,47 @@ public record BaselineEntry(
         Map<String, List<VersionRange>> versions,
         Set<AnomalyKind> anomalies,
         Set<Fact> facts,
+        Optional<String> error,
         Optional<String> scenario) {
     public BaselineEntry {
         versions = Collections.unmodifiableMap(new TreeMap<>(versions));
         anomalies = Collections.unmodifiableSet(new TreeSet<>(anomalies));
         facts = Collections.unmodifiableSet(new TreeSet<>(facts));
+        error = error.map(Signature::withoutNumbers);
     }
 
     /**
-     * Returns the narrowest entries for the violations of a run: one for each set of facts. Each is limited to the tested
-     * versions and, unless it has a mechanism, to the scenario.
+     * Returns the narrowest entries for the violations of a run: one for each cause. Each is limited to the tested
+     * versions and, if it has only circumstances, to the scenario.
      */
     public static List<BaselineEntry> of(
             String ticket, String about, List<ViolationGroup> groups, String scenario, Provenance tested) {
         Map<String, List<VersionRange>> versions = new TreeMap<>();
         (tested.builtInClient() ? List.of(tested.broker()) : List.of(tested.broker(), tested.client()))
                 .forEach(program -> versions.put(program.name(), List.of(VersionRange.of(program.version()))));
-        Map<Set<Fact>, List<Signature>> byFacts = groups.stream()
+        Map<String, List<Signature>> byFacts = groups.stream()
                 .map(ViolationGroup::signature)
-                .collect(Collectors.groupingBy(Signature::facts, LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(Signature::describeFacts, LinkedHashMap::new, Collectors.toList()));
         return byFacts.values().stream()
                 .map(signatures -> new BaselineEntry(
                         ticket,
                         about,
                         versions,
                         signatures.stream().map(Signature::anomaly).collect(Collectors.toSet()),
-                        signatures.get(0).facts(),
+                        signatures.get(0).error().isPresent() ? Set.of() : signatures.get(0).facts(),
+                        signatures.get(0).error(),
                         Optional.of(scenario)
-                                .filter(name -> signatures.get(0).mechanism().isEmpty())))
+                                .filter(name -> !signatures.get(0).hasCause())))
                 .toList();
     }
 
     /** Returns whether a signature is that of this bug, whatever was tested. */
     boolean describes(Signature signature) {
+        boolean sameEvidence = error.isPresent()
+                ? signature.error().filter(text -> text.contains(error.get())).isPresent()
+                : signature.error().isEmpty() && signature.facts().isEmpty() == facts.isEmpty();
         return anomalies.contains(signature.anomaly())
-                && signature.facts().isEmpty() == facts.isEmpty()
+                && sameEvidence
                 && signature.facts().containsAll(facts)
                 && facts.containsAll(signature.mechanism());
     }

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -81,7 +82,7 @@ public final class BaselineFile {
     }
 
     private static BaselineEntry entry(YamlValue finding) {
-        Entries keys = finding.entries("ticket", "about", "versions", "anomalies", "facts", "scenario");
+        Entries keys = finding.entries("ticket", "about", "versions", "anomalies", "facts", "error", "scenario");
         YamlValue ticket = keys.required("ticket");
         if (!ticket.text().matches("[^\\s\\p{C}][^\\p{C}]{0,199}")) {
             throw ticket.error("one short line was expected, such as KAFKA-9199");
@@ -101,7 +102,11 @@ public final class BaselineFile {
                 .flatMap(BaselineFile::items)
                 .map(name -> constant(name, "fact", Fact.values(), Fact::json))
                 .collect(Collectors.toSet());
-        if (facts.stream().allMatch(Fact::isCircumstance) && !keys.has("scenario")) {
+        Optional<String> error = keys.find("error").map(YamlValue::text);
+        if (error.isPresent() && (error.get().isBlank() || !anomalies.equals(Set.of(AnomalyKind.NODE_EXIT)))) {
+            throw keys.required("error").error("a part of a node's last error, and only the anomaly node-exit, were expected");
+        }
+        if (facts.stream().allMatch(Fact::isCircumstance) && error.isEmpty() && !keys.has("scenario")) {
             throw finding.error(
                     "without a fact about the mechanism, the entry would hide other causes of its anomalies;"
                             + " add such facts, or limit it to a 'scenario'");
@@ -112,6 +117,7 @@ public final class BaselineFile {
                 versions,
                 anomalies,
                 facts,
+                error,
                 keys.find("scenario").map(YamlValue::text));
     }
 
@@ -180,6 +186,7 @@ public final class BaselineFile {
         entry.scenario().ifPresent(name -> text.append("  scenario: " + scalar(name) + "\n"));
         text.append("  anomalies: "
                 + entry.anomalies().stream().map(AnomalyKind::json).toList() + "\n");
+        entry.error().ifPresent(error -> text.append("  error: " + scalar(error) + "\n"));
         text.append(entry.facts().isEmpty() ? "" : "  facts:\n");
         entry.facts().forEach(fact -> text.append("    - " + fact.json() + " # " + fact.description() + "\n"));
         return text.toString();

@@ -104,6 +104,7 @@ final class BaselineCommand implements Runnable {
                 group.signature()
                         .facts()
                         .forEach(fact -> System.out.println("  " + fact.json() + ": " + fact.description()));
+                group.signature().error().ifPresent(error -> System.out.println(Printable.line("  error: " + error)));
             }
             if (examined.groups.isEmpty()) {
                 System.out.println("the run has no violation");
@@ -170,7 +171,7 @@ final class BaselineCommand implements Runnable {
 
         private void checkBreadth(BaselineEntry entry) {
             String hidden = entry.anomalies().stream().map(AnomalyKind::json).collect(Collectors.joining(" and "));
-            if (entry.facts().isEmpty() && !force) {
+            if (entry.facts().isEmpty() && entry.error().isEmpty() && !force) {
                 throw new UsageException("the run has no evidence on the cause of " + hidden
                         + ", so the entry would hide other causes of that anomaly; add --force to accept that");
             }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * The exit of a node's process.
  *
  * @param status the exit status, which is 128 plus the signal number after a signal; empty if unknown
- * @param exception the last error in the node's log, for display only; empty if Sunder terminated the node
+ * @param exception the last error in the node's log, which never decides a verdict; empty if Sunder terminated the node
  */
 public record NodeExit(ExitCause cause, OptionalInt status, Optional<String> exception) {
     /**

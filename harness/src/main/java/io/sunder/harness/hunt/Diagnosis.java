@@ -90,9 +90,7 @@ record Diagnosis(Verdict verdict, TrialResult result, Optional<String> symptom) 
                 .orElse(List.of());
         return (kind.isAcknowledgedLoss() ? AnomalyKind.LOST_WRITE : kind).json()
                 + origin(causes)
-                + (group.signature().mechanism().isEmpty()
-                        ? ""
-                        : " (" + group.signature().describeFacts() + ")");
+                + (group.signature().hasCause() ? " (" + group.signature().describeFacts() + ")" : "");
     }
 
     /** Distinguishes a new leader that never had the missing records from one that truncated them. */

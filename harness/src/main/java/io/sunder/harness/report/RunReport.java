@@ -184,7 +184,7 @@ public final class RunReport {
 
     private List<MechanismView> mechanisms() {
         return Baseline.kafka().classify(signatures, "", verdict.provenance()).stream()
-                .filter(group -> !group.signature().mechanism().isEmpty())
+                .filter(group -> !group.signature().mechanism().isEmpty() || group.isKnown())
                 .map(group -> new MechanismView(
                         group.describe(),
                         group.ticket().stream().toList(),

@@ -8,6 +8,7 @@ import io.sunder.histories.check.index.GroupProgress.Consumption;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
@@ -70,11 +71,23 @@ public final class Signatures {
                 }
             }
             // The violations of nodes and of the recovery have no place in a partition.
-            Signature general =
-                    new Signature(found.kind(), Circumstances.ofFaults(checked.history(), 0, EventIndex.NEVER));
+            Set<Fact> circumstances = Circumstances.ofFaults(checked.history(), 0, EventIndex.NEVER);
+            for (Exit exit : exits(found, checked.history())) {
+                unlocated.merge(exit.name(), -1L, Long::sum);
+                add(groups, new Signature(found.kind(), circumstances, exit.error()), 1, exit.name());
+            }
+            Signature general = new Signature(found.kind(), circumstances);
             unlocated.forEach((name, count) -> add(groups, general, count, name));
         }
         return List.copyOf(groups.values());
+    }
+
+    /** The verdict has an example of every exit. */
+    private static List<Exit> exits(Findings found, HistoryIndex history) {
+        return history.cluster().incarnations().exits().stream()
+                .filter(exit -> found.kind() == AnomalyKind.NODE_EXIT
+                        && found.examples().stream().anyMatch(example -> example.events().contains(exit.exitedEvent())))
+                .toList();
     }
 
     private static void add(Map<Signature, ViolationGroup> groups, Signature signature, long count, String partition) {

@@ -68,7 +68,7 @@ public record TrialFindings(List<ViolationGroup> groups, List<String> undecided,
                         Fact.named(name).orElseThrow(() -> new IllegalArgumentException("unknown fact '" + name + "'")))
                 .collect(Collectors.toSet());
         return new ViolationGroup(
-                new Signature(anomaly(node.required("anomaly").asString()), facts),
+                new Signature(anomaly(node.required("anomaly").asString()), facts, node.optional("error").map(JsonNode::asString)),
                 node.required("count").asLong(),
                 strings(node.path("partitions")).toList(),
                 node.optional("ticket").map(JsonNode::asString));
@@ -90,6 +90,7 @@ public record TrialFindings(List<ViolationGroup> groups, List<String> undecided,
                     .addObject()
                     .put("anomaly", group.signature().anomaly().json());
             group.signature().facts().stream().map(Fact::json).forEach(node.putArray("facts")::add);
+            group.signature().error().ifPresent(error -> node.put("error", error));
             group.partitions().forEach(node.put("count", group.count()).putArray("partitions")::add);
             group.ticket().ifPresent(ticket -> node.put("ticket", ticket));
         }

@@ -33,6 +33,12 @@ findings:
     anomalies: [end-offset-regression, stale-end-offset]
     facts: [end-offset-below-epoch-start, high-watermark-caught-up]
 
+  - ticket: kafka-observer-crash-loop
+    about: A broker that knows the leader of a dynamic quorum, but has lost the voter set in a power failure, exits at every start.
+    versions: {kafka: ..4.4.0}
+    anomalies: [node-exit]
+    error: Expected to be Follower, but the current state is UnattachedState
+
   - ticket: kafka-reorder-without-retries
     about: A re-elected leader appends a produce request that was sent to it in an earlier epoch.
     versions: {kafka: ..4.4.0}

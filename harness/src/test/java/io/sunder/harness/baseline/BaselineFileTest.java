@@ -29,6 +29,7 @@ class BaselineFileTest {
             Map.of("kafka", List.of(new VersionRange("3.9"), new VersionRange("4.1.."))),
             Set.of(AnomalyKind.G1A),
             Set.of(Fact.MARKER_MISSING),
+            Optional.empty(),
             Optional.of("hunt"));
 
     @TempDir
@@ -60,6 +61,8 @@ class BaselineFileTest {
             versions: {kafka: 4.4..3.9}, anomalies: [duplicate], facts: [marker-missing]   | is empty
             versions: {kafka: latest}, anomalies: [duplicate], facts: [marker-missing]     | not a range
             versions: {}, anomalies: [duplicate], facts: [marker-missing]                  | a program and its versions
+            versions: {kafka: 4.4.0}, anomalies: [duplicate], error: Unexpected            | only the anomaly node-exit
+            versions: {kafka: 4.4.0}, anomalies: [node-exit], error: ' '                   | a part of a node's last error
             anomalies: [duplicate], facts: [marker-missing]                                | key 'versions' is missing
             """)
     void anInvalidEntryIsRefusedWithItsPosition(String keys, String problem) {
@@ -90,6 +93,26 @@ class BaselineFileTest {
 
         assertThatThrownBy(() -> BaselineFile.withEntries(file, List.of(ENTRY)))
                 .hasMessageContaining("add this manually");
+    }
+
+    @Test
+    void anEntryForAnExitMatchesOnlyItsErrorWithAnyNumbers() {
+        String text = """
+                findings:
+                  - {ticket: A-1, versions: {kafka: any}, anomalies: node-exit, error: 'offset 12 is not in "orders-0"'}
+                  - {ticket: A-2, versions: {kafka: any}, anomalies: node-exit, facts: after-crash, scenario: hunt}
+                """;
+        List<BaselineEntry> entries = BaselineFile.parse("a", text);
+
+        assertThat(entries).filteredOn(entry -> entry.describes(exit("ERROR offset 7 is not in \"orders-3\" (Log)")))
+                .containsExactly(entries.get(0));
+        assertThat(entries).noneMatch(entry -> entry.describes(exit("ERROR offset 7 is negative")));
+        assertThat(BaselineFile.parse("a", "findings:\n" + BaselineFile.format(entries.get(0))))
+                .containsExactly(entries.get(0));
+    }
+
+    private static Signature exit(String error) {
+        return new Signature(AnomalyKind.NODE_EXIT, Set.of(Fact.AFTER_CRASH), Optional.of(error));
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -201,6 +202,23 @@ class ShippedBaselineTest {
         poll("[[5,2]]");
 
         assertEquals(expected, ticket(SyntheticRun.header("3.9.0"), List.of()), name);
+    }
+
+    @Test
+    void eachExitOfANodeIsMatchedByItsOwnError() {
+        String unattached = "Expected to be Follower, but the current state is UnattachedState(epoch=%d,"
+                + " leaderId=OptionalInt[101], votedKey=Optional.empty, voters=[], electionTimeoutMs=956)";
+        List<String> errors = List.of(unattached.formatted(1), unattached.formatted(12), "Unknown topic id");
+        for (int i = 0; i < errors.size(); i++) {
+            String exit = "{'node':2,'incarnation':%d,'state':'exited','role':'broker','cause':'self','exception':'%s'}";
+            add("'observer'", "info", "node", exit.formatted(i + 1, errors.get(i)));
+        }
+
+        assertEquals(
+                List.of("2 kafka-observer-crash-loop", "1 new"),
+                groups(SyntheticRun.header("4.4.0"), List.of()).stream()
+                        .map(group -> group.count() + " " + group.ticket().orElse("new"))
+                        .toList());
     }
 
     @ParameterizedTest

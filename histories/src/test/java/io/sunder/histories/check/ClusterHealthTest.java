@@ -83,6 +83,15 @@ class ClusterHealthTest {
     }
 
     @Test
+    void aNodeThatStaysDownAfterAViolationExplainsWhyTheClusterDidNotRecover() {
+        String report = STALLED.replace("serving", "unresponsive");
+        String exit = STARTED + "node: 2 exited self\n";
+        assertEquals("node-exit violation", judge(exit + report));
+        assertEquals("node-exit violation, not-recovered", judge(exit + STARTED + report));
+        assertEquals("node-exited, not-recovered", judge(exit.replace("self", "signal") + report));
+    }
+
+    @Test
     void aPartitionWithoutALeaderIsAViolationOnlyBesideARecoveredOne() {
         String leaderless = STALLED.replace("\"leader\":1", "\"leader\":-1");
         assertEquals("not-recovered", judge(leaderless));

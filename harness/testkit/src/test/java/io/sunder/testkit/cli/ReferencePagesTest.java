@@ -63,10 +63,12 @@ class ReferencePagesTest {
                         entry.ticket(),
                         entry.describeScope(),
                         entry.about(),
-                        entry.facts().stream().map(fact -> code(fact.json())).collect(Collectors.joining(", "))));
+                        Stream.concat(entry.facts().stream().map(Fact::json), entry.error().stream())
+                                .map(text -> code(text))
+                                .collect(Collectors.joining(", "))));
 
         assertSection("reference/baseline.md", "facts", table("Fact | Kind | Meaning", facts));
-        assertSection("reference/baseline.md", "shipped-baseline", table("Ticket | Versions | Bug | Facts", entries));
+        assertSection("reference/baseline.md", "shipped-baseline", table("Ticket | Versions | Bug | Facts or error", entries));
     }
 
     @Test

@@ -4,6 +4,8 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.Finding;
@@ -33,10 +35,20 @@ public final class ClusterHealth {
         ClusterTimeline cluster = history.cluster();
         List<RecordedFault> faults = cluster.faults().all();
         new NodeExits(cluster.incarnations()).check(faults, health.findings::add, health.unknown::add);
+        // A node that stays down keeps the cluster from recovering, which is part of the same violation.
+        boolean staysDown = cluster.incarnations().exits().stream()
+                .anyMatch(exit -> cluster.incarnations().isLast(exit) && health.isViolation(exit));
         cluster.recovery()
                 .ifPresent(recovery -> new RecoveryStalls(recovery.report(), recovery.reportEvent(), faults)
                         .check(health.findings::add, health.unknown::add));
+        health.unknown.removeIf(reason -> staysDown && reason.kind() == UnknownReason.Kind.NOT_RECOVERED);
         return health;
+    }
+
+    private boolean isViolation(Exit exit) {
+        return findings.stream()
+                .anyMatch(finding -> finding.anomalyClass() == AnomalyClass.VIOLATION
+                        && finding.example().events().contains(exit.exitedEvent()));
     }
 
     public List<Finding> findings() {

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,8 +29,9 @@ public final class NodeIncarnations {
      * @param name the node's role and id, such as {@code broker-2}
      * @param startedEvent index of an event that precedes the start, or {@link EventIndex#NONE}
      * @param details the exit status, cause and logged exception, for a message
+     * @param error the last error in the node's log
      */
-    public record Exit(int node, String name, long startedEvent, long exitedEvent, ExitCause cause, String details) {}
+    public record Exit(int node, String name, long startedEvent, long exitedEvent, ExitCause cause, String details, Optional<String> error) {}
 
     private final List<Exit> exits = new ArrayList<>();
     private final Set<Integer> controllers = new TreeSet<>();
@@ -55,7 +57,7 @@ public final class NodeIncarnations {
             all.put(number, new Incarnation(node, startedEvent, event.index()));
             ExitCause.named(value.path("cause").asString(""))
                     .ifPresent(cause -> exits.add(new Exit(
-                            node, role + "-" + node, startedEvent, event.index(), cause, details(value, cause))));
+                            node, role + "-" + node, startedEvent, event.index(), cause, details(value, cause), value.path("exception").asStringOpt())));
         }
     }
 
@@ -70,6 +72,11 @@ public final class NodeIncarnations {
     /** Returns the exits of all nodes in event order. */
     public List<Exit> exits() {
         return Collections.unmodifiableList(exits);
+    }
+
+    /** Returns whether a node was not started again after an exit. */
+    public boolean isLast(Exit exit) {
+        return of(exit.node()).stream().noneMatch(later -> later.startedEvent() > exit.exitedEvent());
     }
 
     /** Returns the ids of the nodes whose role is controller. */
