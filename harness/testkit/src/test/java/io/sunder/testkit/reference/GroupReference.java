@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /**
  * The reference for the positions of group members in one partition. A generated group always has two members, so it
@@ -51,6 +52,8 @@ final class GroupReference {
     private final Map<Integer, Position> positions = new HashMap<>();
     private final Map<Integer, Integer> polls = new HashMap<>();
     private final Set<Integer> lostAt = new HashSet<>();
+    private final Set<Long> committedAhead = new HashSet<>();
+    private final Set<Long> delivered = new HashSet<>();
     private long reached = NOWHERE;
 
     GroupReference(ReferenceChecker checker, GeneratedHistory history, PartitionEvents story) {
@@ -100,6 +103,7 @@ final class GroupReference {
                 }
                 long last = Collections.max(offsets);
                 reached = Math.max(reached, last + 1);
+                delivered.addAll(offsets);
                 positions.put(event.process(), new Position(last + 1, last, at, Math.max(position.requested, invoked)));
             }
         }
@@ -127,6 +131,11 @@ final class GroupReference {
             Position position = positions.get(event.process());
             long rebalanced = position.next == NOWHERE ? reached : position.next;
             if (rebalanced != NOWHERE) {
+                boolean transactional = story.occurrences.stream().anyMatch(Occurrence::inTransaction);
+                if (LongStream.range(rebalanced, offset).anyMatch(skipped -> !delivered.contains(skipped))
+                        && !(transactional && story.between(rebalanced, offset).noneMatch(checker::sound))) {
+                    committedAhead.add(offset);
+                }
                 sound(rebalanced, offset, false).stream()
                         .findFirst()
                         .ifPresent(
@@ -160,7 +169,12 @@ final class GroupReference {
         boolean again = !byRebalance && to <= position.last;
         boolean rebalanced = !positioned || !reported;
         boolean back = positioned ? to < position.next : again;
-        if (newest.isPresent() && to < least && (rebalanced || back)) {
+        boolean below = newest.isPresent() && to < least;
+        if ((below || back) && mayBeOutOfRange(positioned ? position.next : newest.isPresent() ? least : NOWHERE, position)) {
+            if (back) {
+                wentBack(to, true);
+            }
+        } else if (below && (rebalanced || back)) {
             lostAt.add(at);
             checker.addAnomaly(AnomalyKind.LOST_COMMIT, false, to, 0);
         } else if (back) {
@@ -175,6 +189,14 @@ final class GroupReference {
                 skipped(position, highest, to, at);
             }
         }
+    }
+
+    /** Returns whether a client has committed ahead to an offset that the log was not known to have reached. */
+    private boolean mayBeOutOfRange(long offset, Position position) {
+        return committedAhead.contains(offset)
+                && checker.standing().stream()
+                        .noneMatch(o -> o.offset() >= offset - 1
+                                && checker.seen(o) <= Math.max(position.requested, position.event));
     }
 
     private void wentBack(long to, boolean rebalanced) {
