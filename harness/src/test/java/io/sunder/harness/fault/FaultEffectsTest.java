@@ -61,10 +61,10 @@ class FaultEffectsTest {
             corrupt: {node: 2, partition: orders-0}                   | {"crash":[2],"corruption":[2]}
             disk-full: {nodes: 2, megabytes: 32}                      | {"shutdown":[2],"exit":[2]}
             power-loss: [1, 2]                                        | {"crash":[1,2],"data-loss":[1]}
-            disk-error: {nodes: 2, operation: write}                  | {}
-            slow-disk: {nodes: 2}                                     | {}
-            preempt: {nodes: 2}                                       | {}
-            stall-threads: {nodes: 2}                                 | {}
+            disk-error: {nodes: 2, operation: write}                  | {"crash":[2],"exit":[2]}
+            slow-disk: {nodes: 2}                                     | {"slowdown":[2]}
+            preempt: {nodes: 2}                                       | {"slowdown":[2]}
+            stall-threads: {nodes: 2}                                 | {"slowdown":[2]}
             clock-skew: {nodes: 2, by: 5s}                            | {"clock-skew":[2]}
             elect: {partition: orders-0, leader: 2}                   | {"election":["orders-0"]}
             shuffle-leaders: {topic: orders}                          | {"election":["orders-0"]}

@@ -102,6 +102,9 @@ class EpisodeGeneratorTest {
             assertTrue(crashes.size() < 2 || crashes.stream().allMatch("kill"::equals), crashes::toString);
             scenario.faults().forEach(fault -> kinds.add(fault.fault().name()));
         }
+        for (int i = 0; i < 1_500; i++) {
+            generator.scenario(generator.draw(draws), "t", i).faults().forEach(spec -> kinds.add(spec.fault().name()));
+        }
         assertThat(kinds)
                 .containsExactlyInAnyOrderElementsOf(FaultKinds.ALL.stream()
                         .filter(kind -> runtime == RuntimeKind.SIMULATION || !kind.needsSimulation())

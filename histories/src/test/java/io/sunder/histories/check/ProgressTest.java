@@ -225,8 +225,6 @@ class ProgressTest {
         String stall = START + FAULT + rounds(5, SEND_A + "2: send b #\n2: fail\n");
         assertEquals("stalled", check(stall));
         assertEquals("missed-heartbeats", check(stall.replace("@30s", fenced)));
-        assertEquals(
-                "not-recovered stalled",
-                check(stall.replace("@30s", fenced) + "nemesis: recovery recovery note broker-1 does not respond\n"));
+        assertEquals("no-successful-poll stalled unread-records", check(stall.replace("@30s", fenced).replaceAll("8: read.*\\n", "")));
     }
 }
