@@ -1,7 +1,7 @@
 name: kafka-timeouts
 about: >
   A follower is cut off and a leader is killed, with Kafka's default timeouts on brokers and clients. The ISR shrinks
-  after 30 to 45 seconds, and a dead broker is fenced after 9. In simulation, that waiting takes no real time.
+  after 30 to 45 seconds, and a dead broker is fenced after 9. In simulation, that waiting takes little real time.
 target: kafka:4.4.0
 defaults: kafka
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]

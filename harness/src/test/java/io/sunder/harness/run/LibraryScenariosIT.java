@@ -3,6 +3,7 @@ package io.sunder.harness.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -139,6 +140,21 @@ class LibraryScenariosIT {
         simulateValid(scenario, "kafka", LIGHT_RATE);
     }
 
+    /** The seed decides how much of the metadata log is lost, and most seeds lose the voter set. */
+    @Test
+    void aPowerFailureShowsTheKnownCrashLoopOfKafka() throws InterruptedException {
+        Scenario scenario = library("kafka-observer-crash-loop");
+        ScenarioRun.Result run = simulate(scenario.withSeed(1));
+        for (int seed = 2; seed <= 12 && run.violations().isEmpty(); seed++) {
+            run = simulate(scenario.withSeed(seed));
+        }
+
+        assertThat(Baseline.kafka().classify(run.violations(), scenario.name(), run.verdict().provenance()))
+                .extracting(group -> group.ticket().orElse("new"))
+                .containsExactly("kafka-observer-crash-loop");
+        assertThat(run.verdict().unknown()).isEmpty();
+    }
+
     private static Scenario library(String name) {
         return ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow());
     }
@@ -150,6 +166,13 @@ class LibraryScenariosIT {
 
     /** Asserts that the verdict is valid, and that every fault has a witness. */
     private ScenarioRun.Result simulateValid(Scenario scenario) throws InterruptedException {
+        ScenarioRun.Result run = simulate(scenario);
+        assertThat(run.verdict().outcome()).as(run.verdict()::toJson).isEqualTo(Verdict.Outcome.VALID);
+        assertThat(witnesses(run.verdict())).isNotEmpty().doesNotContainValue("");
+        return run;
+    }
+
+    private ScenarioRun.Result simulate(Scenario scenario) throws InterruptedException {
         RunSettings settings = new RunSettings(
                 scenario,
                 ScenarioLibrary.text(scenario.name()).orElseThrow(),
@@ -157,11 +180,8 @@ class LibraryScenariosIT {
                 new LinkEngine.Auto(),
                 RunSettings.DEFAULT_READY_TIMEOUT,
                 new RunSettings.Containers(RunSettings.RuntimeKind.SIMULATION, ImageSettings.none()));
-        ScenarioRun.Result run = new ScenarioRun(settings, OngoingRuns.silent(), new Interruption(), Clock.system())
+        return new ScenarioRun(settings, OngoingRuns.silent(), new Interruption(), Clock.system())
                 .execute(Instant.now());
-        assertThat(run.verdict().outcome()).as(run.verdict()::toJson).isEqualTo(Verdict.Outcome.VALID);
-        assertThat(witnesses(run.verdict())).isNotEmpty().doesNotContainValue("");
-        return run;
     }
 
     private static JsonNode json(Verdict verdict) {

@@ -1,0 +1,12 @@
+name: kafka-observer-crash-loop
+about: >
+  A broker loses power soon after it has joined a dynamic quorum. It has fsynced the id of the quorum's leader, but not its
+  metadata log with the voter set. It then exits with an IllegalStateException at every start.
+target: kafka:4.4.0
+topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
+workload: {name: log, producers: 1, consumers: 1, rate: 20}
+time-limit: 8s
+recovery-limit: 10s
+faults:
+  - {id: power-fails, at: 2s, power-loss: 2, restart-after: 1s}
+expect: valid
