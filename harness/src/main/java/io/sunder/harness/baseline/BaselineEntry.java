@@ -62,10 +62,11 @@ public record BaselineEntry(
                         about,
                         versions,
                         signatures.stream().map(Signature::anomaly).collect(Collectors.toSet()),
-                        signatures.get(0).error().isPresent() ? Set.of() : signatures.get(0).facts(),
+                        signatures.get(0).error().isPresent()
+                                ? Set.of()
+                                : signatures.get(0).facts(),
                         signatures.get(0).error(),
-                        Optional.of(scenario)
-                                .filter(name -> !signatures.get(0).hasCause())))
+                        Optional.of(scenario).filter(name -> !signatures.get(0).hasCause())))
                 .toList();
     }
 

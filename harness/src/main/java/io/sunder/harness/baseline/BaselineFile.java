@@ -104,7 +104,8 @@ public final class BaselineFile {
                 .collect(Collectors.toSet());
         Optional<String> error = keys.find("error").map(YamlValue::text);
         if (error.isPresent() && (error.get().isBlank() || !anomalies.equals(Set.of(AnomalyKind.NODE_EXIT)))) {
-            throw keys.required("error").error("a part of a node's last error, and only the anomaly node-exit, were expected");
+            throw keys.required("error")
+                    .error("a part of a node's last error, and only the anomaly node-exit, were expected");
         }
         if (facts.stream().allMatch(Fact::isCircumstance) && error.isEmpty() && !keys.has("scenario")) {
             throw finding.error(

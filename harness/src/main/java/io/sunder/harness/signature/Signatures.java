@@ -86,7 +86,8 @@ public final class Signatures {
     private static List<Exit> exits(Findings found, HistoryIndex history) {
         return history.cluster().incarnations().exits().stream()
                 .filter(exit -> found.kind() == AnomalyKind.NODE_EXIT
-                        && found.examples().stream().anyMatch(example -> example.events().contains(exit.exitedEvent())))
+                        && found.examples().stream()
+                                .anyMatch(example -> example.events().contains(exit.exitedEvent())))
                 .toList();
     }
 

@@ -68,7 +68,10 @@ public record TrialFindings(List<ViolationGroup> groups, List<String> undecided,
                         Fact.named(name).orElseThrow(() -> new IllegalArgumentException("unknown fact '" + name + "'")))
                 .collect(Collectors.toSet());
         return new ViolationGroup(
-                new Signature(anomaly(node.required("anomaly").asString()), facts, node.optional("error").map(JsonNode::asString)),
+                new Signature(
+                        anomaly(node.required("anomaly").asString()),
+                        facts,
+                        node.optional("error").map(JsonNode::asString)),
                 node.required("count").asLong(),
                 strings(node.path("partitions")).toList(),
                 node.optional("ticket").map(JsonNode::asString));

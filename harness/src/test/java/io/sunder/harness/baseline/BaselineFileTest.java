@@ -104,7 +104,8 @@ class BaselineFileTest {
                 """;
         List<BaselineEntry> entries = BaselineFile.parse("a", text);
 
-        assertThat(entries).filteredOn(entry -> entry.describes(exit("ERROR offset 7 is not in \"orders-3\" (Log)")))
+        assertThat(entries)
+                .filteredOn(entry -> entry.describes(exit("ERROR offset 7 is not in \"orders-3\" (Log)")))
                 .containsExactly(entries.get(0));
         assertThat(entries).noneMatch(entry -> entry.describes(exit("ERROR offset 7 is negative")));
         assertThat(BaselineFile.parse("a", "findings:\n" + BaselineFile.format(entries.get(0))))

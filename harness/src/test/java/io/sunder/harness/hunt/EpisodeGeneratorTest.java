@@ -103,7 +103,10 @@ class EpisodeGeneratorTest {
             scenario.faults().forEach(fault -> kinds.add(fault.fault().name()));
         }
         for (int i = 0; i < 1_500; i++) {
-            generator.scenario(generator.draw(draws), "t", i).faults().forEach(spec -> kinds.add(spec.fault().name()));
+            generator
+                    .scenario(generator.draw(draws), "t", i)
+                    .faults()
+                    .forEach(spec -> kinds.add(spec.fault().name()));
         }
         assertThat(kinds)
                 .containsExactlyInAnyOrderElementsOf(FaultKinds.ALL.stream()

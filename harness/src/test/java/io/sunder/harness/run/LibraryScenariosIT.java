@@ -149,7 +149,9 @@ class LibraryScenariosIT {
             run = simulate(scenario.withSeed(seed));
         }
 
-        assertThat(Baseline.kafka().classify(run.violations(), scenario.name(), run.verdict().provenance()))
+        assertThat(Baseline.kafka()
+                        .classify(
+                                run.violations(), scenario.name(), run.verdict().provenance()))
                 .extracting(group -> group.ticket().orElse("new"))
                 .containsExactly("kafka-observer-crash-loop");
         assertThat(run.verdict().unknown()).isEmpty();

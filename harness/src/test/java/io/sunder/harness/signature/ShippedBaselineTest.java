@@ -210,7 +210,8 @@ class ShippedBaselineTest {
                 + " leaderId=OptionalInt[101], votedKey=Optional.empty, voters=[], electionTimeoutMs=956)";
         List<String> errors = List.of(unattached.formatted(1), unattached.formatted(12), "Unknown topic id");
         for (int i = 0; i < errors.size(); i++) {
-            String exit = "{'node':2,'incarnation':%d,'state':'exited','role':'broker','cause':'self','exception':'%s'}";
+            String exit =
+                    "{'node':2,'incarnation':%d,'state':'exited','role':'broker','cause':'self','exception':'%s'}";
             add("'observer'", "info", "node", exit.formatted(i + 1, errors.get(i)));
         }
 

@@ -225,6 +225,8 @@ class ProgressTest {
         String stall = START + FAULT + rounds(5, SEND_A + "2: send b #\n2: fail\n");
         assertEquals("stalled", check(stall));
         assertEquals("missed-heartbeats", check(stall.replace("@30s", fenced)));
-        assertEquals("no-successful-poll stalled unread-records", check(stall.replace("@30s", fenced).replaceAll("8: read.*\\n", "")));
+        assertEquals(
+                "no-successful-poll stalled unread-records",
+                check(stall.replace("@30s", fenced).replaceAll("8: read.*\\n", "")));
     }
 }

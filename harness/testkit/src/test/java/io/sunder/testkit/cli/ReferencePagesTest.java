@@ -68,7 +68,10 @@ class ReferencePagesTest {
                                 .collect(Collectors.joining(", "))));
 
         assertSection("reference/baseline.md", "facts", table("Fact | Kind | Meaning", facts));
-        assertSection("reference/baseline.md", "shipped-baseline", table("Ticket | Versions | Bug | Facts or error", entries));
+        assertSection(
+                "reference/baseline.md",
+                "shipped-baseline",
+                table("Ticket | Versions | Bug | Facts or error", entries));
     }
 
     @Test

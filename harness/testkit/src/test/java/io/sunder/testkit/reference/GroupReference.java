@@ -170,7 +170,8 @@ final class GroupReference {
         boolean rebalanced = !positioned || !reported;
         boolean back = positioned ? to < position.next : again;
         boolean below = newest.isPresent() && to < least;
-        if ((below || back) && mayBeOutOfRange(positioned ? position.next : newest.isPresent() ? least : NOWHERE, position)) {
+        if ((below || back)
+                && mayBeOutOfRange(positioned ? position.next : newest.isPresent() ? least : NOWHERE, position)) {
             if (back) {
                 wentBack(to, true);
             }

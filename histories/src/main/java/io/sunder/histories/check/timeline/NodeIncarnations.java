@@ -31,7 +31,14 @@ public final class NodeIncarnations {
      * @param details the exit status, cause and logged exception, for a message
      * @param error the last error in the node's log
      */
-    public record Exit(int node, String name, long startedEvent, long exitedEvent, ExitCause cause, String details, Optional<String> error) {}
+    public record Exit(
+            int node,
+            String name,
+            long startedEvent,
+            long exitedEvent,
+            ExitCause cause,
+            String details,
+            Optional<String> error) {}
 
     private final List<Exit> exits = new ArrayList<>();
     private final Set<Integer> controllers = new TreeSet<>();
@@ -57,7 +64,13 @@ public final class NodeIncarnations {
             all.put(number, new Incarnation(node, startedEvent, event.index()));
             ExitCause.named(value.path("cause").asString(""))
                     .ifPresent(cause -> exits.add(new Exit(
-                            node, role + "-" + node, startedEvent, event.index(), cause, details(value, cause), value.path("exception").asStringOpt())));
+                            node,
+                            role + "-" + node,
+                            startedEvent,
+                            event.index(),
+                            cause,
+                            details(value, cause),
+                            value.path("exception").asStringOpt())));
         }
     }
 
