@@ -10,6 +10,7 @@ import io.sunder.histories.history.Provenance;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.Headline;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import java.nio.file.Path;
@@ -155,8 +156,7 @@ public record TrialResult(
                 Status.of(expected.verdict()),
                 violations,
                 Liveness.of(verdict),
-                worst.map(found -> found.extents().get(0).headline(found.kind()))
-                        .orElseGet(() -> String.join("; ", verdict.unknownMessages())),
+                verdict.headline().map(Headline::describe).orElseGet(() -> String.join("; ", verdict.unknownMessages())),
                 0,
                 run.directory().path().toString(),
                 worst.map(found -> detailsOf(found, verdict)).orElse(List.of()),

@@ -53,6 +53,7 @@ public record Findings(
      * @param clause the contract clause that allows the anomaly, or the reason why it is only a note; always empty for
      *     violations
      * @param context a description of each fault and election that occurred near the anomaly
+     * @param step the messages of the protocol trace that prove a broken invariant; empty for other anomalies
      */
     public record AnomalyExample(
             String partition,
@@ -61,10 +62,23 @@ public record Findings(
             List<Long> events,
             String explanation,
             Optional<String> clause,
-            List<String> context) {
+            List<String> context,
+            Optional<FaultyStep> step) {
         public AnomalyExample {
             events = List.copyOf(events);
             context = List.copyOf(context);
+        }
+
+        /** Creates an example that the history proves without the protocol trace. */
+        public AnomalyExample(
+                String partition,
+                OptionalLong offset,
+                Optional<RecordValue> value,
+                List<Long> events,
+                String explanation,
+                Optional<String> clause,
+                List<String> context) {
+            this(partition, offset, value, events, explanation, clause, context, Optional.empty());
         }
     }
 

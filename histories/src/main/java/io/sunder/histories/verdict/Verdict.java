@@ -198,6 +198,11 @@ public record Verdict(
                 .toList();
     }
 
+    /** Returns the cause and the consequence of an invalid verdict; empty if no guarantee was violated. */
+    public Optional<Headline> headline() {
+        return Headline.of(violations());
+    }
+
     /** Returns the number of anomalies of a kind, in all classes. */
     public long count(AnomalyKind kind) {
         return findings(kind).stream().mapToLong(Findings::count).sum();

@@ -134,6 +134,11 @@ public final class VerdictJson {
         example.value().ifPresent(value -> node.set("value", value(value)));
         ArrayNode events = node.putArray("events");
         example.events().forEach(index -> events.add(index.longValue()));
+        example.step().ifPresent(step -> {
+            node.put("faulty-message", step.sequence());
+            ArrayNode messages = node.putArray("messages");
+            step.messages().forEach(sequence -> messages.add(sequence.longValue()));
+        });
         node.put("explanation", example.explanation());
         example.clause().ifPresent(clause -> node.put("clause", clause));
         if (!example.context().isEmpty()) {
