@@ -44,18 +44,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Renders {@code report.html}, the self-contained HTML report of a run. Text and tables are plain HTML; timeline.js
- * draws the timeline, and run.js traces individual records.
+ * Renders {@code report.html}, the self-contained HTML report of a run. Text and tables are plain HTML; scripts
+ * draw the timeline and the other tabs. page.js describes how to add a tab.
  */
 public final class RunReport {
     private static final int MAX_PARTITIONS = 24;
     private static final int MAX_LOG_LINES = 20_000;
+
+    /** In order of execution: page.js defines what the others use, and run.js starts them. */
+    private static final List<String> SCRIPTS =
+            List.of("page.js", "timeline.js", "lanes.js", "charts.js", "record.js", "logs.js", "run.js");
+
+    private static final List<String> STYLES = List.of("run.css");
 
     private final Verdict verdict;
     private final HistoryIndex index;
@@ -170,13 +177,16 @@ public final class RunReport {
         model.put("files", files(history, directory));
         model.put("data", data(outages));
         model.put("thinned", omissions);
-        model.put("chartStyle", HtmlTemplates.chartLibrary("dist/uPlot.min.css"));
+        model.put("runStyle", HtmlTemplates.chartLibrary("dist/uPlot.min.css") + concatenate(STYLES));
         model.put(
                 "script",
                 "/*\n" + HtmlTemplates.chartLibrary("LICENSE") + "\n*/\n"
-                        + HtmlTemplates.chartLibrary("dist/uPlot.iife.min.js") + HtmlTemplates.resource("timeline.js")
-                        + HtmlTemplates.resource("run.js"));
+                        + HtmlTemplates.chartLibrary("dist/uPlot.iife.min.js") + concatenate(SCRIPTS));
         return HtmlTemplates.render("run", verdict.outcome().json() + ": " + name, model);
+    }
+
+    private static String concatenate(List<String> resources) {
+        return resources.stream().map(HtmlTemplates::resource).collect(Collectors.joining("\n"));
     }
 
     /** A group of violations whose mechanism is known, and the bug of the shipped baseline that it matches. */

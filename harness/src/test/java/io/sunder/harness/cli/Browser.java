@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -78,6 +79,11 @@ final class Browser implements AutoCloseable {
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
     }
 
+    /** Opens the tab of the run report whose panel has the given id. */
+    void tab(String id) {
+        one("#tab-" + id).sendKeys(Keys.ENTER);
+    }
+
     WebElement one(String selector) {
         return driver.findElement(By.cssSelector(selector));
     }
@@ -94,7 +100,7 @@ final class Browser implements AutoCloseable {
     void clickOn(String canvas, int red, int green, int blue) {
         List<?> place = (List<?>) driver.executeScript("""
                 const [canvas, ...colour] = arguments;
-                canvas.scrollIntoView({block: 'center'});
+                canvas.scrollIntoView({block: 'end'});
                 const {data} = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
                 const pixel = data.findIndex((_, i) => i % 4 === 0 && colour.every((part, j) => data[i + j] === part)) / 4;
                 const {left, top} = canvas.getBoundingClientRect();

@@ -93,9 +93,12 @@ class RunReportIT {
         assertThat(browser.text("#what"))
                 .containsPattern(TRUNCATED.formatted(firstLost))
                 .contains("broker 3 became leader of orders-0 in epoch 2");
+        browser.tab("who");
         assertThat(browser.text(".who tbody tr:last-child")).contains("\u2192 " + firstLost, "another record");
         assertThat(browser.text("#timeline"))
-                .contains("leader 1, epoch 0, ISR 1,2,3", "kill broker-2", "Log end offset of orders-0");
+                .contains("leader 1, epoch 0, ISR 1,2,3", "kill broker-2");
+        browser.tab("charts");
+        assertThat(browser.text("#charts")).contains("Log end offset of orders-0");
     }
 
     @Test
@@ -112,20 +115,24 @@ class RunReportIT {
 
     @Test
     void aClickOnALostRecordShowsItsEventsAndLogLines() {
+        browser.tab("story");
         browser.one("#record").clear();
         browser.one("#record").sendKeys(Long.toString(firstLost + 200), Keys.ENTER);
         assertThat(browser.text("#traced")).doesNotContain("lost-write");
+        browser.tab("charts");
         browser.clickOn("#latencies canvas", 0xc4, 0x16, 0x2a);
         assertThat(browser.text("#traced")).contains("lost-write (violation)");
         assertThat(browser.text("#steps"))
                 .contains("the send is acknowledged at offset")
                 .containsPattern(TRUNCATED.formatted(firstLost));
+        browser.one("#steps tr:has(.bad) a").click();
         assertThat(browser.all("#lines .hit"))
                 .anyMatch(line -> line.getDomProperty("textContent").contains("Truncating to offset " + firstLost));
     }
 
     @Test
     void itZoomsByMouseAndToMillisecondsByKeyboard() {
+        browser.tab("charts");
         double whole = shownSeconds();
         new Actions(browser.driver)
                 .clickAndHold(browser.one("#latencies .u-over"))
@@ -150,6 +157,7 @@ class RunReportIT {
     @Test
     void itFitsAPhoneAndFollowsDarkMode() {
         browser.screen(360, "dark");
+        browser.tab("charts");
         browser.driver.executeScript("document.querySelectorAll('details').forEach(part => part.open = true)");
         await().ignoreExceptions().until(() -> browser.one("#latencies").getSize().width < 360);
         assertThat((Long) browser.driver.executeScript("return document.documentElement.scrollWidth"))
@@ -172,8 +180,9 @@ class RunReportIT {
                                     Matcher.quoteReplacement(name)));
         }
         browser.open(ReportFile.write(history, ReportFile.of(history)));
+        browser.tab("story");
         assertThat(List.of("header", "h1", "#who", "#traced", "#steps"))
-                .allMatch(part -> browser.text(part).contains("</script><script>"));
+                .allMatch(part -> browser.one(part).getDomProperty("textContent").contains("</script><script>"));
         assertThat(browser.all("#broken, img")).isEmpty();
     }
 

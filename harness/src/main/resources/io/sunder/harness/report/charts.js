@@ -1,0 +1,153 @@
+
+// The Charts tab: offsets, latency, lag and throughput, on the time axis of the timeline.
+
+report.tab('charts', () => {
+  const charts = new Charts(byId('plots'));
+  byId('near').onchange = () => charts.build();
+  return changed => changed.has('partition') || changed.has('layout') ? charts.build() : charts.zoom();
+});
+
+class Charts {
+  constructor(root) {
+    Object.assign(this, {root, charts: []});
+    this.dots = report.data.records.filter(record => record.sent && record.completed).sort((a, b) => a.rank - b.rank);
+  }
+
+  build() {
+    this.charts.splice(0).forEach(chart => chart.destroy());
+    this.root.replaceChildren();
+    const {from, step, counts, slowest, partitions} = report.data;
+    const times = slowest.map((_, bucket) => from + bucket * step);
+    const partition = partitions.find(each => each.key === report.selection.partition);
+    byId('near').parentNode.hidden = true;
+    if (partition?.offsets.length) this.offsets(partition);
+    this.latencies(times);
+    const rates = [['ok', 'acknowledged', 'good'], ['read', 'read', 'b1'], ['info', 'outcome unknown', 'warn'], ['fail', 'failed', 'faint']];
+    this.chart('Records per second', 110, [times, ...rates.map(([name]) => counts[name].map(count => count * 1000 / step))],
+      rates.map(([, label, colour]) => ({label, colour})));
+    if (partition && counts.read.some(Boolean)) {
+      this.chart('Lag of the slowest consumer of ' + partition.key, 80, [times, partition.lag], [{label: 'offsets', colour: 'b0'}]);
+    }
+    this.zoom();
+  }
+
+  zoom() {
+    this.charts.forEach(chart => chart.setScale('x', {min: report.selection.from, max: report.selection.to}));
+    this.charts.forEach(chart => chart.redraw(false));
+  }
+
+  latencies(times) {
+    const highest = 10 ** Math.ceil(Math.log10(Math.max(10, ...report.data.slowest)));
+    const chart = this.chart('Send latency in ms, by completion time', 150, [times, report.data.slowest.map(ms => ms || null)],
+      [{label: 'slowest', colour: 'rule'}], {
+        scale: {distr: 3, range: () => [0.1, highest]},
+        axis: {splits: () => [1, 10, 100, 1e3, 1e4, 1e5, 1e6].filter(ms => ms <= highest), filter: (_, splits) => splits},
+        keys: [['acknowledged', 'dot'], ['failed or unknown', 'faint'], ['allowed anomaly', 'warn'], ['violation', 'bad']],
+        draw: drawn => this.drawDots(drawn),
+      });
+    chart.root.id = 'latencies';
+    chart.over.onclick = event => {
+      let best = {distance: 14};
+      for (const record of this.dots) {
+        const [x, y] = this.place(chart, record, false);
+        // Prefer an anomaly to the ordinary dots around it.
+        const distance = Math.hypot(x - event.offsetX, y - event.offsetY) - (record.findings.length ? 6 : 0);
+        if (distance < best.distance) best = {distance, record};
+      }
+      best.record ? showRecord(best.record) : report.select({time: chart.posToVal(event.offsetX, 'x')});
+    };
+  }
+
+  place(chart, {sent, completed}, onCanvas) {
+    return [chart.valToPos(completed.at, 'x', onCanvas), chart.valToPos(Math.max(0.1, completed.at - sent.at), 'y', onCanvas)];
+  }
+
+  drawDots(chart) {
+    const colours = ['dot', 'faint', 'warn', 'bad'].map(cssValue);
+    const visible = this.dots.filter(({completed}) => completed.at >= report.selection.from && completed.at <= report.selection.to);
+    let rank = -1;
+    for (const record of visible) {
+      if (record.rank !== rank) chart.ctx.fillStyle = colours[rank = record.rank];
+      const size = (rank === 3 ? 7 : rank || visible.length < 2000 ? 3 : 1.5) * devicePixelRatio;
+      const [x, y] = this.place(chart, record, true);
+      chart.ctx.fillRect(x - size / 2, y - size / 2, size, size);
+    }
+  }
+
+  offsets({key, offsets, cuts}) {
+    // Zoom in on the anomaly: ten lost records among thousands would be less than a pixel.
+    const lost = report.data.findings.flatMap(finding => finding.extents).find(extent => extent.key === key && extent.causes.length);
+    byId('near').parentNode.hidden = !lost;
+    const top = lost && Math.max(lost.last + 1, ...cuts.filter(cut => lost.causes.some(cause => cause.text === cut[3])).map(cut => cut[1]));
+    const margin = lost && Math.max(2, (top - lost.first) / 5);
+    const scale = lost && byId('near').checked ? {range: () => [Math.max(0, lost.first - margin), top + margin]} : {};
+    const brokers = [...new Set(offsets.map(row => row[1]))].sort((a, b) => a - b);
+    const now = brokers.flatMap(() => [null, null]);
+    const columns = [[], ...now.map(() => [])];
+    const note = at => [at, ...now].forEach((value, column) => columns[column].push(value));
+    for (const [at, broker, end, mark] of offsets) {
+      const i = 2 * brokers.indexOf(broker);
+      note(at - 0.01);
+      now[i] = end < 0 ? null : end;
+      now[i + 1] = end < 0 ? null : mark >= 0 ? mark : now[i + 1] && Math.min(now[i + 1], end);
+      note(at);
+    }
+    note(report.data.to);
+    this.chart(`Log end offset of ${key} (dashed: high watermark; gap: no response)`, 190, columns, brokers.flatMap(broker =>
+      [{label: 'broker ' + broker, colour: brokerColour(broker), width: 2}, {colour: brokerColour(broker), dash: [4, 4]}]), {
+      scale, keys: lost ? [['offsets of the anomaly', 'bad']] : [], draw: chart => lost && this.drawBand(chart, lost.first, lost.last + 1),
+    });
+  }
+
+  drawBand(chart, first, end) {
+    const {left, top, width, height} = chart.bbox;
+    const [high, low] = [end, first].map(offset => Math.min(top + height, Math.max(top, chart.valToPos(offset, 'y', true))));
+    chart.ctx.fillStyle = cssValue('bad') + '30';
+    chart.ctx.fillRect(left, high, width, low - high);
+  }
+
+  chart(title, height, columns, lines, {scale, axis, keys = [], draw} = {}) {
+    const figure = element(this.root, 'figure');
+    const caption = element(figure, 'figcaption', title);
+    const key = (label, colour) => Object.assign(element(caption, 'span', label), {style: `--colour: var(--${colour})`});
+    keys.forEach(each => key(...each));
+    const legend = lines.map(line => line.label && key(line.label, line.colour));
+    const axisStyle = {stroke: cssValue('faint'), grid: {stroke: cssValue('rule'), width: 1}, ticks: {show: false}};
+    const chart = new uPlot({
+      width: this.root.clientWidth, height, padding: [6, 12, 6, 0], legend: {show: false},
+      cursor: {y: false, points: {show: false}, drag: {setScale: false, dist: 4}, bind: {dblclick: () => () => report.select({from: report.data.from, to: report.data.to})}},
+      scales: {x: {time: false}, y: scale ?? {range: (_, min, max) => [0, Math.max(1, max * 1.05)]}},
+      axes: [
+        {...axisStyle, size: 0, splits: () => timeTicks(this.root.clientWidth).times, values: (_, ticks) => ticks.map(() => '')},
+        {...axisStyle, size: parseInt(cssValue('left')), space: 20, ...axis}],
+      series: [{}, ...lines.map(line => ({...line, stroke: cssValue(line.colour), points: {show: false}, paths: uPlot.paths.stepped({align: 1})}))],
+      hooks: {
+        draw: [drawn => this.drawMark(drawn), drawn => draw?.(drawn)],
+        setSelect: [({select: {left, width}}) => {
+          if (width) report.select({from: chart.posToVal(left, 'x'), to: chart.posToVal(left + width, 'x')});
+          chart.setSelect({width: 0, height: 0}, false);
+        }],
+        setCursor: [({cursor: {idx}}) => legend.forEach((node, i) => {
+          const value = columns[i + 1][idx];
+          if (node) node.textContent = lines[i].label + (value == null ? '' : ': ' + Math.round(value));
+        })],
+      },
+    }, columns, figure);
+    Object.assign(chart.root, {role: 'img', ariaLabel: title});
+    chart.over.onclick = event => report.select({time: chart.posToVal(event.offsetX, 'x')});
+    chart.over.onwheel = event => {
+      if (!event.ctrlKey && !event.metaKey) return;
+      event.preventDefault();
+      report.scale(chart.posToVal(event.offsetX, 'x'), event.deltaY > 0 ? 1.25 : 0.8);
+    };
+    this.charts.push(chart);
+    return chart;
+  }
+
+  drawMark(chart) {
+    const {time, from, to} = report.selection;
+    if (time < from || time > to) return;
+    chart.ctx.fillStyle = cssValue('link');
+    chart.ctx.fillRect(chart.valToPos(time, 'x', true), chart.bbox.top, 1, chart.bbox.height);
+  }
+}

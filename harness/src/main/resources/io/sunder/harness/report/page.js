@@ -1,0 +1,140 @@
+
+// The frame of the run report: its data, its tabs, and the selection that the timeline and all tabs share.
+// All times are milliseconds since the run's start. Data from a history is only ever inserted as text, never as HTML.
+//
+// To add a tab:
+//   1. Add <section id="NAME" data-tab="Title"> to #tabs in run.html. The first one with data-default is open at the start.
+//   2. Add its script, and its style sheet if any, to SCRIPTS and STYLES in RunReport, and its data to RunReport.data.
+//   3. In the script, call report.tab('NAME', panel => { ...; return changed => { ... }; }).
+//
+// <a href="#NAME" data-at="1200" data-partition="orders-0"> opens a tab; both attributes are optional and change the selection.
+// The CSS variable --tab-height is the height that remains below the timeline, and --left is the width of its lane names.
+
+const byId = id => document.getElementById(id);
+const seconds = (ms, digits = 3) => (ms / 1000).toFixed(digits) + ' s';
+const cssValue = name => getComputedStyle(document.body).getPropertyValue('--' + name).trim();
+const brokerColour = broker => broker < 0 ? 'faint' : 'b' + broker % 6;
+
+function element(parent, tag, text = '', className = '') {
+  return parent.appendChild(Object.assign(document.createElement(tag), {textContent: text, className}));
+}
+
+const report = new class {
+  /** The JSON that RunReport provides. It is loaded before any view starts. */
+  data;
+
+  /** The selected time, the selected partition's name, the range that the timeline shows, and the traced record, if any. */
+  selection = {time: 0, partition: '', from: 0, to: 1, record: undefined};
+
+  #views = [];
+
+  /**
+   * Registers the view of a tab, or of another element. start(element) is called once, when the element is first visible, and
+   * returns update(changed). That is called at once, and then whenever the view is visible and out of date. "changed" is a Set of
+   * the names of changed selection fields, and has 'layout' after a change of width or colour scheme. The first Set has all names.
+   */
+  tab(id, start) {
+    this.#views.push({id, start, changed: new Set([...Object.keys(this.selection), 'layout'])});
+  }
+
+  /** Changes fields of the selection, and updates the visible views. The timeline scrolls to a time outside its range. */
+  select(fields) {
+    const next = {...this.selection, ...fields};
+    const span = Math.min(Math.max(next.to - next.from, 2), this.data.to - this.data.from);
+    if ('time' in fields && !('from' in fields) && (next.time < next.from || next.time > next.to)) next.from = next.time - span / 2;
+    if (next.from !== this.selection.from || next.to !== this.selection.to) {
+      next.from = Math.max(this.data.from, Math.min(next.from, this.data.to - span));
+      next.to = next.from + span;
+    }
+    const changed = Object.keys(next).filter(name => next[name] !== this.selection[name]);
+    Object.assign(this.selection, next);
+    this.#update(changed);
+  }
+
+  /** Multiplies the length of the timeline's range, and keeps a time in its place. */
+  scale(centre, wanted) {
+    const {from, to} = this.selection;
+    const factor = Math.max(wanted, 2 / (to - from));
+    this.select({from: centre - (centre - from) * factor, to: centre + (to - centre) * factor});
+  }
+
+  /** Opens a tab, and scrolls the summary out of the way unless told otherwise. */
+  open(id, scroll = true) {
+    for (const tab of byId('tab-list').children) {
+      const selected = tab.hash === '#' + id;
+      Object.assign(tab, {ariaSelected: selected, tabIndex: selected ? 0 : -1});
+      byId(tab.hash.slice(1)).hidden = !selected;
+    }
+    this.#update([]);
+    if (!scroll) return;
+    byId('tab-list').scrollLeft = byId('tab-' + id).offsetLeft - 60;
+    byId('tabs').scrollIntoView();
+    history.replaceState(null, '', '#' + id);
+  }
+
+  start(data, selection) {
+    this.data = data;
+    Object.assign(this.selection, {from: data.from, to: data.to}, selection);
+    const panels = [...document.querySelectorAll('[data-tab]')];
+    panels.forEach(panel => this.#addTab(panel));
+    addEventListener('click', event => this.#follow(event));
+    addEventListener('hashchange', () => byId('tab-' + location.hash.slice(1)) && this.open(location.hash.slice(1)));
+    matchMedia('(prefers-color-scheme: dark)').onchange = () => this.#update(['layout']);
+    const linked = panels.find(panel => '#' + panel.id === location.hash);
+    this.open((linked ?? panels.find(panel => 'default' in panel.dataset) ?? panels[0]).id, false);
+    let width = document.body.clientWidth;
+    new ResizeObserver(() => requestAnimationFrame(() => {
+      if (width !== (width = document.body.clientWidth)) this.#update(['layout']);
+      this.#measure();
+    })).observe(document.body);
+    this.#measure();
+  }
+
+  /** Publishes the height of the parts that stay at the top of the window. */
+  #measure() {
+    const height = id => getComputedStyle(byId(id)).position === 'sticky' ? byId(id).offsetHeight : 0;
+    document.body.style.setProperty('--above-lanes', height('ruler') + 'px');
+    document.body.style.setProperty('--above-tabs', height('ruler') + height('timeline') + 'px');
+    document.body.style.setProperty('--fixed', height('ruler') + height('timeline') + height('tab-list') + 'px');
+  }
+
+  #addTab(panel) {
+    const list = byId('tab-list');
+    const tab = Object.assign(element(list, 'a', panel.dataset.tab), {id: 'tab-' + panel.id, href: '#' + panel.id, role: 'tab'});
+    if (panel.dataset.count) element(tab, 'span', panel.dataset.count, 'count');
+    tab.setAttribute('aria-controls', panel.id);
+    Object.assign(panel, {role: 'tabpanel', ariaLabel: panel.dataset.tab});
+    tab.onkeydown = ({key}) => {
+      const next = {ArrowLeft: tab.previousSibling ?? list.lastChild, ArrowRight: tab.nextSibling ?? list.firstChild}[key];
+      next?.focus();
+      next?.click();
+    };
+  }
+
+  #follow(event) {
+    const link = event.target.closest?.('a[href^="#"]');
+    if (!link || !byId('tab-' + link.hash.slice(1))) return;
+    event.preventDefault();
+    const {at, partition} = link.dataset;
+    const drawn = this.data.partitions.some(each => each.key === partition);
+    this.select({...at && {time: Number(at)}, ...drawn && {partition}});
+    this.open(link.hash.slice(1));
+  }
+
+  #update(names) {
+    this.#views.forEach(view => names.forEach(name => view.changed.add(name)));
+    for (const view of this.#views) {
+      // A view that selects something while it is updated receives that change afterwards.
+      for (let pass = 0; pass < 3 && view.changed.size && !view.busy && byId(view.id)?.hidden === false; pass++) {
+        const changed = view.changed;
+        Object.assign(view, {changed: new Set(), busy: true});
+        try {
+          view.update ??= view.start(byId(view.id));
+          view.update(changed);
+        } finally {
+          view.busy = false;
+        }
+      }
+    }
+  }
+}();
