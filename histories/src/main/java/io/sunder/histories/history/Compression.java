@@ -53,6 +53,11 @@ public enum Compression {
         };
     }
 
+    /** Returns the content of a stream that may be compressed. Truncated data ends after its last readable byte. */
+    public static InputStream decompress(InputStream in) throws IOException {
+        return new Decompressed(new PeekStream(in));
+    }
+
     /**
      * Returns a decompressing stream if the input starts with known magic bytes, otherwise the input itself.
      *

@@ -1,0 +1,79 @@
+package io.sunder.histories.trace;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.List;
+
+/**
+ * A committed record of the metadata log, decoded from the Fetch responses of the controllers. Each record appears
+ * once, in log order, directly after the first response that shows it to be committed. No broker can have applied it
+ * earlier, but an AlterPartition response can report the same state earlier. A broker has received the change once it
+ * was delivered a Fetch response for {@link #LOG} with that record and a high watermark above {@code metadataOffset}.
+ *
+ * @param metadataOffset the offset of the record in the metadata log
+ * @param initial true for the entries at the start of a trace, which give the state before the history began
+ */
+public record MetadataChange(
+        long sequence, long timeNanos, long eventsBefore, long metadataOffset, boolean initial, State state)
+        implements TraceEntry {
+    /** The name of the metadata log as a partition. */
+    public static final String LOG = "__cluster_metadata-0";
+
+    /** The complete state of the changed object after the change. */
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "of")
+    @JsonSubTypes({
+        @Type(value = Partition.class, name = "partition"),
+        @Type(value = Broker.class, name = "broker"),
+        @Type(value = Config.class, name = "config"),
+        @Type(value = DeletedTopic.class, name = "deleted-topic")
+    })
+    public sealed interface State {}
+
+    /**
+     * The state of a partition.
+     *
+     * @param leader -1 if there is none
+     * @param elr the eligible leader replicas (KIP-966)
+     * @param recovering whether the leader recovery state is RECOVERING, as after an unclean election (KIP-704)
+     */
+    public record Partition(
+            String partition,
+            int leader,
+            int leaderEpoch,
+            int partitionEpoch,
+            List<Integer> replicas,
+            List<Integer> isr,
+            List<Integer> elr,
+            List<Integer> lastKnownElr,
+            boolean recovering)
+            implements State {}
+
+    /** The registration of a broker. A new broker epoch means that the broker registered again. */
+    public record Broker(int broker, long brokerEpoch, Status status) implements State {}
+
+    /** The status of a broker's registration. */
+    public enum Status {
+        @JsonProperty("fenced")
+        FENCED,
+        @JsonProperty("active")
+        ACTIVE,
+        @JsonProperty("shutting-down")
+        SHUTTING_DOWN,
+        @JsonProperty("unregistered")
+        UNREGISTERED
+    }
+
+    /**
+     * A dynamic setting. Only {@code min.insync.replicas} and {@code unclean.leader.election.enable} are recorded.
+     *
+     * @param topic empty for a setting of brokers
+     * @param broker -1 for a setting of a topic, and for the default of all brokers
+     * @param value empty if the setting was removed
+     */
+    public record Config(String topic, int broker, String name, String value) implements State {}
+
+    /** The deletion of a topic. A later topic with the same name has other logs and starts again at epoch 0. */
+    public record DeletedTopic(String topic) implements State {}
+}

@@ -1,0 +1,94 @@
+package io.sunder.histories.trace;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * A request or a response, recorded when the link has received all of it and before the link forwards its last byte.
+ *
+ * @param from the sender: a node id, or {@value #CLIENT}
+ * @param to the receiver: a node id, or {@value #CLIENT}
+ * @param connection identifies the TCP connection within the trace
+ * @param clientId the client id in the header of the request, also for its response
+ * @param version the API version
+ * @param request for a response, the sequence number of its request; -1 for a request, and for a response whose request
+ *     is older than the trace or could not be parsed
+ * @param bytes the size of the frame
+ * @param folded for a Fetch request, the number of exchanges directly before it on this connection that were omitted
+ *     because they returned no records and equalled the last recorded exchange
+ */
+public record TraceMessage(
+        long sequence,
+        long timeNanos,
+        long eventsBefore,
+        String from,
+        String to,
+        long connection,
+        String clientId,
+        int version,
+        long request,
+        int bytes,
+        Handling handling,
+        int folded,
+        MessageBody body)
+        implements TraceEntry {
+    /** The name of all clients as sender or receiver. The client id distinguishes them. */
+    public static final String CLIENT = "client";
+
+    /** What the link did with a message when it arrived. */
+    public enum Handling {
+        /** The link passed it to the receiver's socket at once. That does not prove that the receiver read it. */
+        @JsonProperty("forwarded")
+        FORWARDED,
+        /** The link did not pass it on at once. A {@link MessageDelivery} follows, unless the trace ends first. */
+        @JsonProperty("held")
+        HELD,
+        /** The receiver never got it. */
+        @JsonProperty("dropped")
+        DROPPED,
+        /** The link answered this request itself with an error. The server never got it. */
+        @JsonProperty("intercepted")
+        INTERCEPTED,
+        /** The link made up this response to an intercepted request. It says nothing about the server. */
+        @JsonProperty("injected")
+        INJECTED
+    }
+
+    /** Returns the id of the sending node, or -1 for a client. */
+    public int fromNode() {
+        return node(from);
+    }
+
+    /** Returns the id of the receiving node, or -1 for a client. */
+    public int toNode() {
+        return node(to);
+    }
+
+    /** Returns a copy with another body and another count of folded exchanges. */
+    public TraceMessage with(MessageBody newBody, int newFolded) {
+        return new TraceMessage(
+                sequence,
+                timeNanos,
+                eventsBefore,
+                from,
+                to,
+                connection,
+                clientId,
+                version,
+                request,
+                bytes,
+                handling,
+                newFolded,
+                newBody);
+    }
+
+    private static int node(String name) {
+        if (name.equals(CLIENT)) {
+            return -1;
+        }
+        try {
+            return Integer.parseInt(name);
+        } catch (NumberFormatException notANode) {
+            return -1;
+        }
+    }
+}
