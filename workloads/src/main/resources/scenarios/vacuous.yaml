@@ -8,5 +8,5 @@ topics:
 workload: {name: log, producers: 2, in-flight: 2, consumers: 1, rate: 200}
 time-limit: 8s
 faults:
-  - {id: nothing-there, at: 2s, blackhole: 2>1, for: 3s}
+  - {id: nothing-there, at: 2s, blackhole: 2-to-1, for: 3s}
 expect: unknown

@@ -35,7 +35,7 @@ class OrdersTest {
     @Test
     void continuesWhileAFollowerIsCutOff(Cluster cluster, Links links, Run run) throws Exception {
         run.awaitAcknowledged(100, LIMIT);
-        try (ActiveFault cut = links.cut("follower(orders-0)>leader(orders-0)")) {
+        try (ActiveFault cut = links.cut("follower(orders-0)-to-leader(orders-0)")) {
             run.continueFor(Duration.ofSeconds(3));
         }
         // A client of your own, from your own kafka-clients.

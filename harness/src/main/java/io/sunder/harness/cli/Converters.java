@@ -5,6 +5,7 @@ import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.target.Node;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.Suggestion;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -133,6 +134,16 @@ public final class Converters {
             Map<String, String> map = new LinkedHashMap<>();
             all.forEach(one -> map.put(one.name(), one.value()));
             return map;
+        }
+    }
+
+    /** Converts a node, such as {@code 2} or {@code broker-2}, to its id. */
+    static final class NodeId implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            return Node.idOf(text)
+                    .orElseThrow(
+                            () -> new TypeConversionException("'" + text + "' is not a node such as 2 or broker-2"));
         }
     }
 

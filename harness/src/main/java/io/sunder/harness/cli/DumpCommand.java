@@ -54,7 +54,11 @@ final class DumpCommand implements Runnable {
             description = "A partition, such as orders-0.")
     private String partition = "";
 
-    @Option(names = "--node", paramLabel = "ID", description = "Show only the replica on this node.")
+    @Option(
+            names = "--node",
+            paramLabel = "NODE",
+            converter = Converters.NodeId.class,
+            description = "Show only the replica on this node, such as 2 or broker-2.")
     private Optional<Integer> node = Optional.empty();
 
     @Option(names = "--offset", paramLabel = "N", description = "Show only the batches around this offset.")

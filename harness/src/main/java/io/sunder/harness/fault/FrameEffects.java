@@ -29,11 +29,11 @@ final class FrameEffects {
             kind(
                     "drop",
                     "discards a chosen request or response, and what follows on its connection",
-                    "{link: 2>1, api: Fetch, message: response, nth: 2, count: all, partition: orders-0}"),
+                    "{link: 2-to-1, api: Fetch, message: response, nth: 2, count: all, partition: orders-0}"),
             kind(
                     "close",
                     "closes the connection instead of delivering a chosen request or response",
-                    "{link: client>1, api: Produce, message: request, count: 7, client-id: me}"),
+                    "{link: client-to-1, api: Produce, message: request, count: 7, client-id: me}"),
             kind(
                     "error",
                     "responds to chosen requests with an error, instead of the broker: api, code, nth, count",

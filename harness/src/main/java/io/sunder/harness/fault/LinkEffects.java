@@ -58,7 +58,7 @@ final class LinkEffects {
                     LinkFault.kind(
                             "delay",
                             "delays bytes: latency, jitter; with api, only chosen requests or responses",
-                            "{link: 2>1, latency: 80ms, jitter: 40ms}"),
+                            "{link: 2-to-1, latency: 80ms, jitter: 40ms}"),
                     Delay.class,
                     Set.of("latency", "jitter"),
                     LinkEffects::delay,
@@ -67,7 +67,7 @@ final class LinkEffects {
                     LinkFault.kind(
                             "throttle",
                             "limits the bandwidth: kilobytes-per-second",
-                            "{link: 2>1, kilobytes-per-second: 20}"),
+                            "{link: 2-to-1, kilobytes-per-second: 20}"),
                     Throttle.class,
                     Set.of("kilobytes-per-second"),
                     entries -> new Throttle(
@@ -77,7 +77,7 @@ final class LinkEffects {
                     LinkFault.kind(
                             "slice",
                             "splits traffic into small pieces: average-bytes, variation-bytes, pause",
-                            "{link: 2>1, average-bytes: 64, variation-bytes: 8, pause: 2ms}"),
+                            "{link: 2-to-1, average-bytes: 64, variation-bytes: 8, pause: 2ms}"),
                     SmallSegments.class,
                     Set.of("average-bytes", "variation-bytes", "pause"),
                     LinkEffects::slice,
@@ -89,7 +89,7 @@ final class LinkEffects {
                             "pause",
                             slice.pause())),
             new Type<>(
-                    LinkFault.kind("slow-close", "delays the closing of connections: delay", "{link: 2>1, delay: 3s}")
+                    LinkFault.kind("slow-close", "delays the closing of connections: delay", "{link: 2-to-1, delay: 3s}")
                             .excludedFromRandom(
                                     "it rarely has an effect, since connections seldom close during a short fault"),
                     SlowClose.class,
@@ -100,7 +100,7 @@ final class LinkEffects {
                     LinkFault.kind(
                                     "limit",
                                     "closes a connection after a number of bytes: bytes",
-                                    "{link: 2>1, bytes: 10000000000}")
+                                    "{link: 2-to-1, bytes: 10000000000}")
                             .excludedFromRandom("resets already cover closed connections"),
                     Limit.class,
                     Set.of("bytes"),
@@ -110,7 +110,7 @@ final class LinkEffects {
                     LinkFault.kind(
                             "reset",
                             "resets connections some time after bytes arrive: after",
-                            "{link: 2>1, after: 1s}"),
+                            "{link: 2-to-1, after: 1s}"),
                     Reset.class,
                     Set.of("after"),
                     entries -> new Reset(entries.duration("after", Duration.ZERO)),
@@ -124,7 +124,7 @@ final class LinkEffects {
     private static <E extends LinkEffect> Type<E> withoutSettings(
             String name, Class<E> effect, Supplier<E> make, String description) {
         return new Type<>(
-                LinkFault.kind(name, description, "2>1"), effect, Set.of(), entries -> make.get(), one -> Map.of());
+                LinkFault.kind(name, description, "2-to-1"), effect, Set.of(), entries -> make.get(), one -> Map.of());
     }
 
     /** Returns the kind of fault that has this effect. */

@@ -9,6 +9,7 @@ import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.target.Target.Replication;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
+import io.sunder.histories.history.LinkNames;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -28,6 +30,9 @@ import java.util.stream.Collectors;
 public record LinkFault(LinkEffect effect, Direction direction, Links links) implements Fault {
     /** The keys that select the links and the direction. */
     static final Set<String> KEYS = Set.of("link", "from", "to", "links", "node", "direction");
+
+    /** Matches outside parentheses only, because the name of a topic may contain the separator. */
+    private static final Pattern LINK_SEPARATOR = Pattern.compile("(?:>|" + LinkNames.TO + ")(?![^(]*\\))");
 
     /** A selection of links. */
     public sealed interface Links {}
@@ -92,9 +97,9 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     }
 
     private static Links link(YamlValue link, ClusterNames names) {
-        String[] ends = link.text().split(">", -1);
+        String[] ends = LINK_SEPARATOR.split(link.text(), -1);
         if (ends.length != 2) {
-            throw link.error("'" + link.text() + "' is not a link; '2>1' or 'client>1' was expected");
+            throw link.error("'" + link.text() + "' is not a link; '2-to-1' or 'client-to-1' was expected");
         }
         Selector to = names.node(
                 Selector.parse(ends[1]).isEmpty() && ends[1].matches("(?!client$)[a-z]\\w*")

@@ -11,6 +11,7 @@ import io.sunder.harness.target.Node;
 import io.sunder.harness.target.Node.Role;
 import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
+import io.sunder.histories.history.LinkNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -139,7 +140,7 @@ final class LinkInjection implements Injection {
     public Optional<String> witness() {
         String proofs = applied.stream()
                 .flatMap(one -> one.witness().stream()
-                        .map(proof -> links.size() == 1 ? proof : name(one.link()) + ": " + proof))
+                        .map(proof -> links.size() == 1 ? proof : LinkNames.printed(name(one.link())) + ": " + proof))
                 .collect(Collectors.joining("; "));
         return proofs.isEmpty() ? Optional.empty() : Optional.of(proofs);
     }

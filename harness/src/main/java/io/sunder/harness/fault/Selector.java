@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /** Selects the nodes that a fault targets, by id or by a role that is resolved at injection time. */
 public sealed interface Selector {
     /** The forms that {@link #parse} accepts, for messages and help. */
-    String FORMS = "a node id (2), leader(TOPIC-PARTITION), follower(..), followers(..), isr-follower(..),"
+    String FORMS = "a node (2, broker-2), leader(TOPIC-PARTITION), follower(..), followers(..), isr-follower(..),"
             + " last-in-isr(..), coordinator(GROUP), txn-coordinator(ID), service(NAME), not(..), controller, any, minority or majority";
 
     /**
@@ -300,8 +300,9 @@ public sealed interface Selector {
     /** Parses a selector such as {@code 2}, {@code leader(orders-0)} or {@code any}. Returns empty for invalid text. */
     static Optional<Selector> parse(String text) {
         String trimmed = text.trim();
-        if (trimmed.matches("\\d{1,6}")) {
-            return Optional.of(new ById(Integer.parseInt(trimmed)));
+        OptionalInt id = Node.idOf(trimmed);
+        if (id.isPresent()) {
+            return Optional.of(new ById(id.getAsInt()));
         }
         if (trimmed.startsWith("not(") && trimmed.endsWith(")")) {
             return parse(trimmed.substring("not(".length(), trimmed.length() - 1))

@@ -57,7 +57,7 @@ public final class ScheduleReader {
     /**
      * Parses a single fault for immediate injection. It is written as in a scenario, but without an anchor.
      *
-     * @param text YAML such as {@code kill: leader(orders-0)} or {@code {delay: {link: 2>1, latency: 50ms}, for: 5s}}
+     * @param text YAML such as {@code kill: leader(orders-0)} or {@code {delay: {link: 2-to-1, latency: 50ms}, for: 5s}}
      * @throws ScenarioException if the text is not a valid fault; the message quotes the text
      */
     public static FaultSpec readOne(String id, String text, ClusterNames names) {

@@ -2,6 +2,7 @@ package io.sunder.harness.report;
 
 import io.sunder.harness.report.Console.Colour;
 import io.sunder.harness.report.Console.ScreenLine;
+import io.sunder.histories.history.LinkNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -83,7 +84,7 @@ public record LiveStatus(
         lines.add(Colour.PLAIN.of("polls     " + tally(LiveStatus::polls, before)));
         for (ActiveFault fault : faults) {
             lines.add(Colour.YELLOW.of("fault     " + fault.id + ": " + fault.kind + " "
-                    + String.join(" ", fault.targets) + ", for "
+                    + LinkNames.printed(String.join(" ", fault.targets)) + ", for "
                     + elapsed.minus(fault.start).toSeconds() + " s" + (fault.witnessed ? "" : ", no effect seen yet")));
         }
         partitions.stream()

@@ -5,6 +5,7 @@ import io.sunder.harness.report.Console;
 import io.sunder.histories.history.ExitCause;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryRecorder;
+import io.sunder.histories.history.LinkNames;
 import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -119,7 +120,7 @@ final class RunJournal implements AutoCloseable {
     void fault(String kind, Map<String, Object> value) {
         recorder.nemesis(kind, value);
         String targets = ((List<?>) value.get("targets"))
-                .stream().map(target -> " " + target).collect(Collectors.joining());
+                .stream().map(target -> " " + LinkNames.printed(target.toString())).collect(Collectors.joining());
         String detail = List.of("error", "witness", "note", "trigger").stream()
                 .filter(value::containsKey)
                 .findFirst()

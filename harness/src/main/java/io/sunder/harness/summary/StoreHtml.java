@@ -6,6 +6,7 @@ import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.summary.CampaignTrend.GridCell;
 import io.sunder.harness.summary.CampaignTrend.TrendEntry;
+import io.sunder.histories.history.LinkNames;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,7 +94,7 @@ final class StoreHtml {
                         fault.path("kind").asString("") + " "
                                 + fault.path("targets")
                                         .valueStream()
-                                        .map(target -> target.asString(""))
+                                        .map(target -> LinkNames.printed(target.asString("")))
                                         .collect(Collectors.joining(", "))));
         json.path("operations")
                 .forEachEntry((f, counts) -> facts.put(

@@ -1,6 +1,9 @@
 package io.sunder.harness.target;
 
 import java.util.Locale;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A member of the cluster.
@@ -15,6 +18,8 @@ public record Node(int id, Role role, String name) {
 
     /** The first service's id. */
     public static final int FIRST_SERVICE = 151;
+
+    private static final Pattern NAME = Pattern.compile("(?:(broker|controller)-)?(\\d{1,6})");
 
     /** A node's role. Each node has only one, because combined nodes would make controller faults ambiguous. */
     public enum Role {
@@ -46,6 +51,18 @@ public record Node(int id, Role role, String name) {
 
     public Node(int id, Role role) {
         this(id, role, role.label() + "-" + id);
+    }
+
+    /** Returns the id in a text such as {@code 2}, {@code broker-2} or {@code controller-101}; empty for other texts. */
+    public static OptionalInt idOf(String text) {
+        Matcher name = NAME.matcher(text.strip());
+        if (!name.matches()) {
+            return OptionalInt.empty();
+        }
+        int id = Integer.parseInt(name.group(2));
+        return name.group(1) == null || name.group(1).equals(Role.of(id).label())
+                ? OptionalInt.of(id)
+                : OptionalInt.empty();
     }
 
     public static Node broker(int id) {

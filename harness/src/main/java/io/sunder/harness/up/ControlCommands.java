@@ -7,7 +7,9 @@ import io.sunder.harness.run.Observer;
 import io.sunder.harness.run.RunListener.LiveRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.target.Node;
 import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.histories.history.LinkNames;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.PartitionNames;
 import java.util.ArrayList;
@@ -105,7 +107,9 @@ public final class ControlCommands {
         Scenario scenario = live.scenario();
         List<TopicSpec> topics = new ArrayList<>(scenario.topics());
         for (Matcher named = PARTITION.matcher(text); named.find(); ) {
-            if (!scenario.partitions().contains(named.group()) && exists(named.group(1), named.group())) {
+            if (!scenario.partitions().contains(named.group())
+                    && !namesNodes(text, named)
+                    && exists(named.group(1), named.group())) {
                 topics.add(new TopicSpec(named.group(1), Integer.parseInt(named.group(2)) + 1, 1, List.of(), Map.of()));
             }
         }
@@ -114,6 +118,13 @@ public final class ControlCommands {
                 text,
                 scenario.withTopics(topics).names());
         return "injected " + describe(live.nemesis().inject(spec));
+    }
+
+    /** Returns whether a match of {@link #PARTITION} is a node or a link, such as {@code broker-1} or {@code 2-to-1}. */
+    private static boolean namesNodes(String text, Matcher named) {
+        boolean isArgument = text.startsWith("(", named.start() - 1) && !text.startsWith("not(", named.start() - 4);
+        return !isArgument
+                && (Node.idOf(named.group()).isPresent() || named.group().contains(LinkNames.TO));
     }
 
     /** Starts watching a topic, and waits briefly for the partition to appear. The topic may have just been created. */
@@ -175,6 +186,6 @@ public final class ControlCommands {
     }
 
     private static String describe(InjectedFault fault) {
-        return fault.id() + ": " + fault.kind() + " " + String.join(" ", fault.targets());
+        return fault.id() + ": " + fault.kind() + " " + LinkNames.printed(String.join(" ", fault.targets()));
     }
 }

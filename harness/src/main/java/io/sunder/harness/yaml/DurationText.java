@@ -1,14 +1,22 @@
 package io.sunder.harness.yaml;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses and formats durations such as {@code 500ms}, {@code 5s}, {@code 1.5s}, {@code 2m} and {@code 1h}. */
+/** Parses and formats durations such as {@code 500ms}, {@code 1.5s}, {@code 2m}, {@code 1h} and {@code 1m30s}. */
 public final class DurationText {
-    private static final Pattern FORM = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,3})?)\\s*(ms|s|m|h)");
+    private static final String NUMBER = "([0-9]{1,9}(?:\\.[0-9]{1,3})?) *";
+
+    /** The regular expression of a duration, also valid in a JSON Schema. Each unit occurs at most once. */
+    public static final String REGEX =
+            "(?=[0-9])(?:" + NUMBER + "h *)?(?:" + NUMBER + "m *)?(?:" + NUMBER + "s *)?(?:" + NUMBER + "ms)?";
+
+    private static final Pattern FORM = Pattern.compile(REGEX);
+    private static final List<Integer> MILLIS_BY_GROUP = List.of(3_600_000, 60_000, 1_000, 1);
 
     private DurationText() {}
 
@@ -18,13 +26,12 @@ public final class DurationText {
         if (!form.matches()) {
             return Optional.empty();
         }
-        double number = Double.parseDouble(form.group(1));
-        double millis = switch (form.group(2)) {
-            case "ms" -> number;
-            case "s" -> number * 1_000;
-            case "m" -> number * 60_000;
-            default -> number * 3_600_000;
-        };
+        double millis = 0;
+        for (int group = 1; group <= form.groupCount(); group++) {
+            if (form.group(group) != null) {
+                millis += Double.parseDouble(form.group(group)) * MILLIS_BY_GROUP.get(group - 1);
+            }
+        }
         return Optional.of(Duration.ofMillis(Math.round(millis)));
     }
 

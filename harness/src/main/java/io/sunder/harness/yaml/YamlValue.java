@@ -192,7 +192,7 @@ public final class YamlValue {
 
     public Duration duration() {
         return DurationText.parse(text())
-                .orElseThrow(() -> error("'" + text() + "' is not a duration; 500ms, 5s or 2m was expected"));
+                .orElseThrow(() -> error("'" + text() + "' is not a duration; 500ms, 5s or 1m30s was expected"));
     }
 
     /** Returns a mapping of scalars, such as properties. */

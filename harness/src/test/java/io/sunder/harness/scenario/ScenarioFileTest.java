@@ -279,6 +279,21 @@ class ScenarioFileTest {
                 .fault();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kill: [broker-1, controller-101]                | kill: [1, 101]
+            pause: not(broker-2)                            | pause: not(2)
+            bridge: {node: broker-1, sides: [[broker-2], [3]]} | bridge: {node: 1, sides: [[2], [3]]}
+            cut: 2-to-1                                     | cut: 2>1
+            cut: broker-2-to-controller-101                 | cut: 2>101
+            cut: client-to-leader(orders-0)                 | cut: {from: client, to: leader(orders-0)}
+            cut: coordinator(a-to-b)-to-coordinator(b-to-a) | cut: {from: coordinator(a-to-b), to: coordinator(b-to-a)}
+            cut: 1-to-s3                                    | cut: {from: 1, to: service(s3)}
+            """)
+    void acceptsTheNamesThatSunderPrints(String printed, String plain) {
+        assertEquals(fault(plain), fault(printed));
+    }
+
     @Test
     void readsPartitionsOfEveryShape() {
         ById one = new ById(1);

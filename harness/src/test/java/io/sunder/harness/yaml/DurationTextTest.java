@@ -19,7 +19,13 @@ class DurationTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "5", "s", "-5s", "5 parsecs", "1e3s", "99999999999999s"})
+    @CsvSource({"1m30s,90000", "1h30m,5400000", "2m 5s,125000", "1m500ms,60500", "1h1m1.5s1ms,3661501"})
+    void addsUpSeveralUnits(String text, long millis) {
+        assertEquals(Duration.ofMillis(millis), DurationText.parse(text).orElseThrow());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1m30", "30s1m", "1s1s", "", "5", "s", "-5s", "5 parsecs", "1e3s", "99999999999999s"})
     void rejectsInvalidDurations(String text) {
         assertTrue(DurationText.parse(text).isEmpty());
     }

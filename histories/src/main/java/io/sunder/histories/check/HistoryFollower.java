@@ -3,6 +3,7 @@ package io.sunder.histories.check;
 import io.sunder.histories.check.HistoryCheck.InterimVerdict;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.LinkNames;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
 import java.io.IOException;
@@ -148,6 +149,7 @@ public final class HistoryFollower {
     }
 
     private static String fault(FaultSummary fault) {
-        return (fault.id() + " " + fault.kind() + " " + String.join(",", fault.targets())).strip();
+        String targets = LinkNames.printed(String.join(",", fault.targets()));
+        return (fault.id() + " " + fault.kind() + " " + targets).strip();
     }
 }

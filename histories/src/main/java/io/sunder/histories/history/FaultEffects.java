@@ -107,10 +107,11 @@ public final class FaultEffects {
      * @param recorded the event's field {@code effects}; may be a missing node
      */
     public static FaultEffects of(String kind, List<String> targets, JsonNode recorded) {
+        List<String> links = targets.stream().map(LinkNames::recorded).toList();
         FaultEffects effects = NONE;
         for (Effect effect : Effect.values()) {
             effects = effects.and(effect.on(
-                    recorded.isObject() ? recordedTargets(effect, recorded) : defaultTargets(effect, kind, targets)));
+                    recorded.isObject() ? recordedTargets(effect, recorded) : defaultTargets(effect, kind, links)));
         }
         return effects;
     }
@@ -120,6 +121,9 @@ public final class FaultEffects {
         JsonNode targets = LegacyNames.FAULT_EFFECT.field(recorded, effect.json());
         if (targets.isArray()) {
             targets.forEach(target -> affected.add(target.asString("")));
+        }
+        if (effect == Effect.PARTITION) {
+            affected.replaceAll(LinkNames::recorded);
         }
         return effect.onNodes
                 ? affected.stream()

@@ -2,6 +2,7 @@ package io.sunder.histories.verdict;
 
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
+import io.sunder.histories.history.LinkNames;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import java.util.Collections;
@@ -132,10 +133,11 @@ public record Verdict(
 
         /** Formats a fault kind and its targets. A long list is shortened to its first targets and a count. */
         public static String describe(String kind, List<String> targets) {
-            String listed = targets.size() <= MAX_LISTED_TARGETS
-                    ? String.join(", ", targets)
-                    : String.join(", ", targets.subList(0, ABBREVIATED_TARGETS)) + " and "
-                            + (targets.size() - ABBREVIATED_TARGETS) + " more";
+            List<String> names = targets.stream().map(LinkNames::printed).toList();
+            String listed = names.size() <= MAX_LISTED_TARGETS
+                    ? String.join(", ", names)
+                    : String.join(", ", names.subList(0, ABBREVIATED_TARGETS)) + " and "
+                            + (names.size() - ABBREVIATED_TARGETS) + " more";
             return (kind + " " + listed).strip();
         }
     }

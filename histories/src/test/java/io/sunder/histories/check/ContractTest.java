@@ -369,7 +369,7 @@ class ContractTest extends LossCases {
                 nemesis: blackhole f1 end 3>2
                 """));
         var example = verdict.findings(AnomalyKind.LOST_WRITE).get(0).examples().get(0);
-        assertTrue(example.context().get(0).startsWith("fault f1 (blackhole 3>2) from 11.9"), example::toString);
+        assertTrue(example.context().get(0).startsWith("fault f1 (blackhole 3-to-2) from 11.9"), example::toString);
         assertEquals(List.of(3L, 4L, 15L), example.events());
         assertTrue(
                 example.explanation().contains("value 11 was acknowledged at offset 1 of a (event 4 at 11.901 s)"),

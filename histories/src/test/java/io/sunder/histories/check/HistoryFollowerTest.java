@@ -92,7 +92,7 @@ class HistoryFollowerTest {
         assertEquals(10, verdict.events());
         assertTrue(verdicts.size() > 3, verdicts::toString);
         List<String> lines = verdicts.stream().map(HistoryFollower::line).toList();
-        assertTrue(lines.stream().anyMatch(line -> line.endsWith("1 unseen (note)  ! f1 cut 2>1")), lines::toString);
+        assertTrue(lines.stream().anyMatch(line -> line.endsWith("1 unseen (note)  ! f1 cut 2-to-1")), lines::toString);
         assertEquals(
                 "so far  10 events  send 1 ok  poll 1 ok  assign 1 ok  end-offsets 1 ok  no anomaly",
                 lines.get(lines.size() - 1));

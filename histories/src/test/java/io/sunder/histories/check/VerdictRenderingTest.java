@@ -85,7 +85,7 @@ class VerdictRenderingTest {
                 text.contains("value 99 was read at offset 1 of a (event 5 at 0.005 s), but it was never sent"), text);
         assertTrue(text.contains("phantom"), text);
         assertTrue(text.contains("no witness"), text);
-        assertTrue(text.contains("vacuous: fault f1 (cut 2>1)"), text);
+        assertTrue(text.contains("vacuous: fault f1 (cut 2-to-1)"), text);
         assertFalse(text.contains("\u001B"), text);
     }
 

@@ -11,7 +11,7 @@ class FaultSummaryTest {
     @Test
     void namesFewTargetsAndCountsMany() {
         assertEquals("run", FaultSummary.describe("run", List.of()));
-        assertEquals("cut 1>2, 2>1", FaultSummary.describe("cut", List.of("1>2", "2>1")));
+        assertEquals("cut 1-to-2, 2-to-1", FaultSummary.describe("cut", List.of("1-to-2", "2-to-1")));
         assertEquals(
                 "shuffle-leaders t-0, t-1, t-2 and 21 more",
                 FaultSummary.describe(

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Injects faults on single links. The link {@code 2>1} carries the connections that broker 2 opens to broker 1, and
- * {@code client>1} those that clients open to it. Either end may be a role, as in
- * {@code follower(orders-0)>leader(orders-0)}. Faults are recorded and healed as described for {@link Nemesis}.
+ * Injects faults on single links. The link {@code 2-to-1} carries the connections that broker 2 opens to broker 1, and
+ * {@code client-to-1} those that clients open to it. Either end may be a role, as in
+ * {@code follower(orders-0)-to-leader(orders-0)}. Faults are recorded and healed as described for {@link Nemesis}.
  */
 public final class Links {
     /** The direction of data on a link, seen from the end that opened the connection. */
@@ -29,7 +29,7 @@ public final class Links {
         this.nemesis = new Nemesis(run);
     }
 
-    /** Returns all links of the cluster. */
+    /** Returns all links of the cluster in the notation of histories, such as {@code 2>1}, which is accepted too. */
     public List<String> all() throws InterruptedException {
         return run.liveOrEnded().links().stream().sorted().map(LinkId::toString).toList();
     }
