@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.yaml.ScenarioException;
@@ -77,6 +79,28 @@ class SavedRunTest {
 
         assertEquals(Outcome.INVALID, run.outcome());
         assertEquals(List.of(AnomalyKind.LOST_WRITE), run.anomalies());
+    }
+
+    @Test
+    void realNodesRepeatASimulatedRunWithoutTheFaultsThatOnlyASimulationCanInject() throws IOException {
+        String scenario = ScenarioWriter.text(ScenarioFile.parse("s", """
+                name: s
+                faults:
+                  - {id: slow, at: 1s, slow-disk: 1, for: 1s}
+                  - {id: crash, at: 1s, kill: 2, restart-after: 2s}
+                """));
+        Files.writeString(first.resolve("scenario.yaml"), scenario);
+        Files.writeString(first.resolve("schedule.yaml"), scenario + "run: {runtime: simulation}\n");
+        SavedRun simulated = SavedRun.open("latest", store);
+        SavedRun real = simulated.on(RuntimeKind.PROCESS);
+
+        assertEquals(List.of(), simulated.omittedFaults());
+        assertEquals(List.of("slow"), real.omittedFaults());
+        for (boolean exact : List.of(true, false)) {
+            assertEquals(
+                    List.of("crash"),
+                    real.scenario(exact).faults().stream().map(FaultSpec::id).toList());
+        }
     }
 
     @Test
