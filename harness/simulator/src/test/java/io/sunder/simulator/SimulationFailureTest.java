@@ -11,7 +11,9 @@ import io.sunder.simulator.testing.Background;
 import io.sunder.simulator.testing.InSimulatorJvm;
 import io.sunder.simulator.testing.RealAndSimulated;
 import io.sunder.simulator.testing.Simulations;
+import io.sunder.simulator.shim.ProcessLog;
 import java.io.IOException;
+import java.util.Optional;
 import java.nio.channels.DatagramChannel;
 import java.time.Duration;
 import java.util.Map;
@@ -183,6 +185,16 @@ class SimulationFailureTest {
                     throw new NoClassDefFoundError("Absent");
                 }))))
                 .hasMessageContaining("node cannot run in the simulator");
+    }
+
+    @InSimulatorJvm
+    void aMissingClassFailsTheSimulationEvenIfTheProgramHandlesIt() {
+        Throwable handled = new IllegalStateException(new NoClassDefFoundError("Absent"));
+        assertThat(failureOf(() -> Simulations.exitStatus(Simulations.start(
+                        "node",
+                        () -> ProcessLog.write(
+                                ProcessLog.LogLevel.ERROR, "handler", () -> "fatal", () -> Optional.of(handled))))))
+                .hasMessageContaining("node cannot run in the simulator: java.lang.NoClassDefFoundError");
     }
 
     @InSimulatorJvm

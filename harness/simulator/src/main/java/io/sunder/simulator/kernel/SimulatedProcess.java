@@ -2,6 +2,9 @@ package io.sunder.simulator.kernel;
 
 import io.sunder.simulator.hooks.Fiber;
 import io.sunder.simulator.hooks.MountedFiles;
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Objects;
 import java.io.IOException;
 import java.nio.channels.Channel;
 import java.time.Duration;
@@ -20,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * processes and simulations; see {@link StaticFields} and {@link #local}.
  */
 public final class SimulatedProcess {
+    /** Bounds the search in a chain of causes, which may be circular. */
+    private static final int MAX_CAUSES = 32;
+
     private static final int KILLED = 137;
     private static final int TERMINATED = 143;
     private static final int MIN_CHANNELS_TO_SWEEP = 256;
@@ -236,14 +242,28 @@ public final class SimulatedProcess {
 
     /** Handles an exception that has ended a thread. */
     void uncaught(Thread thread, Throwable exception) {
-        if (exception instanceof LinkageError || exception instanceof VirtualMachineError) {
-            simulation.fail(spec.name() + " cannot run in the simulator: " + exception, exception);
+        if (failIfCausedBySimulator(exception)) {
             return;
         }
         thread.getUncaughtExceptionHandler().uncaughtException(thread, exception);
         if (spec.haltsOnUncaughtException() && !shuttingDown) {
             halt(1);
         }
+    }
+
+    /**
+     * Fails the simulation if an exception has a cause that comes from the rewritten classes or the shared JVM. It
+     * would otherwise be taken for a failure of the program.
+     *
+     * @return whether it has such a cause
+     */
+    public boolean failIfCausedBySimulator(Throwable exception) {
+        Optional<Throwable> error = Stream.iterate(exception, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .filter(cause -> cause instanceof LinkageError || cause instanceof VirtualMachineError)
+                .findFirst();
+        error.ifPresent(cause -> simulation.fail(spec.name() + " cannot run in the simulator: " + cause, exception));
+        return error.isPresent();
     }
 
     void ended(SimulatedThread thread) {

@@ -106,6 +106,9 @@ public final class ProcessLog {
             String head = TIME.format(Instant.now()) + level + " ";
             String rest = message.get() + " (" + logger.substring(logger.lastIndexOf('.') + 1) + ")\n"
                     + cause.get().map(ProcessLog::stackTrace).orElse("");
+            if (level == LogLevel.ERROR) {
+                cause.get().ifPresent(process::failIfCausedBySimulator); // Kafka catches every Throwable, and exits
+            }
             if (toOutput) {
                 process.spec().output().writeBytes((head + rest).getBytes(StandardCharsets.UTF_8));
             }
