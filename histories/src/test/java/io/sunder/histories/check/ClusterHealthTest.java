@@ -83,12 +83,16 @@ class ClusterHealthTest {
     }
 
     @Test
-    void aNodeThatStaysDownAfterAViolationExplainsWhyTheClusterDidNotRecover() {
-        String report = STALLED.replace("serving", "unresponsive");
-        String exit = STARTED + "node: 2 exited self\n";
-        assertEquals("node-exit violation", judge(exit + report));
-        assertEquals("node-exit violation, not-recovered", judge(exit + STARTED + report));
-        assertEquals("node-exited, not-recovered", judge(exit.replace("self", "signal") + report));
+    void aNodeThatStaysDownAfterAViolationExplainsOnlyTheStallsThatItCauses() {
+        String exit = "node: N started\nnode: N exited self\n";
+        String report = STALLED.replace("[],", "[{\"node\":N,\"state\":\"exited\"}],");
+        String unexplained = "node-exit violation, not-recovered";
+        assertEquals("node-exit violation", judge((exit + report).replace("N", "3")));
+        assertEquals("node-exit violation", judge((exit + report).replace("N", "1")));
+        assertEquals(unexplained, judge((exit + report).replace("N", "2")));
+        assertEquals(unexplained, judge((exit + report).replace("N", "4")));
+        assertEquals(unexplained, judge((exit + "node: N started\n" + report).replace("N", "3")));
+        assertEquals("node-exited, not-recovered", judge((exit.replace("self", "signal") + report).replace("N", "3")));
     }
 
     @Test

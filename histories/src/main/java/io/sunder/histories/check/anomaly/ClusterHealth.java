@@ -16,7 +16,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks the observer's {@code node} and {@code recovery} events. It needs no records, so it runs after all passes. */
@@ -35,13 +37,15 @@ public final class ClusterHealth {
         ClusterTimeline cluster = history.cluster();
         List<RecordedFault> faults = cluster.faults().all();
         new NodeExits(cluster.incarnations()).check(faults, health.findings::add, health.unknown::add);
-        // A node that stays down keeps the cluster from recovering, which is part of the same violation.
-        boolean staysDown = cluster.incarnations().exits().stream()
-                .anyMatch(exit -> cluster.incarnations().isLast(exit) && health.isViolation(exit));
+        Set<Integer> failed = cluster.incarnations().exits().stream()
+                .filter(exit -> cluster.incarnations().isLast(exit) && health.isViolation(exit))
+                .map(Exit::node)
+                .collect(Collectors.toSet());
+        boolean controllerFailed = cluster.incarnations().controllers().stream().anyMatch(failed::contains);
         cluster.recovery()
-                .ifPresent(recovery -> new RecoveryStalls(recovery.report(), recovery.reportEvent(), faults)
+                .ifPresent(recovery -> new RecoveryStalls(
+                                recovery.report(), recovery.reportEvent(), faults, failed, controllerFailed)
                         .check(health.findings::add, health.unknown::add));
-        health.unknown.removeIf(reason -> staysDown && reason.kind() == UnknownReason.Kind.NOT_RECOVERED);
         return health;
     }
 

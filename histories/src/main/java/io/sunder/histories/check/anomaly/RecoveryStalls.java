@@ -15,6 +15,7 @@ import io.sunder.histories.verdict.UnknownReason.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -22,8 +23,15 @@ import java.util.function.Consumer;
  * outside the ISR, is a violation if it has stalled while its peers are served. A slow recovery is not.
  *
  * @param reportEvent the index of the event with the report
+ * @param failedNodes the nodes that have stayed down after an exit which is reported as a violation
+ * @param controllerFailed whether a controller is among them
  */
-record RecoveryStalls(RecoveryReport report, long reportEvent, List<RecordedFault> faults) {
+record RecoveryStalls(
+        RecoveryReport report,
+        long reportEvent,
+        List<RecordedFault> faults,
+        Set<Integer> failedNodes,
+        boolean controllerFailed) {
     /** The time for a retry to take effect after its timeout. */
     private static final long RETRY_MARGIN_MS = 10_000;
 
@@ -44,7 +52,7 @@ record RecoveryStalls(RecoveryReport report, long reportEvent, List<RecordedFaul
                 unknown.accept(new UnknownReason(
                         Kind.STILL_RECOVERING,
                         partition.describe() + " still advanced when the wait for recovery ended"));
-            } else {
+            } else if (!waitsForFailedNodes(partition)) {
                 doubt(partition)
                         .ifPresentOrElse(
                                 doubt -> unknown.accept(new UnknownReason(
@@ -52,6 +60,21 @@ record RecoveryStalls(RecoveryReport report, long reportEvent, List<RecordedFaul
                                 () -> findings.accept(finding(partition)));
             }
         }
+    }
+
+    /** Returns whether the failed nodes explain the whole stall, which is then part of their violation. */
+    private boolean waitsForFailedNodes(PartitionStatus partition) {
+        if (controllerFailed && report.controller() != NodeStatus.SERVING) {
+            return true;
+        }
+        if (partition.replicas().stream().noneMatch(replica -> failedNodes.contains(replica.node()))) {
+            return false;
+        }
+        return partition.leader().isEmpty()
+                || failedNodes.contains(partition.leader().getAsInt())
+                || partition.replicas().stream()
+                        .filter(replica -> !failedNodes.contains(replica.node()))
+                        .allMatch(replica -> replica.inSync() && !report.nodes().containsKey(replica.node()));
     }
 
     /** Returns why a stall is not proven to be a violation. */
