@@ -27,6 +27,10 @@ class GroupCheckersTest extends HistoryCases {
         String lost = "invalid lost-commit/violation*1";
         return Stream.of(
                 historyCase("a new member resets", "valid", commits + 5 + again),
+                historyCase(
+                        "a reset does not lead to the middle of the log",
+                        lost,
+                        commits + 5 + "\n3: subscribe t\n3: read a 1=11 2=12 3=13\n" + ALL),
                 historyCase("the log end is in range", lost, commits + 4 + again),
                 historyCase(
                         "a member resets after it was given the offset",

@@ -171,7 +171,8 @@ final class GroupReference {
         boolean back = positioned ? to < position.next : again;
         boolean below = newest.isPresent() && to < least;
         if ((below || back)
-                && mayBeOutOfRange(positioned ? position.next : newest.isPresent() ? least : NOWHERE, position)) {
+                && mayBeOutOfRange(positioned ? position.next : newest.isPresent() ? least : NOWHERE, position)
+                && mayBeReset(position, to, at)) {
             if (back) {
                 wentBack(to, true);
             }
@@ -198,6 +199,12 @@ final class GroupReference {
                 && checker.standing().stream()
                         .noneMatch(o -> o.offset() >= offset - 1
                                 && checker.seen(o) <= Math.max(position.requested, position.event));
+    }
+
+    /** Returns whether an offset may have been the start or the end of the log. */
+    private boolean mayBeReset(Position position, long to, int at) {
+        return story.between(0, to).noneMatch(o -> checker.sound(o) && !checker.deleted(false, o, at))
+                || checker.standing().stream().noneMatch(o -> o.offset() >= to && checker.seen(o) < position.requested);
     }
 
     private void wentBack(long to, boolean rebalanced) {

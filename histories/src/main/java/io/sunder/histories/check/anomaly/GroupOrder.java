@@ -12,6 +12,7 @@ import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.verdict.AnomalyKind;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /**
  * Checks where group members start and continue. {@code lost-commit}: a member starts below the committed offset.
@@ -89,7 +90,17 @@ public final class GroupOrder {
             return false;
         }
         int row = partition.firstSeenAtOrBeyond(startOffset - 1);
-        return row == Records.NONE || partition.seenEvent(row) > Math.max(move.offsetFetchAfter(), move.fromEvent());
+        return (row == Records.NONE || partition.seenEvent(row) > Math.max(move.offsetFetchAfter(), move.fromEvent()))
+                && (mayBeLogStart(move) || mayBeLogEnd(move));
+    }
+
+    /** Returns whether every record below the member's start offset may have been deleted. */
+    private boolean mayBeLogStart(Move move) {
+        IntPredicate retained = row -> partition.isConsistent(row)
+                && partition
+                        .skip(row, () -> Ruling.FORBIDDEN, move.to(), Gaps.Kind.BETWEEN_POLLS, move.event())
+                        .isForbidden();
+        return records.firstBetween(0, move.to(), retained) == Records.NONE;
     }
 
     /** A correct client also commits beyond its last record, if transaction markers and aborted records follow it. */
