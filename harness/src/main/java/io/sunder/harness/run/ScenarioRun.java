@@ -108,10 +108,12 @@ public final class ScenarioRun {
      */
     public Result execute(Instant now, RunListener listener) throws InterruptedException {
         settings.requireRunnable();
-        RunDirectory directory = createDirectory(now, listener);
         if (settings.isSimulated()) {
+            SimulatedRun.prepare(console);
+            RunDirectory directory = createDirectory(now, listener);
             return conclude(directory, simulate(directory));
         }
+        RunDirectory directory = createDirectory(now, listener);
         Seal.ofThisUser().write(directory.scenario(), text);
         directory.showLive(List.of("starting the cluster"));
         try {
