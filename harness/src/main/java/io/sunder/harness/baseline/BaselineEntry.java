@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +38,8 @@ public record BaselineEntry(
         Set<Fact> facts,
         Optional<String> error,
         Optional<String> scenario) {
+    private static final Pattern WORD = Pattern.compile("\\p{L}{2,}");
+
     public BaselineEntry {
         versions = Collections.unmodifiableMap(new TreeMap<>(versions));
         anomalies = Collections.unmodifiableSet(new TreeSet<>(anomalies));
@@ -73,12 +76,17 @@ public record BaselineEntry(
     /** Returns whether a signature is that of this bug, whatever was tested. */
     boolean describes(Signature signature) {
         boolean sameEvidence = error.isPresent()
-                ? signature.error().filter(text -> text.contains(error.get())).isPresent()
+                ? signature.error().filter(text -> matches(error.get(), text)).isPresent()
                 : signature.error().isEmpty() && signature.facts().isEmpty() == facts.isEmpty();
         return anomalies.contains(signature.anomaly())
                 && sameEvidence
                 && signature.facts().containsAll(facts)
                 && facts.containsAll(signature.mechanism());
+    }
+
+    /** A part of fewer than three words occurs in unrelated errors, so it must be the whole error. */
+    private static boolean matches(String part, String error) {
+        return WORD.matcher(part).results().count() < 3 ? error.equals(part) : error.contains(part);
     }
 
     /** Returns whether this bug is expected in a scenario with the tested programs. */

@@ -54,7 +54,7 @@ public record NodeExit(ExitCause cause, OptionalInt status, Optional<String> exc
 
     /**
      * Returns the last error message of a log, with the exception and the root cause that follow it. Without an error
-     * message, returns the last exception or else the last line.
+     * message, returns the last exception, if there is one.
      *
      * @param lines the end of the log, without stack frames
      */
@@ -62,9 +62,7 @@ public record NodeExit(ExitCause cause, OptionalInt status, Optional<String> exc
         int error = lastMatch(lines, ERROR);
         if (error < 0) {
             int exception = lastMatch(lines, EXCEPTION);
-            return lines.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(abbreviate(lines.get(exception < 0 ? lines.size() - 1 : exception)));
+            return exception < 0 ? Optional.empty() : Optional.of(abbreviate(lines.get(exception)));
         }
         List<String> trace = lines.subList(error + 1, lines.size()).stream()
                 .takeWhile(line -> !TIMESTAMP.matcher(line).find())

@@ -112,6 +112,15 @@ class BaselineFileTest {
                 .containsExactly(entries.get(0));
     }
 
+    @Test
+    void aShortErrorMatchesOnlyAsAWhole() {
+        BaselineEntry entry = new BaselineEntry(
+                "A-1", "", Map.of(), Set.of(AnomalyKind.NODE_EXIT), Set.of(), Optional.of("exit 7"), Optional.empty());
+
+        assertThat(entry.describes(exit("exit 9"))).isTrue();
+        assertThat(entry.describes(exit("exit 7: the disk is full"))).isFalse();
+    }
+
     private static Signature exit(String error) {
         return new Signature(AnomalyKind.NODE_EXIT, Set.of(Fact.AFTER_CRASH), Optional.of(error));
     }

@@ -41,6 +41,14 @@ class NodeExitTest {
     }
 
     @Test
+    void anOrdinaryLastLineIsNoError(@TempDir Path directory) throws IOException {
+        NodeFiles files = new NodeFiles(directory);
+        Files.writeString(files.log(), "[2026-01-01T00:00:02.000Z] INFO Shutdown completed\n");
+
+        assertThat(files.lastError(0)).isEmpty();
+    }
+
+    @Test
     void theStatusesOfTheJvmAndItsLauncherMeanNothingForAnotherProgram() {
         assertThat(NodeExit.causeOf(OptionalInt.of(3), false)).isEmpty();
         assertThat(NodeExit.causeOf(OptionalInt.of(85), false)).isEmpty();
