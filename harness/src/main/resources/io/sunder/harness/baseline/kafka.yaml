@@ -37,7 +37,15 @@ findings:
     about: A broker that knows the leader of a dynamic quorum, but has lost the voter set in a power failure, exits at every start.
     versions: {kafka: ..4.4.0}
     anomalies: [node-exit]
+    facts: [after-data-loss]
     error: Expected to be Follower, but the current state is UnattachedState
+
+  - ticket: kafka-commit-before-fsync
+    about: The only voter of a quorum commits metadata before it has fsynced it, and brokers exit if a power failure then loses it.
+    versions: {kafka: ..4.4.0}
+    anomalies: [node-exit]
+    facts: [after-crash]
+    error: The leader requested truncation to offset 1, which is below the current high watermark
 
   - ticket: kafka-reorder-without-retries
     about: A re-elected leader appends a produce request that was sent to it in an earlier epoch.

@@ -140,10 +140,11 @@ class LibraryScenariosIT {
         simulateValid(scenario, "kafka", LIGHT_RATE);
     }
 
-    /** The seed decides how much of the metadata log is lost, and most seeds lose the voter set. */
-    @Test
-    void aPowerFailureShowsTheKnownCrashLoopOfKafka() throws InterruptedException {
-        Scenario scenario = library("kafka-observer-crash-loop");
+    /** The seed decides how much of the metadata log is lost, and most seeds lose enough. */
+    @ParameterizedTest
+    @ValueSource(strings = {"kafka-observer-crash-loop", "kafka-commit-before-fsync"})
+    void aPowerFailureShowsAKnownBugOfKafka(String name) throws InterruptedException {
+        Scenario scenario = library(name);
         ScenarioRun.Result run = simulate(scenario.withSeed(1));
         for (int seed = 2; seed <= 12 && run.violations().isEmpty(); seed++) {
             run = simulate(scenario.withSeed(seed));
@@ -153,7 +154,7 @@ class LibraryScenariosIT {
                         .classify(
                                 run.violations(), scenario.name(), run.verdict().provenance()))
                 .extracting(group -> group.ticket().orElse("new"))
-                .containsExactly("kafka-observer-crash-loop");
+                .containsExactly(name);
         assertThat(run.verdict().unknown()).isEmpty();
     }
 

@@ -208,6 +208,9 @@ class ShippedBaselineTest {
     void eachExitOfANodeIsMatchedByItsOwnError() {
         String unattached = "Expected to be Follower, but the current state is UnattachedState(epoch=%d,"
                 + " leaderId=OptionalInt[101], votedKey=Optional.empty, voters=[], electionTimeoutMs=956)";
+        String fault = "{'id':'f','targets':['broker-2'],'phase':'%s','effects':{'data-loss':[2]},'witness':'lost'}";
+        add("'nemesis'", "info", "power-loss", fault.formatted("begin"));
+        add("'nemesis'", "info", "power-loss", fault.formatted("end"));
         List<String> errors = List.of(unattached.formatted(1), unattached.formatted(12), "Unknown topic id");
         for (int i = 0; i < errors.size(); i++) {
             String exit =
