@@ -42,6 +42,8 @@ class ModuleDirectionsTest {
                 .definedBy("io.sunder.harness.yaml")
                 .layer("metadata")
                 .definedBy("io.sunder.harness.metadata")
+                .layer("trace")
+                .definedBy("io.sunder.harness.trace")
                 .layer("target")
                 .definedBy("io.sunder.harness.target")
                 .layer("cluster")
@@ -90,6 +92,8 @@ class ModuleDirectionsTest {
                 .mayNotAccessAnyLayer()
                 .whereLayer("metadata")
                 .mayNotAccessAnyLayer()
+                .whereLayer("trace")
+                .mayOnlyAccessLayers("toxiproxy", "link", "metadata")
                 .whereLayer("target")
                 .mayOnlyAccessLayers("yaml", "metadata")
                 .whereLayer("cluster")
@@ -118,6 +122,7 @@ class ModuleDirectionsTest {
                         "toxiproxy",
                         "link",
                         "metadata",
+                        "trace",
                         "target",
                         "cluster",
                         "docker",

@@ -27,6 +27,7 @@ final class EngineJars {
             "io.netty.handler.codec.http.HttpServerCodec",
             "io.netty.resolver.AddressResolver",
             "io.netty.util.ReferenceCounted",
+            "io.sunder.histories.trace.TraceMessage",
             "org.apache.kafka.common.protocol.ApiKeys",
             "org.slf4j.Logger",
             "tools.jackson.core.JsonParser",

@@ -55,7 +55,8 @@ final class EpisodeGenerator {
             Duration.ofSeconds(45),
             10,
             Duration.ofSeconds(1),
-            Optional.empty());
+            Optional.empty(),
+            Limits.DEFAULT_TRACE_MB);
 
     private final String target;
     private final ClusterSettings cluster;

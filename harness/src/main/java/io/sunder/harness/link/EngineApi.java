@@ -1,8 +1,11 @@
 package io.sunder.harness.link;
 
 import eu.rekawek.toxiproxy.ToxiproxyClient;
+import io.sunder.harness.toxiproxy.CaptureBatch;
+import io.sunder.harness.toxiproxy.CaptureSource;
 import io.sunder.harness.toxiproxy.EngineAddress;
 import io.sunder.harness.toxiproxy.EngineMetrics;
+import io.sunder.harness.toxiproxy.FrameCapture;
 import io.sunder.harness.toxiproxy.ToxiproxyServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -71,6 +74,28 @@ final class EngineApi {
         }
         ApiResponse response = send("GET", "metrics", "");
         return response.statusCode() == OK ? EngineMetrics.parse(response.body()) : EngineMetrics.NONE;
+    }
+
+    /** Starts capturing frames. Returns empty for a real Toxiproxy. Only an engine in this process uses the context. */
+    Optional<CaptureSource> capture(FrameCapture.Selection selection, FrameCapture.Context context) throws IOException {
+        if (inProcess.isPresent()) {
+            FrameCapture capture = inProcess.get().capture();
+            capture.start(selection, context);
+            return Optional.of(capture::drain);
+        }
+        ApiResponse started = send("POST", "capture", JSON.writeValueAsString(selection));
+        if (started.statusCode() == NOT_FOUND) {
+            return Optional.empty();
+        }
+        requireCapturing(started);
+        return Optional.of(() -> CaptureBatch.parse(requireCapturing(send("GET", "capture", ""))));
+    }
+
+    private static String requireCapturing(ApiResponse response) throws IOException {
+        if (response.statusCode() / 100 != 2) {
+            throw new IOException("a link engine does not capture frames: " + response.body().strip());
+        }
+        return response.body();
     }
 
     boolean hasToxic(String proxy, String name) throws IOException {

@@ -1,7 +1,9 @@
 package io.sunder.harness.link;
 
 import eu.rekawek.toxiproxy.Proxy;
+import io.sunder.harness.toxiproxy.CaptureSource;
 import io.sunder.harness.toxiproxy.EngineAddress;
+import io.sunder.harness.toxiproxy.FrameCapture;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -11,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -226,6 +229,23 @@ public final class LinkMesh implements AutoCloseable {
             return frames.withTopicId(topicIds.getOrDefault(topic, frames.topicId()));
         }
         return effect;
+    }
+
+    /** Returns the link of each proxy, by the name that the proxy has in its engine. */
+    public Map<String, LinkId> proxies() {
+        Map<String, LinkId> proxies = new TreeMap<>();
+        links.forEach((id, link) -> proxies.put(link.proxy().getName(), id.withoutPort()));
+        return proxies;
+    }
+
+    /** Makes every engine capture the frames of new connections. Returns no source if one is a real Toxiproxy. */
+    public List<CaptureSource> capture(FrameCapture.Selection selection, FrameCapture.Context context)
+            throws IOException {
+        List<CaptureSource> sources = new ArrayList<>();
+        for (EngineApi engine : engines.all()) {
+            engine.capture(selection, context).ifPresent(sources::add);
+        }
+        return sources.size() == engines.all().size() ? sources : List.of();
     }
 
     /** Returns whether every engine supports toxics on Kafka frames. Only the embedded engine does. */

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 /** Decodes the records in a target's metadata log. */
 public sealed interface MetadataDecoder permits KafkaMetadataDecoder, BuiltInMetadataDecoder {
     /**
-     * Applies the value of one record to an image. Records that do not concern partitions are ignored.
+     * Applies the value of one record to an image. Records that the image does not need are ignored.
      *
      * @throws RuntimeException if the record is malformed, has an unsupported version, or contradicts the image
      */

@@ -1,27 +1,64 @@
 package io.sunder.harness.metadata;
 
+import io.sunder.histories.trace.MetadataChange;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.TopicConfig;
 
 /** The partition states that result from a prefix of the metadata log, and the changes that led to them. */
 public final class PartitionImage {
+    /** The dynamic settings that affect replication guarantees. Other settings can be credentials. */
+    static final List<String> SETTINGS =
+            List.of(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG);
+
     /** A new state of a partition. */
     public record Change(TopicPartition partition, PartitionState state) {}
 
+    /** Receives every change, also those of brokers and settings. */
+    public interface Listener {
+        void topicCreated(Uuid id, String name);
+
+        void changed(MetadataChange.State state);
+    }
+
+    private record Setting(String topic, int broker, String name) {}
+
+    private final Optional<Listener> listener;
     private final Map<Uuid, String> topics = new HashMap<>();
-    private final Map<TopicPartition, PartitionState> states = new LinkedHashMap<>();
+    private final Map<TopicPartition, MetadataChange.Partition> partitions = new LinkedHashMap<>();
+    private final Map<Integer, MetadataChange.Broker> brokers = new HashMap<>();
+    private final Map<Setting, String> settings = new HashMap<>();
     private final List<Change> changes = new ArrayList<>();
 
-    PartitionImage() {}
+    /** Creates an image of the partitions only, which keeps their changes for {@link #drainChanges}. */
+    PartitionImage() {
+        this.listener = Optional.empty();
+    }
+
+    private PartitionImage(Listener listener) {
+        this.listener = Optional.of(listener);
+    }
+
+    /** Returns an image that also follows brokers and settings, and passes each change to a listener. */
+    public static PartitionImage withBrokers(Listener listener) {
+        return new PartitionImage(listener);
+    }
+
+    /** Returns whether the records of brokers and settings must be decoded. */
+    boolean hasBrokers() {
+        return listener.isPresent();
+    }
 
     void addTopic(Uuid id, String name) {
         topics.put(id, name);
+        listener.ifPresent(present -> present.topicCreated(id, name));
     }
 
     /** Returns the name of a topic, or throws {@link IllegalStateException} if the log has not created it. */
@@ -35,27 +72,62 @@ public final class PartitionImage {
 
     void removeTopic(String name) {
         topics.values().remove(name);
-        states.keySet().removeIf(partition -> partition.topic().equals(name));
+        partitions.keySet().removeIf(partition -> partition.topic().equals(name));
+        settings.keySet().removeIf(setting -> setting.topic().equals(name));
+        report(new MetadataChange.DeletedTopic(name));
     }
 
     /** Returns the state of a partition, or throws {@link IllegalStateException} if the log has not created it. */
-    PartitionState state(TopicPartition partition) {
-        PartitionState state = states.get(partition);
+    MetadataChange.Partition partition(TopicPartition partition) {
+        MetadataChange.Partition state = partitions.get(partition);
         if (state == null) {
             throw new IllegalStateException("the metadata log changes the unknown partition " + partition);
         }
         return state;
     }
 
-    void put(TopicPartition partition, PartitionState state) {
-        if (!state.equals(states.put(partition, state))) {
-            changes.add(new Change(partition, state));
+    void put(TopicPartition partition, MetadataChange.Partition state) {
+        MetadataChange.Partition previous = partitions.put(partition, state);
+        if (listener.isPresent()) {
+            report(state);
+        } else if (previous == null || !summary(previous).equals(summary(state))) {
+            changes.add(new Change(partition, summary(state)));
         }
+    }
+
+    /** Returns whether a broker has the given status. */
+    boolean hasStatus(int broker, MetadataChange.Status status) {
+        return brokers.containsKey(broker) && brokers.get(broker).status() == status;
+    }
+
+    void put(MetadataChange.Broker state) {
+        if (!state.equals(brokers.put(state.broker(), state))) {
+            report(state);
+        }
+    }
+
+    /** Sets one of {@link #SETTINGS}, and ignores any other setting. */
+    void put(MetadataChange.Config config) {
+        Setting setting = new Setting(config.topic(), config.broker(), config.name());
+        if (SETTINGS.contains(config.name()) && !config.value().equals(settings.getOrDefault(setting, ""))) {
+            settings.put(setting, config.value());
+            report(config);
+        }
+    }
+
+    private void report(MetadataChange.State state) {
+        listener.ifPresent(present -> present.changed(state));
     }
 
     /** Returns a copy of the current states, in order of creation. */
     Map<TopicPartition, PartitionState> states() {
-        return Collections.unmodifiableMap(new LinkedHashMap<>(states));
+        Map<TopicPartition, PartitionState> states = new LinkedHashMap<>();
+        partitions.forEach((partition, state) -> states.put(partition, summary(state)));
+        return Collections.unmodifiableMap(states);
+    }
+
+    private static PartitionState summary(MetadataChange.Partition state) {
+        return new PartitionState(state.leader(), state.leaderEpoch(), state.isr(), state.elr());
     }
 
     /** Returns the changes since the previous call, in log order. */

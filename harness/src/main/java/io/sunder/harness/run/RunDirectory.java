@@ -13,6 +13,7 @@ import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.StateFile;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -252,6 +253,11 @@ public final class RunDirectory {
     /** Returns the path of the history. */
     public Path history() {
         return path.resolve("history.jsonl.zst");
+    }
+
+    /** Returns the path of the protocol trace. */
+    public Path trace() {
+        return path.resolve(TraceFile.NAME);
     }
 
     /** Returns the path of the verdict. */

@@ -48,6 +48,11 @@ final class RunJournal implements AutoCloseable {
         return clock.nanoTime() - origin;
     }
 
+    /** Returns the time on the run's clock at which the history starts. */
+    long originNanos() {
+        return origin;
+    }
+
     /** Returns the wall-clock time at the start of the run. */
     Instant started() {
         return started;

@@ -18,6 +18,7 @@ import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.KafkaDefinitions;
 import io.sunder.harness.target.Target;
+import io.sunder.harness.trace.TraceRecorder;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
@@ -180,6 +181,7 @@ public final class ScenarioRun {
     }
 
     /** Creates any missing topics, opens the history, and runs the workload and the faults. */
+    @SuppressWarnings("try") // the trace records by itself until it is closed
     void runOn(TestBed bed, RunTopics topics, RunDirectory directory, RunListener listener)
             throws InterruptedException {
         List<String> watched = Stream.concat(
@@ -195,13 +197,16 @@ public final class ScenarioRun {
                 Observer observer = new Observer(bed.brokers(), target.recoveryCriterion(), watched, clock::nanoTime)) {
             HistoryHeader header = prepare(bed, admin, topics, observer, directory, listener, clients.hello());
             controller.skipToEnd();
+            long traceBytes = (long) scenario.limits().traceMb() << 20;
             try (RunJournal journal = new RunJournal(directory.history(), header, console, clock);
                     NodeJournal nodes = new NodeJournal(
                             bed.cluster(),
                             new ClusterTimeouts(settings.cluster())::registration,
                             observer::respondedSince,
                             clock::nanoTime,
-                            journal::node)) {
+                            journal::node);
+                    TraceRecorder.Recording unusedTrace = bed.trace()
+                            .begin(directory.trace(), traceBytes, journal.originNanos(), journal::nextIndex)) {
                 observer.repeat(NodeJournal.POLL_INTERVAL, nodes::poll);
                 ServerLogs logs = recordClusterState(bed, observer, controller, journal, directory);
                 new WorkloadPhase(context(directory), bed, admin, observer, journal, listener).execute(clients, nodes);
@@ -234,7 +239,9 @@ public final class ScenarioRun {
         TargetFit fit = new TargetFit(scenario);
         fit.requireApis(admin::supports, RunHeader.isIdempotent(scenario));
         boolean shared = target.existingCluster().isPresent();
-        bed.mesh().registerTopicIds(topics.ensureCreated(scenario.topics(), shared));
+        Map<String, String> topicIds = topics.ensureCreated(scenario.topics(), shared);
+        bed.mesh().registerTopicIds(topicIds);
+        bed.trace().registerTopicIds(topicIds);
         admin.configureGroup(
                 ClientDefaults.group(scenario.workload().get(Workload.CONSUMER)),
                 scenario.workload().kind().groupSettings());

@@ -20,7 +20,9 @@ import io.sunder.harness.run.Interruption.StoppedException;
 import io.sunder.harness.simulation.SimulatedCluster;
 import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.ClusterException;
+import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.trace.TraceRecorder;
 import io.sunder.workloads.client.BrokerConnection;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +32,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** The cluster of a run and its mesh of links. Startup verifies that all connections between nodes use the links. */
@@ -38,6 +41,7 @@ final class TestBed implements AutoCloseable {
     private final LinkMesh mesh;
     private final BrokerCluster cluster;
     private final LogPositions logs;
+    private final TraceRecorder trace;
     /** The image of the brokers; empty if they do not run in containers. */
     private final Optional<String> image;
 
@@ -48,6 +52,8 @@ final class TestBed implements AutoCloseable {
         this.mesh = mesh;
         this.cluster = cluster;
         this.image = image;
+        LongSupplier clock = run.clock()::nanoTime;
+        this.trace = new TraceRecorder(run.settings().isSimulated() ? SimulatedCluster.unobserved(clock) : clock);
         this.logs = new LogPositions(run.directory().path().normalize(), cluster.nodes());
     }
 
@@ -143,6 +149,12 @@ final class TestBed implements AutoCloseable {
 
     private void start() {
         mesh.add(cluster.links());
+        if (run.scenario().limits().traceMb() > 0) {
+            trace.start(
+                    mesh,
+                    cluster.target().jvm().map(JvmTarget::metadataDecoder),
+                    run.settings().isSimulated() ? TraceRecorder.Mode.INLINE : TraceRecorder.Mode.BACKGROUND);
+        }
         writeEngineAddresses(run.directory().links());
         warmUp();
         long startNanos = run.clock().nanoTime();
@@ -238,6 +250,10 @@ final class TestBed implements AutoCloseable {
         return logs;
     }
 
+    TraceRecorder trace() {
+        return trace;
+    }
+
     LinkMesh mesh() {
         return mesh;
     }
@@ -252,6 +268,7 @@ final class TestBed implements AutoCloseable {
 
     @Override
     public void close() {
+        trace.close();
         // Engines in containers stop with the cluster, so the mesh must be closed first.
         boolean meshFirst = image.isPresent();
         try {

@@ -92,6 +92,7 @@ public record Scenario(
      * @param minAcknowledged the number of acknowledged sends below which the verdict is unknown
      * @param unavailable the minimum gap between a partition's acknowledgements that is reported as unavailability
      * @param maxUnavailable the gap above which the run fails, if there is such a limit
+     * @param traceMb the compressed size in MiB at which the protocol trace ends; with 0, none is recorded
      */
     public record Limits(
             Duration time,
@@ -99,15 +100,19 @@ public record Scenario(
             Duration recovery,
             int minAcknowledged,
             Duration unavailable,
-            Optional<Duration> maxUnavailable) {
+            Optional<Duration> maxUnavailable,
+            int traceMb) {
+        /** The default of {@code trace-limit-mb}: about a million messages. */
+        public static final int DEFAULT_TRACE_MB = 32;
+
         /** Returns a copy whose workload ends this long after the last heal. */
         public Limits endingAfterLastHeal(Duration delay) {
-            return new Limits(time, Optional.of(delay), recovery, minAcknowledged, unavailable, maxUnavailable);
+            return new Limits(time, Optional.of(delay), recovery, minAcknowledged, unavailable, maxUnavailable, traceMb);
         }
 
         /** Returns a copy with another time limit. */
         public Limits withTime(Duration newTime) {
-            return new Limits(newTime, afterLastHeal, recovery, minAcknowledged, unavailable, maxUnavailable);
+            return new Limits(newTime, afterLastHeal, recovery, minAcknowledged, unavailable, maxUnavailable, traceMb);
         }
     }
 

@@ -46,6 +46,7 @@ public final class ScenarioFile {
             "min-acknowledged",
             "unavailable-limit",
             "max-unavailable",
+            "trace-limit-mb",
             "seed",
             "claim",
             "faults",
@@ -221,7 +222,8 @@ public final class ScenarioFile {
                 file.duration("recovery-limit", defaults.recoveryLimit()),
                 file.integer("min-acknowledged", 1, Integer.MAX_VALUE, 100),
                 file.duration("unavailable-limit", Duration.ofSeconds(1)),
-                file.find("max-unavailable").map(YamlValue::duration));
+                file.find("max-unavailable").map(YamlValue::duration),
+                file.integer("trace-limit-mb", 0, Integer.MAX_VALUE, Limits.DEFAULT_TRACE_MB));
     }
 
     private static Map<String, String> claim(YamlValue claim) {

@@ -71,6 +71,7 @@ public final class ScenarioWriter {
                 "min-acknowledged", limits.minAcknowledged(),
                 "unavailable-limit", limits.unavailable(),
                 "max-unavailable", limits.maxUnavailable(),
+                "trace-limit-mb", YamlMapping.unless(Scenario.Limits.DEFAULT_TRACE_MB, limits.traceMb()),
                 "seed", scenario.seed(),
                 "claim", sorted(scenario.claim()),
                 "faults", faults,

@@ -19,6 +19,7 @@ final class Engine {
     private final EventLoopGroup loops;
     private final SplittableRandom seeds;
     private final BindScope bindScope;
+    private final FrameCapture capture = new FrameCapture();
     private final SortedMap<String, Proxy> proxies = new TreeMap<>();
     /** Keyed by labels. Counters outlive their proxy. */
     private final Map<Map<String, String>, TrafficCounters> counters = new ConcurrentHashMap<>();
@@ -30,6 +31,10 @@ final class Engine {
         this.loops = loops;
         this.seeds = new SplittableRandom(seed);
         this.bindScope = bindScope;
+    }
+
+    FrameCapture capture() {
+        return capture;
     }
 
     EventLoopGroup loops() {

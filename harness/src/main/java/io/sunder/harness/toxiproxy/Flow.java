@@ -24,6 +24,7 @@ final class Flow {
     private final FrameQueue frameQueue;
     private final FrameStage frames;
     private final ProtocolState protocolState;
+    private final FlowTap tap;
     private final List<ToxicStage> stages = new ArrayList<>();
     private boolean ended;
     private boolean terminated;
@@ -45,13 +46,15 @@ final class Flow {
             TrafficCounters counters,
             RandomGenerator random,
             Stream direction,
-            ProtocolState protocolState) {
+            ProtocolState protocolState,
+            ConnectionTap connectionTap) {
         this.connection = connection;
         this.source = source;
         this.direction = direction;
         this.counters = counters.of(direction);
         this.random = random;
         this.protocolState = protocolState;
+        this.tap = new FlowTap(connectionTap, direction == Stream.UPSTREAM);
         this.sink = new Sink(target);
         this.frameQueue = new FrameQueue(this);
         this.frames = new FrameStage(this, protocolState, direction == Stream.UPSTREAM, frameQueue);
@@ -64,6 +67,10 @@ final class Flow {
 
     ProtocolState protocolState() {
         return protocolState;
+    }
+
+    FlowTap tap() {
+        return tap;
     }
 
     EventLoop loop() {
@@ -81,7 +88,9 @@ final class Flow {
     /** Handles bytes from the source. */
     void receive(ByteBuf chunk) {
         counters.received.add(chunk.readableBytes());
+        tap.receiving(chunk);
         frames.data(chunk);
+        tap.received();
         updateReading();
     }
 
@@ -100,6 +109,7 @@ final class Flow {
 
     /** Discards all buffered bytes, because the sink's socket is closed. */
     void sinkClosed() {
+        tap.sinkClosed();
         frames.discard();
         frameQueue.discard();
         for (ToxicStage each : stages) {
@@ -226,9 +236,11 @@ final class Flow {
         @Override
         void data(ByteBuf chunk) {
             if (ended || !channel.isActive()) {
+                tap.sinkClosed();
                 chunk.release();
                 return;
             }
+            tap.forwarding(chunk);
             int bytes = chunk.readableBytes();
             pendingWrites++;
             channel.write(chunk).addListener(write -> written(write, bytes));

@@ -8,12 +8,12 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
  * Reads a frame, and limits the number of its fields. An array element of a few bytes becomes an object, so one frame
  * could otherwise fill the harness's heap. Every element has a length or a number, so counting those is enough.
  */
-final class FrameReader extends ByteBufferAccessor {
+public final class FrameReader extends ByteBufferAccessor {
     private static final int MAX_FIELDS = 200_000;
 
     private int fields;
 
-    FrameReader(ByteBuffer frame) {
+    public FrameReader(ByteBuffer frame) {
         super(frame);
     }
 

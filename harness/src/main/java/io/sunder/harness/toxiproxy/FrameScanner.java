@@ -33,6 +33,7 @@ final class FrameScanner {
     private boolean headComplete;
     private int length;
     private long bodyRemaining;
+    private long frameIndex;
     private boolean stopped;
     private Optional<RequestHead> current = Optional.empty();
     private String clientId = "";
@@ -61,6 +62,11 @@ final class FrameScanner {
     /** Returns the size of the current frame including its size prefix. Valid once the header is complete. */
     long frameBytes() {
         return (long) LENGTH_BYTES + length;
+    }
+
+    /** Returns the number of frames before the current one. */
+    long frameIndex() {
+        return frameIndex;
     }
 
     /** Returns the header of the current request, or of the request being answered; empty if that is unknown. */
@@ -108,6 +114,7 @@ final class FrameScanner {
         if (previous != null && previous.apiKey() == ApiKeys.SASL_HANDSHAKE.id && previous.version() == 0) {
             protocolState.stopParsing(Protocol.OTHER);
         }
+        frameIndex++;
         headComplete = false;
         headBytes = 0;
         headNeeded = LENGTH_BYTES;

@@ -144,7 +144,9 @@ final class FrameStage extends TimedStage {
             if (!scanner.isAtBoundary()) {
                 return;
             }
-            replace(protocolState.takeReplacementFor(scanner.request().get()));
+            ByteBuffer replacement = protocolState.takeReplacementFor(scanner.request().get());
+            flow.tap().injecting(scanner.frameIndex(), replacement);
+            replace(replacement);
         }
         List<FrameRule> matching = scanner.request()
                 .map(request ->
@@ -195,6 +197,7 @@ final class FrameStage extends TimedStage {
         RequestHead request = scanner.request().orElseThrow();
         rule.meter().entered.add(scanner.frameBytes());
         protocolState.replaceResponse(request.correlationId(), frame);
+        flow.tap().intercepting(scanner.frameIndex());
         replace(InjectedError.placeholder(request));
     }
 
@@ -228,6 +231,7 @@ final class FrameStage extends TimedStage {
     }
 
     private void drop(FrameRule rule) {
+        flow.tap().discardingFrom(scanner.frameIndex());
         for (ByteBuf piece : undecided) {
             rule.meter().entered.add(piece.readableBytes());
             piece.release();

@@ -16,6 +16,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ final class ProxiedConnection {
     /** The upstream and the downstream flow; empty until the connection is established. */
     private List<Flow> flows = List.of();
 
+    private Optional<ConnectionTap> tap = Optional.empty();
     private boolean counted;
     private boolean closing;
     private boolean resetPending;
@@ -112,8 +114,10 @@ final class ProxiedConnection {
             return;
         }
         ProtocolState protocolState = new ProtocolState();
-        Flow toServer = new Flow(this, client, upstream, counters, random.split(), Stream.UPSTREAM, protocolState);
-        Flow toClient = new Flow(this, upstream, client, counters, random.split(), Stream.DOWNSTREAM, protocolState);
+        ConnectionTap created = new ConnectionTap(proxy.capture(), proxy.name(), protocolState);
+        tap = Optional.of(created);
+        Flow toServer = new Flow(this, client, upstream, counters, random.split(), Stream.UPSTREAM, protocolState, created);
+        Flow toClient = new Flow(this, upstream, client, counters, random.split(), Stream.DOWNSTREAM, protocolState, created);
         flows = List.of(toServer, toClient);
         counted = true;
         counters.opened.increment();
@@ -207,6 +211,7 @@ final class ProxiedConnection {
             counters.closed.increment();
         }
         flows.forEach(Flow::sinkClosed);
+        tap.ifPresent(ConnectionTap::closed);
         listener.forget(this);
     }
 

@@ -22,6 +22,10 @@ final class Proxy {
         this.upstream = upstream;
     }
 
+    FrameCapture capture() {
+        return engine.capture();
+    }
+
     String name() {
         return name;
     }

@@ -27,6 +27,7 @@ record ResetPeerToxic(long timeout) implements Toxic.Attributes {
         @Override
         void data(ByteBuf chunk) {
             meter.entered.add(chunk.readableBytes());
+            flow.tap().discardingAll();
             chunk.release();
             scheduleReset();
         }

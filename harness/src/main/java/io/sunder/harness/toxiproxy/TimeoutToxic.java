@@ -27,6 +27,7 @@ record TimeoutToxic(long timeout) implements Toxic.Attributes {
         @Override
         void data(ByteBuf chunk) {
             meter.entered.add(chunk.readableBytes());
+            flow.tap().discardingAll();
             chunk.release();
             restartTimer();
         }

@@ -29,6 +29,7 @@ final class ToxiproxyApi {
     private static final Set<String> PATHS = Set.of(
             "version",
             "metrics",
+            "capture",
             "reset",
             "populate",
             "proxies",
@@ -121,6 +122,8 @@ final class ToxiproxyApi {
                 Response.json(200, ToxicJson.of(engine.proxy(proxy).toxic(toxic)));
             case "POST proxies/*/toxics/*", "PATCH proxies/*/toxics/*" -> updateToxic(engine.proxy(proxy), toxic, body);
             case "DELETE proxies/*/toxics/*" -> deleteToxic(engine.proxy(proxy), toxic);
+            case "POST capture" -> startCapture(body);
+            case "GET capture" -> new Response(200, "application/json", engine.capture().drain().toJson());
             case "POST reset" -> reset();
             case "POST populate" -> populate(body);
             default ->
@@ -155,6 +158,14 @@ final class ToxiproxyApi {
         ProxySpec after = ApiJson.merge(before, ApiJson.read(body), "");
         proxy.update(after.listen(), after.upstream(), after.enabled());
         return Response.json(200, ProxyJson.of(proxy));
+    }
+
+    private Response startCapture(String body) throws ApiException {
+        engine.capture()
+                .start(
+                        ApiJson.merge(FrameCapture.Selection.NOTHING, ApiJson.read(body), ""),
+                        FrameCapture.Context.REMOTE);
+        return Response.empty(204);
     }
 
     private Response deleteProxy(String name) throws ApiException {

@@ -126,6 +126,11 @@ public final class ToxiproxyServer implements AutoCloseable {
         return new EngineAddress((InetSocketAddress) api.localAddress(), token);
     }
 
+    /** Returns the queue that {@code /capture} reads. */
+    public FrameCapture capture() {
+        return engine.capture();
+    }
+
     /** Returns the same metrics as {@code /metrics}. */
     public EngineMetrics metrics() throws IOException {
         try {

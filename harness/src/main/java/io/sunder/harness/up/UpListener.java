@@ -88,7 +88,8 @@ public final class UpListener implements RunListener, AutoCloseable {
                         limits.recovery(),
                         1,
                         limits.unavailable(),
-                        limits.maxUnavailable()));
+                        limits.maxUnavailable(),
+                        limits.traceMb()));
     }
 
     private static String copyName(String topic) {

@@ -73,7 +73,7 @@ public final class HistoryRecorder implements AutoCloseable {
     private final LongSupplier nanosSinceStart;
     private final Map<String, byte[]> encodedNames = new ConcurrentHashMap<>();
     private final ThreadLocal<LineBuffer> tails = ThreadLocal.withInitial(() -> new LineBuffer(512));
-    private long nextIndex;
+    private volatile long nextIndex;
 
     private HistoryRecorder(HistoryWriter writer, LongSupplier nanosSinceStart) {
         this.writer = writer;
@@ -271,14 +271,9 @@ public final class HistoryRecorder implements AutoCloseable {
         return append(error(tail, error));
     }
 
-    /** Returns the index that the next event will get. All events with a lower index have been recorded. */
+    /** Returns the index that the next event will get. All events with a lower index have been recorded. Never blocks. */
     public long nextIndex() {
-        writer.lock().lock();
-        try {
-            return nextIndex;
-        } finally {
-            writer.lock().unlock();
-        }
+        return nextIndex;
     }
 
     public long invokeEndOffsets(int process, List<String> partitions) {
@@ -451,10 +446,11 @@ public final class HistoryRecorder implements AutoCloseable {
         writer.lock().lock();
         try {
             LineBuffer line = writer.line();
-            long index = nextIndex++;
+            long index = nextIndex;
             line.put(HEAD_INDEX).put(index).put(HEAD_TIME).put(nanosSinceStart.getAsLong());
             line.put(tail.array(), 0, tail.length());
             writer.lineDone();
+            nextIndex = index + 1;
             return index;
         } finally {
             writer.lock().unlock();

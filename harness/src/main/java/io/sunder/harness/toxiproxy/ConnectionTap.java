@@ -1,0 +1,84 @@
+package io.sunder.harness.toxiproxy;
+
+import io.sunder.harness.toxiproxy.CapturedEvent.Kind;
+import io.sunder.histories.trace.TraceMessage.Handling;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+
+/** What the two {@link FlowTap}s of a connection share. Confined to the connection's event loop. */
+final class ConnectionTap {
+    /** Beyond this limit, the oldest request is no longer tracked. With {@code acks=0}, none gets a response. */
+    private static final int MAX_IN_FLIGHT = 4096;
+
+    private final FrameCapture capture;
+    private final String proxy;
+    private final ProtocolState protocolState;
+    private final long connection;
+    /** The correlation ids of the selected requests that have no response yet. */
+    private final ArrayDeque<Integer> inFlight = new ArrayDeque<>();
+
+    private long frames;
+    private boolean stopped;
+    private boolean open;
+
+    ConnectionTap(FrameCapture capture, String proxy, ProtocolState protocolState) {
+        this.capture = capture;
+        this.proxy = proxy;
+        this.protocolState = protocolState;
+        this.open = capture.selectsProxy(proxy);
+        this.stopped = !open;
+        this.connection = open ? capture.nextConnection() : -1;
+    }
+
+    /** Returns whether frames are still captured, and reports it if the connection has become unreadable. */
+    boolean isActive() {
+        if (!stopped && protocolState.isOpaque()) {
+            stop();
+        }
+        return !stopped;
+    }
+
+    /** Reports that the frame boundaries are lost. */
+    void stop() {
+        if (!stopped) {
+            stopped = true;
+            report(protocolState.protocol() == ProtocolState.Protocol.TLS ? Kind.ENCRYPTED : Kind.UNREADABLE);
+        }
+    }
+
+    boolean selectsRequest(short apiKey, int correlationId) {
+        if (!capture.selectsApi(apiKey)) {
+            return false;
+        }
+        if (inFlight.size() == MAX_IN_FLIGHT) {
+            inFlight.remove();
+        }
+        return inFlight.add(correlationId);
+    }
+
+    boolean selectsResponse(int correlationId) {
+        return inFlight.removeLastOccurrence(correlationId);
+    }
+
+    /** Reports a frame, and returns its number. */
+    long frame(boolean request, Handling handling, int size, ByteBuffer bytes) {
+        capture.add(request ? Kind.REQUEST : Kind.RESPONSE, proxy, connection, ++frames, handling, size, bytes);
+        return frames;
+    }
+
+    void release(long frame, Handling handling) {
+        capture.add(Kind.RELEASE, proxy, connection, frame, handling, 0, ByteBuffer.allocate(0));
+    }
+
+    void closed() {
+        if (open) {
+            open = false;
+            stopped = true;
+            report(Kind.CLOSED);
+        }
+    }
+
+    private void report(Kind kind) {
+        capture.add(kind, proxy, connection, 0, Handling.FORWARDED, 0, ByteBuffer.allocate(0));
+    }
+}

@@ -1,0 +1,152 @@
+package io.sunder.harness.toxiproxy;
+
+import io.netty.buffer.ByteBuf;
+import io.sunder.histories.trace.TraceMessage.Handling;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+
+/**
+ * Watches both ends of a flow, and reports each selected frame and what became of it. It changes nothing.
+ *
+ * <p>Stages may delay frames and replace them one for one, and a stream ends at the first byte that a stage discards.
+ * The n-th frame that reaches the sink is therefore the n-th frame from the source. A frame is reported just before
+ * its last byte is written to the sink, or, if the stages keep it, once they have handled its last chunk.
+ */
+final class FlowTap {
+    private final ConnectionTap connection;
+    private final boolean requests;
+    private final FrameSplitter incoming = new FrameSplitter(new Incoming());
+    private final FrameSplitter outgoing = new FrameSplitter(new Outgoing());
+    /** The selected frames that the current chunk has completed. */
+    private final ArrayDeque<Arrived> unreported = new ArrayDeque<>();
+
+    private final ArrayDeque<Held> held = new ArrayDeque<>();
+    private long received;
+    private long receivedBeforeChunk;
+    private long forwarded;
+    private long firstDiscarded = Long.MAX_VALUE;
+
+    /** A complete frame. {@code index} counts all frames of the flow, from 0. */
+    private static final class Arrived {
+        private final long index;
+        private int size;
+        private ByteBuffer bytes;
+        private boolean replaced;
+
+        Arrived(long index, int size, ByteBuffer bytes) {
+            this.index = index;
+            this.size = size;
+            this.bytes = bytes;
+        }
+    }
+
+    private record Held(long index, long frame) {}
+
+    FlowTap(ConnectionTap connection, boolean requests) {
+        this.connection = connection;
+        this.requests = requests;
+    }
+
+    /** Called before the stages get a chunk from the source. */
+    void receiving(ByteBuf chunk) {
+        receivedBeforeChunk = received;
+        if (connection.isActive() && !incoming.split(chunk)) {
+            connection.stop();
+        }
+    }
+
+    /** Called after the stages have handled the chunk. */
+    void received() {
+        receivedBeforeChunk = received;
+        if (!connection.isActive()) {
+            unreported.clear();
+        }
+        for (Arrived frame = unreported.poll(); frame != null; frame = unreported.poll()) {
+            report(frame, frame.index >= firstDiscarded ? Handling.DROPPED : Handling.HELD);
+        }
+    }
+
+    /** Called before a chunk is written to the sink. */
+    void forwarding(ByteBuf chunk) {
+        if (connection.isActive() && !outgoing.split(chunk)) {
+            connection.stop();
+        }
+    }
+
+    /** Called when a stage discards bytes, and with them the current chunk and all later ones. */
+    void discardingAll() {
+        discardingFrom(receivedBeforeChunk);
+    }
+
+    /** Called when a stage discards the frame with this index and all later ones. */
+    void discardingFrom(long index) {
+        firstDiscarded = Math.min(firstDiscarded, index);
+    }
+
+    /** Called when the request with this index is replaced by a placeholder. */
+    void intercepting(long index) {
+        unreported.stream().filter(frame -> frame.index == index).forEach(frame -> frame.replaced = true);
+    }
+
+    /** Called when the response with this index is replaced by a size-prefixed frame. */
+    void injecting(long index, ByteBuffer replacement) {
+        for (Arrived frame : unreported) {
+            if (frame.index == index) {
+                frame.replaced = true;
+                frame.size = replacement.remaining();
+                frame.bytes = replacement.slice(replacement.position() + Integer.BYTES, frame.size - Integer.BYTES);
+            }
+        }
+    }
+
+    /** Called when the sink can take no more bytes. */
+    void sinkClosed() {
+        discardingFrom(forwarded);
+        for (Held frame = held.poll(); frame != null && connection.isActive(); frame = held.poll()) {
+            connection.release(frame.frame(), Handling.DROPPED);
+        }
+    }
+
+    private void report(Arrived frame, Handling handling) {
+        Handling replaced = requests ? Handling.INTERCEPTED : Handling.INJECTED;
+        long number = connection.frame(requests, frame.replaced ? replaced : handling, frame.size, frame.bytes);
+        if (handling == Handling.HELD && !frame.replaced) {
+            held.add(new Held(frame.index, number));
+        }
+    }
+
+    private final class Incoming implements FrameSplitter.Listener {
+        @Override
+        public boolean selects(ByteBuffer head) {
+            return requests
+                    ? head.remaining() == Long.BYTES
+                            && connection.selectsRequest(head.getShort(0), head.getInt(Integer.BYTES))
+                    : connection.selectsResponse(head.getInt(0));
+        }
+
+        @Override
+        public void complete(int size, ByteBuffer copy) {
+            if (copy.hasRemaining()) {
+                unreported.add(new Arrived(received, size, copy));
+            }
+            received++;
+        }
+    }
+
+    private final class Outgoing implements FrameSplitter.Listener {
+        @Override
+        public boolean selects(ByteBuffer head) {
+            return false;
+        }
+
+        @Override
+        public void complete(int size, ByteBuffer copy) {
+            if (!held.isEmpty() && held.element().index() == forwarded) {
+                connection.release(held.remove().frame(), Handling.FORWARDED);
+            } else if (!unreported.isEmpty() && unreported.element().index == forwarded) {
+                report(unreported.remove(), Handling.FORWARDED);
+            }
+            forwarded++;
+        }
+    }
+}

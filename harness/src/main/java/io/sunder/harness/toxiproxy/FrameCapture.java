@@ -1,0 +1,106 @@
+package io.sunder.harness.toxiproxy;
+
+import io.sunder.histories.trace.TraceMessage.Handling;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/**
+ * The bounded queue in which an engine leaves copies of frames for the protocol trace. The event loops only copy bytes;
+ * whoever drains the queue decodes and writes them. If the queue is full, capturing stops for good, and traffic is never
+ * delayed. Thread-safe.
+ */
+public final class FrameCapture {
+    private static final long CAPACITY_BYTES = 32L << 20;
+    private static final long BATCH_BYTES = 2L << 20;
+    private static final int EVENT_OVERHEAD_BYTES = 160;
+
+    /**
+     * What to capture.
+     *
+     * @param proxies the names of the proxies whose new connections are captured
+     * @param apiKeys the APIs whose requests and responses are captured
+     */
+    public record Selection(Set<String> proxies, Set<Short> apiKeys) {
+        static final Selection NOTHING = new Selection(Set.of(), Set.of());
+    }
+
+    /**
+     * The functions that an engine calls for each event. A reader in another process cannot supply any.
+     *
+     * @param marker returns any number to store with the event
+     * @param listener runs on the event loop after the event was queued, and must not throw
+     */
+    public record Context(LongSupplier nanoTime, LongSupplier marker, Runnable listener) {
+        static final Context REMOTE = new Context(System::nanoTime, () -> 0, () -> {});
+    }
+
+    private final ArrayDeque<CapturedEvent> queue = new ArrayDeque<>();
+    private volatile Selection selection = Selection.NOTHING;
+    private volatile Context context = Context.REMOTE;
+    private long queuedBytes;
+    private long connections;
+    private long batches;
+    private boolean overflowed;
+
+    /** Starts capturing the connections that are opened from now on. */
+    public void start(Selection newSelection, Context newContext) {
+        context = newContext;
+        selection = newSelection;
+    }
+
+    boolean selectsProxy(String proxy) {
+        return selection.proxies().contains(proxy);
+    }
+
+    boolean selectsApi(short apiKey) {
+        return selection.apiKeys().contains(apiKey);
+    }
+
+    synchronized long nextConnection() {
+        return connections++;
+    }
+
+    void add(
+            CapturedEvent.Kind kind,
+            String proxy,
+            long connection,
+            long frame,
+            Handling handling,
+            int size,
+            ByteBuffer bytes) {
+        synchronized (this) {
+            overflowed |= queuedBytes + cost(bytes) > CAPACITY_BYTES;
+            if (overflowed) {
+                selection = Selection.NOTHING;
+                return;
+            }
+            long marker = context.marker().getAsLong();
+            long timeNanos = context.nanoTime().getAsLong();
+            queue.add(new CapturedEvent(kind, timeNanos, marker, proxy, connection, frame, handling, size, bytes));
+            queuedBytes += cost(bytes);
+        }
+        context.listener().run();
+    }
+
+    /** Removes and returns the oldest events. */
+    public synchronized CaptureBatch drain() {
+        List<CapturedEvent> events = new ArrayList<>();
+        long remainingBytes = Math.max(0, queuedBytes - BATCH_BYTES);
+        while (queuedBytes > remainingBytes) {
+            CapturedEvent oldest = queue.remove();
+            queuedBytes -= cost(oldest.bytes());
+            events.add(oldest);
+        }
+        long nowNanos = context.nanoTime().getAsLong();
+        long untilNanos = queue.isEmpty() ? nowNanos : queue.element().timeNanos();
+        return new CaptureBatch(batches++, nowNanos, untilNanos, overflowed && queue.isEmpty(), events);
+    }
+
+    private static long cost(ByteBuffer bytes) {
+        return EVENT_OVERHEAD_BYTES + (long) bytes.capacity();
+    }
+}

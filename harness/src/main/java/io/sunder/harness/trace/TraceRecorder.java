@@ -1,0 +1,194 @@
+package io.sunder.harness.trace;
+
+import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.metadata.MetadataDecoder;
+import io.sunder.harness.toxiproxy.CaptureSource;
+import io.sunder.harness.toxiproxy.CapturedEvent;
+import io.sunder.harness.toxiproxy.FrameCapture;
+import io.sunder.histories.trace.TraceSummary;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.Uuid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows the traffic of a cluster from its start, and writes a trace for each run on it. A failure ends the trace with
+ * its reason, and never affects the traffic or the run. Thread-safe.
+ */
+public final class TraceRecorder implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TraceRecorder.class);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /** Enough polls to empty the queue of an engine. */
+    private static final int MAX_POLLS = 32;
+
+    /** The sender and the receiver of a connection's requests. */
+    record Route(String from, String to) {
+        Route reversed() {
+            return new Route(to, from);
+        }
+    }
+
+    /** Where the frames are decoded and written. */
+    public enum Mode {
+        /** On a thread of the recorder, so that the links do not wait. */
+        BACKGROUND,
+        /** On the links' threads. In a simulation that takes no time, and another thread would change the schedule. */
+        INLINE
+    }
+
+    /** The trace of one run. */
+    public interface Recording extends AutoCloseable {
+        /** Completes the trace. */
+        @Override
+        void close();
+    }
+
+    private final TopicNames names = new TopicNames();
+    private final Map<String, Route> routes = new HashMap<>();
+    private final LongSupplier nanoTime;
+    private Optional<TrafficDecoder> decoder = Optional.empty();
+    private Optional<CaptureMerger> merger = Optional.empty();
+    private Optional<ScheduledExecutorService> thread = Optional.empty();
+    private Optional<TraceOutput> output = Optional.empty();
+    private String stopReason = "the scenario's trace-limit-mb is 0";
+    private volatile LongSupplier nextEvent = () -> 0;
+    private long originNanos;
+
+    /** Creates a recorder that records nothing until it is started. {@code nanoTime} is the clock of the histories. */
+    public TraceRecorder(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    /**
+     * Starts following the links of a mesh, which must not have connections yet.
+     *
+     * @param metadata decodes the target's metadata log, if its format is known
+     */
+    public synchronized void start(LinkMesh mesh, Optional<MetadataDecoder> metadata, Mode mode) {
+        Map<String, LinkId> proxies = mesh.proxies();
+        proxies.forEach((name, link) -> routes.put(name, new Route(link.from(), link.to())));
+        TrafficDecoder traffic = new TrafficDecoder(names, metadata);
+        LongSupplier marker = () -> nextEvent.getAsLong();
+        Runnable listener = mode == Mode.INLINE ? this::poll : () -> {};
+        if (proxies.isEmpty()) {
+            stopReason = "the run has no links";
+            return;
+        }
+        try {
+            List<CaptureSource> sources = mesh.capture(
+                    new FrameCapture.Selection(proxies.keySet(), traffic.apiKeys()),
+                    new FrameCapture.Context(nanoTime, marker, listener));
+            if (sources.isEmpty()) {
+                stopReason = "the links use a real Toxiproxy, which cannot read Kafka frames; use --toxiproxy embedded";
+                return;
+            }
+            decoder = Optional.of(traffic);
+            merger = Optional.of(new CaptureMerger(sources, nanoTime, marker, this::accept));
+            if (mode == Mode.BACKGROUND) {
+                startThread();
+            }
+        } catch (IOException e) {
+            fail(e);
+        }
+    }
+
+    private void startThread() {
+        ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(work -> {
+            Thread created = new Thread(work, "sunder-trace");
+            created.setDaemon(true);
+            return created;
+        });
+        var unused = executor.scheduleWithFixedDelay(this::poll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        thread = Optional.of(executor);
+    }
+
+    /** Names topics for a target whose metadata log is not followed. */
+    public void registerTopicIds(Map<String, String> idsByName) {
+        idsByName.forEach((name, id) -> names.add(Uuid.fromString(id), name));
+    }
+
+    /**
+     * Starts the trace of a run. If nothing can be recorded, the file has only the reason.
+     *
+     * @param limitBytes the compressed size at which the trace ends
+     * @param historyOriginNanos the time at which the history's clock is zero
+     * @param historyEvents returns the number of events in the history so far, without blocking
+     */
+    public synchronized Recording begin(Path file, long limitBytes, long historyOriginNanos, LongSupplier historyEvents) {
+        poll();
+        TraceOutput out;
+        try {
+            out = new TraceOutput(file, limitBytes);
+        } catch (IOException e) {
+            LOG.warn("the trace {} cannot be created", file, e);
+            return () -> {};
+        }
+        output = Optional.of(out);
+        originNanos = historyOriginNanos;
+        merger.ifPresent(CaptureMerger::resetMarker);
+        nextEvent = historyEvents;
+        decoder.ifPresentOrElse(traffic -> traffic.begin(out), () -> out.end(stopReason));
+        return () -> end(out);
+    }
+
+    private synchronized void end(TraceOutput out) {
+        nextEvent = () -> 0;
+        poll();
+        decoder.ifPresent(TrafficDecoder::end);
+        output = Optional.empty();
+        try {
+            TraceSummary summary = out.close();
+            LOG.info("protocol trace: {}", summary.describe());
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("the trace cannot be completed", e);
+        }
+    }
+
+    private synchronized void poll() {
+        try {
+            for (int polls = 0; polls < MAX_POLLS && merger.isPresent(); polls++) {
+                if (merger.get().poll()) {
+                    return;
+                }
+            }
+        } catch (IOException | RuntimeException | LinkageError e) {
+            fail(e);
+        }
+    }
+
+    private void accept(CapturedEvent event, long connection, long timeNanos, long events) {
+        decoder.orElseThrow().accept(event, connection, routes.get(event.proxy()), timeNanos - originNanos, events);
+    }
+
+    /** Stops for good: without the lost frames, fetch sessions and metadata cannot be followed. */
+    private void fail(Throwable problem) {
+        LOG.warn("the protocol trace has stopped", problem);
+        stopReason = "the recording failed: " + (problem instanceof IOException ? problem.getMessage() : problem);
+        decoder = Optional.empty();
+        merger = Optional.empty();
+        try {
+            output.ifPresent(out -> out.end(stopReason));
+        } catch (RuntimeException again) {
+            LOG.debug("the last entries of the trace are lost", again);
+        }
+    }
+
+    /** Stops following the traffic. Call this before the engines stop. */
+    @Override
+    public synchronized void close() {
+        merger = Optional.empty();
+        thread.ifPresent(ScheduledExecutorService::shutdown);
+    }
+}
