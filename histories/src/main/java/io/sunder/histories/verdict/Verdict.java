@@ -88,8 +88,8 @@ public record Verdict(
      * @param ok the number of operations that succeeded
      * @param fail the number of operations that certainly had no effect
      * @param info the number of operations with an unknown outcome, including those that never completed
-     * @param failReasons the number of failures by error message, most frequent first; numbers in a message are
-     *     replaced by {@code N}
+     * @param failReasons the number of failures by error message, most frequent first; messages that differ only
+     *     in numbers are counted under the first of them
      * @param infoReasons the number of unknown outcomes by error message, in the form of {@code failReasons}
      */
     public record CompletionCounts(

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Counts completions by operation and error message. An operation that never completed counts as {@code info}. */
 public final class OperationTally {
@@ -43,20 +44,27 @@ public final class OperationTally {
         }
     }
 
-    /** Counts error messages. Messages that differ only in numbers are counted together. */
+    /** Counts error messages. Messages that differ only in numbers are counted under the first of them. */
     private static final class Reasons {
         private static final int MAX_REASONS = 50;
         private static final int MAX_REASON_LENGTH = 160;
         private static final String OTHERS = "other reasons";
+        private static final Pattern NUMBER = Pattern.compile("\\d+");
 
+        private final Map<String, String> firstByShape = new HashMap<>(0);
         private final Map<String, Long> counts = new HashMap<>(0);
 
         private void add(String text) {
-            String first = text.lines().findFirst().orElse("");
-            String reason = (first.length() > MAX_REASON_LENGTH ? first.substring(0, MAX_REASON_LENGTH) + "..." : first)
-                    .replaceAll("\\d+", "N");
-            boolean room = counts.size() < MAX_REASONS || counts.containsKey(reason);
-            counts.merge(room ? reason : OTHERS, 1L, Long::sum);
+            String line = text.lines().findFirst().orElse("");
+            String shape = shortened(NUMBER.matcher(line).replaceAll("0"));
+            if (firstByShape.size() < MAX_REASONS) {
+                firstByShape.putIfAbsent(shape, shortened(line));
+            }
+            counts.merge(firstByShape.getOrDefault(shape, OTHERS), 1L, Long::sum);
+        }
+
+        private static String shortened(String line) {
+            return line.length() > MAX_REASON_LENGTH ? line.substring(0, MAX_REASON_LENGTH) + "..." : line;
         }
 
         private Map<String, Long> counts() {
