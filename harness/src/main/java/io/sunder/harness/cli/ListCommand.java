@@ -3,6 +3,7 @@ package io.sunder.harness.cli;
 import io.sunder.harness.fault.FaultKinds;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.nemesis.NemesisKind;
+import io.sunder.harness.report.WordWrap;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
@@ -11,6 +12,7 @@ import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.Suggestion;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,8 +22,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Help;
-import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.Parameters;
 
 /** {@code sunder list}: lists the available scenarios, faults, workloads and so on, one per line. */
@@ -55,22 +55,27 @@ public final class ListCommand implements Runnable {
                 : subjectNames.stream().map(ListCommand::subject).toList();
         for (Subject subject : subjects) {
             System.out.println(subject);
-            print(lines(subject));
+            Map<String, String> lines = lines(subject);
+            if (subject == Subject.SCENARIOS) {
+                ScenarioLibrary.groups().forEach((heading, names) -> {
+                    System.out.println("\n" + heading);
+                    print(lines, names);
+                });
+            } else {
+                print(lines, lines.keySet());
+            }
         }
     }
 
-    /** Prints a table. Long lines wrap on a terminal; otherwise each entry stays on one line, for grep. */
-    private static void print(Map<String, String> lines) {
-        int names = widest(lines.keySet()) + 4;
+    /** Prints some rows of a table. Long lines wrap on a terminal; otherwise each stays on one line, for grep. */
+    private static void print(Map<String, String> lines, Collection<String> shown) {
+        int indent = shown.stream().mapToInt(String::length).max().orElse(0) + 4;
         int screen = Integer.getInteger("sunder.columns", 0);
-        int rest = screen > 2 * names ? screen - names : widest(lines.values()) + 1;
-        TextTable table = TextTable.forColumnWidths(Help.defaultColorScheme(Help.Ansi.OFF), names, rest);
-        lines.forEach((name, description) -> table.addRowValues("  " + name, description));
-        System.out.print(table);
-    }
-
-    private static int widest(Collection<String> texts) {
-        return texts.stream().mapToInt(String::length).max().orElse(0);
+        for (String name : shown) {
+            String row = "  " + name + " ".repeat(indent - 2 - name.length()) + lines.get(name);
+            WordWrap.lines(row, screen > 0 ? screen : Integer.MAX_VALUE, Math.min(indent, screen / 2))
+                    .forEach(System.out::println);
+        }
     }
 
     private static Subject subject(String name) {
@@ -111,7 +116,8 @@ public final class ListCommand implements Runnable {
 
     private static String describeScenario(String name) {
         Scenario scenario = ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow());
-        return firstSentence(scenario.about()) + " Expected: " + scenario.expect() + "."
+        return firstSentence(scenario.about())
+                + (scenario.expect().equals(Outcome.VALID.json()) ? "" : " Expected: " + scenario.expect() + ".")
                 + (scenario.needsSimulation() ? " Needs --runtime simulation." : "");
     }
 

@@ -164,6 +164,7 @@ public final class Main implements Runnable {
         Converters.register(command);
         command.setUsageHelpAutoWidth(true);
         command.setCaseInsensitiveEnumValuesAllowed(true);
+        HelpLayout.install(command);
         // Set last and on the root only, so that subcommands inherit neither the footer nor the grouped list.
         UsageMessageSpec usage = command.getCommandSpec().usageMessage();
         Map<String, IHelpSectionRenderer> sections = new HashMap<>(usage.sectionMap());

@@ -8,22 +8,38 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The scenarios that are bundled with Sunder. */
 public final class ScenarioLibrary {
     private static final String DIRECTORY = "/scenarios/";
+    private static final String HEADING = "# ";
 
     private ScenarioLibrary() {}
 
     /** Returns the names in the recommended reading order. */
     public static List<String> names() {
-        return resource("index.txt")
-                .orElseThrow(() -> new IllegalStateException("the scenario library is missing from the class path"))
-                .lines()
-                .filter(line -> !line.isBlank())
-                .toList();
+        return groups().values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns the names by the heading of their group, which says what result they have. */
+    public static Map<String, List<String>> groups() {
+        String index = resource("index.txt")
+                .orElseThrow(() -> new IllegalStateException("the scenario library is missing from the class path"));
+        Map<String, List<String>> groups = new LinkedHashMap<>();
+        List<String> group = new ArrayList<>();
+        for (String line : index.lines().toList()) {
+            if (line.startsWith(HEADING)) {
+                group = groups.computeIfAbsent(line.substring(HEADING.length()), heading -> new ArrayList<>());
+            } else if (!line.isBlank()) {
+                group.add(line);
+            }
+        }
+        return groups;
     }
 
     /** Returns the YAML of a scenario, or empty if the library has no scenario with this name. */

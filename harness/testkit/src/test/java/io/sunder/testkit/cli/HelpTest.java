@@ -52,6 +52,22 @@ class HelpTest {
         assertThat(Main.commandLine().getSubcommands().keySet())
                 .allMatch(name -> help.contains("\n  " + name + " ") || help.contains("'sunder " + name));
     }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void breaksNoWordAtEightyColumns(CommandSpec command) {
+        UsageMessageSpec usage = command.usageMessage().autoWidth(false).width(80);
+        String help = command.commandLine().getUsageMessage();
+        Stream<String[]> texts = Stream.concat(
+                Stream.of(usage.description(), usage.footer()),
+                command.args().stream().filter(argument -> !argument.hidden()).map(ArgSpec::description));
+
+        assertThat(help.lines()).allMatch(line -> line.length() <= 80);
+        texts.flatMap(Arrays::stream)
+                .forEach(text -> assertThat(help.replaceAll("\\s+", " "))
+                        .contains(text.replace("%%", "%").strip().replaceAll("\\s+", " ")));
+    }
+
     /** Options that select the same thing share their label, and must then share their name. */
     @ParameterizedTest
     @CsvSource({
