@@ -109,6 +109,9 @@ final class CampaignCommand implements Callable<Integer> {
     @Mixin
     private RuntimeOptions runtime = new RuntimeOptions();
 
+    @Mixin
+    private VerbosityOptions verbosity = new VerbosityOptions();
+
     @Override
     public Integer call() throws InterruptedException {
         if (seed.isPresent()) {
@@ -125,11 +128,11 @@ final class CampaignCommand implements Callable<Integer> {
                 .configure(this::settings, sharedOptions(command, run));
         compare.directory.ifPresent(campaign::compareWith);
 
-        Console console = StandardOutput.console();
-        if (runtime.kind == RunSettings.RuntimeKind.SIMULATION) {
-            SimulatedRun.prepare(console);
-        }
-        try (GracefulShutdown shutdown = new GracefulShutdown()) {
+        try (Console console = verbosity.open();
+                GracefulShutdown shutdown = new GracefulShutdown()) {
+            if (runtime.kind == RunSettings.RuntimeKind.SIMULATION) {
+                SimulatedRun.prepare(console);
+            }
             CampaignReport report = campaign.run(
                     new TrialRunner(shutdown.runs()),
                     new CampaignOutput(console, new TimeBudget(budget), shutdown::exitWith));
@@ -155,6 +158,7 @@ final class CampaignCommand implements Callable<Integer> {
                 // A repeated option is matched once per occurrence, each time with all of its values.
                 .distinct()
                 .filter(option -> !option.inherited() && other.findOption(option.longestName()) != null)
+                .filter(option -> !VerbosityOptions.NAMES.contains(option.longestName()))
                 .flatMap(option -> option.originalStringValues().stream()
                         .flatMap(value -> Stream.of(option.names()[0], SecretSettings.masked(value))))
                 .toList();

@@ -5,6 +5,8 @@ import io.sunder.harness.report.Console;
 import io.sunder.harness.report.Console.Colour;
 import io.sunder.harness.report.Console.ScreenLine;
 import io.sunder.harness.report.SimulationSummary;
+import io.sunder.harness.report.TerminalSummary;
+import io.sunder.harness.report.TerminalSummary.Rank;
 import io.sunder.harness.summary.CampaignHtml;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.summary.GitHubNotes;
@@ -17,6 +19,7 @@ import io.sunder.harness.trial.TrialResult.Category;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +30,8 @@ import java.util.stream.Collectors;
 
 /** Prints the progress and the summary of a campaign. */
 final class CampaignOutput implements TrialListener {
+    private static final int MAX_LISTED_CASES = 3;
+
     private final Console console;
     private final TimeBudget budget;
     private final IntConsumer exitCodeSoFar;
@@ -93,6 +98,8 @@ final class CampaignOutput implements TrialListener {
                         lines.add(colour(category).of("so far     " + count + " " + category.describe())));
         startTimes.forEach((key, start) -> lines.add(Colour.PLAIN.of(
                 "running    " + key + ", " + Console.clock(budget.elapsed().minus(start)))));
+        console.progressIfSlow(
+                "running " + startTimes.keySet().stream().map(TrialKey::toString).collect(Collectors.joining(", ")));
         console.screen(lines);
     }
 
@@ -112,20 +119,76 @@ final class CampaignOutput implements TrialListener {
 
     /** Prints the summary of the campaign, hunt or merge in a directory, also for GitHub Actions. */
     static void print(Path directory, CampaignReport report, Console console) {
-        int notRun = report.plan().notRun(report.results()).size();
+        console.endPhase();
         console.print("");
         console.print(report.table());
-        if (notRun > 0) {
-            console.print(notRun + " of " + report.plan().cases().size() + " cases not run"
-                    + (Merge.isMerged(directory) ? "" : "; run the command again to resume"));
-        }
         report.tested().forEach(line -> console.print("tested     " + line));
         report.findings().lines().forEach(console::print);
         report.notes().forEach(console::print);
         report.comparison().ifPresent(comparison -> console.print(comparison.text()));
-        console.print("see        " + directory.resolve(CampaignHtml.FILE));
+        for (TrialResult result : unexpected(report)) {
+            console.detail(result.key() + ": " + result.reason());
+            result.details().forEach(line -> console.detail("  " + line));
+        }
         GitHubNotes.annotations(report.results(), System.getenv()).forEach(console::printWorkflowCommand);
         GitHubNotes.summarize(report, System.getenv());
+        console.conclude(summary(directory, report));
+    }
+
+    /** A campaign passes if its verdicts are the expected ones, which need not be valid. */
+    private static TerminalSummary summary(Path directory, CampaignReport report) {
+        String counts = report.results().stream()
+                .collect(Collectors.groupingBy(TrialResult::category, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(entry -> entry.getValue() + " " + entry.getKey().describe())
+                .collect(Collectors.joining(", "));
+        String description = counts.isEmpty()
+                ? "no results"
+                : report.results().size() + (report.results().size() == 1 ? " run: " : " runs: ") + counts;
+        TerminalSummary summary = ExitCode.summary(exitCode(report), "PASSED", "FAILED", description);
+        List<TrialResult> unexpected = unexpected(report);
+        List<String> reasons = unexpected.stream()
+                .map(result -> result.key() + ": " + result.reason().lines().findFirst().orElse(""))
+                .toList();
+        summary.addAll(Rank.ESSENTIAL, "because", reasons, MAX_LISTED_CASES);
+        // An unfinished shard of a hunt counts as a case, even if its first episode has a result.
+        int notRun = Math.max(
+                report.plan().notRun(report.results()).size(),
+                report.plan().cases().size() - report.results().size());
+        if (notRun > 0) {
+            summary.add(
+                    Rank.ESSENTIAL,
+                    "missing",
+                    notRun + " of " + report.plan().cases().size() + " cases not run"
+                            + (Merge.isMerged(directory) ? "" : "; run the command again to resume"));
+        }
+        summary.addAll(Rank.ESSENTIAL, "missing", report.shortfalls(), 2);
+        String tickets = report.results().stream()
+                .flatMap(result -> result.tickets().stream())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        if (!tickets.isEmpty()) {
+            summary.add(Rank.IMPORTANT, "baseline", "matches " + tickets);
+        }
+        summary.addPath("report", NextCommands.relative(directory.resolve(CampaignHtml.FILE)));
+        summary.addNext(NextCommands.command("report open " + NextCommands.word(directory)), "the HTML report");
+        unexpected.stream()
+                .filter(result -> result.status() == TrialResult.Status.INVALID)
+                .flatMap(result -> result.directory().stream())
+                .findFirst()
+                .ifPresent(run -> summary.addNext(
+                        NextCommands.command("explain " + NextCommands.word(run.path())), "the first violation"));
+        return summary;
+    }
+
+    /** Returns the results that fail the command, those with an unexpected verdict first. */
+    private static List<TrialResult> unexpected(CampaignReport report) {
+        return report.results().stream()
+                .filter(result -> result.category() != Category.AS_EXPECTED)
+                .sorted(Comparator.comparing(TrialResult::category))
+                .toList();
     }
 
     static int exitCode(CampaignReport report) {

@@ -1,5 +1,6 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.report.Console;
 import io.sunder.harness.run.ClientCheck;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -38,9 +39,9 @@ final class CheckClientCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (GracefulShutdown shutdown = new GracefulShutdown()) {
-            ClientCheck check =
-                    new ClientCheck(store.directory.resolve("client-check"), shutdown.runs(), StandardOutput.console());
+        try (Console console = StandardOutput.console().ticking();
+                GracefulShutdown shutdown = new GracefulShutdown()) {
+            ClientCheck check = new ClientCheck(store.directory.resolve("client-check"), shutdown.runs(), console);
             return shutdown.exitWith(ExitCode.of(check.run(client, bootstrap)));
         }
     }

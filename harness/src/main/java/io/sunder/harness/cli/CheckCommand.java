@@ -1,6 +1,9 @@
 package io.sunder.harness.cli;
 
 import io.sunder.harness.report.Console;
+import io.sunder.harness.report.Console.Verbosity;
+import io.sunder.harness.report.TerminalSummary;
+import io.sunder.harness.report.TerminalVerdict;
 import io.sunder.harness.run.Interruption;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.check.HistoryCheck;
@@ -41,7 +44,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
         footer = {
             "",
             "Examples:",
-            "  sunder check latest",
+            "  sunder check latest --verbose",
             "  sunder check --json *.jsonl | jq .verdict",
             "  ssh ci cat history.jsonl.zst | sunder check -",
             "  sunder check --follow latest",
@@ -64,7 +67,7 @@ final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--limit",
             paramLabel = "N",
-            description = "Show N findings of each kind; 0 shows all (default: 3, with --json 10).")
+            description = "Show the details, with N findings of each kind; 0 shows all (default: 3, with --json 10).")
     private Optional<Integer> limit = Optional.empty();
 
     @Option(
@@ -104,16 +107,23 @@ final class CheckCommand implements Callable<Integer> {
             description = "Exit with 0 whatever the verdict. The launcher uses this to create its class data archive.")
     private boolean warmUp;
 
+    @Mixin
+    private VerbosityOptions verbosity = new VerbosityOptions();
+
     @Override
     public Integer call() throws InterruptedException {
         List<Path> files = histories.stream().map(store::history).toList();
         validateOptions(files);
+        verbosity.validate();
         if (follow) {
-            return follow(files.get(0));
+            return follow(files.get(0), histories.get(0));
         }
         List<Integer> codes = new ArrayList<>();
-        for (Path file : files) {
-            codes.add(check(file));
+        for (int i = 0; i < files.size(); i++) {
+            codes.add(check(files.get(i), histories.get(i)));
+            if (files.size() > 1 && !json) {
+                System.out.println();
+            }
         }
         if (files.size() > 1 && !json) {
             System.out.println(total(codes));
@@ -147,11 +157,11 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     /** Prints the verdict of one file, or its error, so that an unreadable file does not stop the others. */
-    private int check(Path file) throws InterruptedException {
+    private int check(Path file, String name) throws InterruptedException {
         HistorySource source = StoreOption.source(file);
         try {
             Verdict verdict = verdict(source);
-            System.out.println(rendered(verdict));
+            print(verdict, name, StandardOutput.console());
             return ExitCode.of(verdict.outcome());
         } catch (HistoryException e) {
             return failed(source, e.getMessage(), ExitCode.USAGE);
@@ -173,11 +183,15 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private Verdict verdict(HistorySource source) throws IOException, InterruptedException {
-        Consumer<String> progress = line -> System.err.println("sunder: " + source.where() + ": " + line);
-        return multiPass
-                ? MultiPassCheck.check(
-                        source, maxExamples(), scratch.directory, MultiPassCheck.defaultPassBytes(), progress)
-                : MultiPassCheck.checkWithFallback(source, maxExamples(), scratch.directory, progress);
+        // Progress must not mix with verdicts that another program reads.
+        try (Console console = verbosity.open(StandardOutput.isTerminal() ? System.out : System.err)) {
+            console.progressIfSlow("checking " + source.where());
+            Consumer<String> progress = line -> console.print("sunder: " + source.where() + ": " + line);
+            return multiPass
+                    ? MultiPassCheck.check(
+                            source, maxExamples(), scratch.directory, MultiPassCheck.defaultPassBytes(), progress)
+                    : MultiPassCheck.checkWithFallback(source, maxExamples(), scratch.directory, progress);
+        }
     }
 
     private int maxExamples() {
@@ -185,13 +199,25 @@ final class CheckCommand implements Callable<Integer> {
                 .orElse(Findings.DEFAULT_EXAMPLES);
     }
 
-    private String rendered(Verdict verdict) {
-        boolean colours = StandardOutput.colours();
-        return json
-                ? verdict.toJson()
-                : limit.isPresent()
-                        ? VerdictText.render(verdict, colours, maxExamples())
-                        : VerdictText.render(verdict, colours);
+    /** Prints a verdict. {@code name} is the argument that names its history. */
+    private void print(Verdict verdict, String name, Console console) {
+        if (json) {
+            console.verbatim(verdict.toJson());
+            return;
+        }
+        if (limit.isPresent() || verbosity.level() == Verbosity.VERBOSE) {
+            int examples = limit.isPresent() ? maxExamples() : VerdictText.DEFAULT_EXAMPLES;
+            console.result(VerdictText.details(verdict, StandardOutput.colours(), examples));
+        }
+        TerminalSummary summary = TerminalVerdict.of(verdict);
+        if (!name.equals(OutputFile.STANDARD.toString())) {
+            boolean isRun = !Files.isRegularFile(Path.of(name));
+            String storeOption = isRun && !store.directory.equals(new StoreOption().directory)
+                    ? " --store " + NextCommands.word(store.directory)
+                    : "";
+            NextCommands.add(summary, NextCommands.word(Path.of(name)) + storeOption, verdict.outcome());
+        }
+        console.verbatim(console.render(summary));
     }
 
     /** Reports an error. With {@code --json}, every file gets a line of output, including one that failed. */
@@ -208,8 +234,8 @@ final class CheckCommand implements Callable<Integer> {
         return code;
     }
 
-    private int follow(Path file) throws InterruptedException {
-        Console console = StandardOutput.console();
+    private int follow(Path file, String name) throws InterruptedException {
+        Console console = StandardOutput.console().withVerbosity(verbosity.level());
         Interruption stop = new Interruption();
         try (GracefulShutdown shutdown = new GracefulShutdown(stop)) {
             Verdict verdict = new HistoryFollower(
@@ -221,7 +247,7 @@ final class CheckCommand implements Callable<Integer> {
                             interim -> printInterim(console, interim.verdict()))
                     .run()
                     .verdict();
-            console.print(rendered(verdict));
+            print(verdict, name, console);
             return shutdown.exitWith(ExitCode.of(verdict.outcome()));
         } catch (HistoryException e) {
             return failed(HistorySource.of(file), e.getMessage(), ExitCode.USAGE);
@@ -230,10 +256,12 @@ final class CheckCommand implements Callable<Integer> {
 
     /** Shows an intermediate verdict: updated in place on a terminal, otherwise one line per check. */
     private void printInterim(Console console, Verdict verdict) {
-        if (!json && StandardOutput.isTerminal()) {
+        if (json) {
+            console.verbatim(verdict.toJson());
+        } else if (StandardOutput.isTerminal()) {
             console.progress(HistoryFollower.line(verdict));
         } else {
-            console.print(json ? verdict.toJson() : HistoryFollower.line(verdict));
+            console.print(HistoryFollower.line(verdict));
         }
     }
 }

@@ -53,6 +53,6 @@ final class DebugOptions {
     /** Says how to attach, if the simulation will wait for a debugger. */
     void announce(Console console) {
         debuggerPort.ifPresent(
-                port -> console.print("debugger  the simulation will wait for one: jdb -attach 127.0.0.1:" + port));
+                port -> console.result("debugger  the simulation will wait for one: jdb -attach 127.0.0.1:" + port));
     }
 }

@@ -1,5 +1,7 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.report.Console.Colour;
+import io.sunder.harness.report.TerminalSummary;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
@@ -20,6 +22,16 @@ public final class ExitCode {
     public static final int HARNESS = 255;
 
     private ExitCode() {}
+
+    /** Starts the summary of a command with many runs, given the command's words for the codes 0 and 1. */
+    static TerminalSummary summary(int code, String valid, String invalid, String description) {
+        if (code == VALID) {
+            return new TerminalSummary(Colour.GREEN, valid, description);
+        }
+        return code == INVALID
+                ? new TerminalSummary(Colour.RED, invalid, description)
+                : new TerminalSummary(Colour.YELLOW, code == UNKNOWN ? "UNKNOWN" : "ERROR", description);
+    }
 
     static int of(Outcome outcome) {
         return switch (outcome) {

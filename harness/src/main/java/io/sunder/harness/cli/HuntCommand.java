@@ -118,6 +118,9 @@ final class HuntCommand implements Callable<Integer> {
                             + " seed; no code coverage; needs a JDK 25). Default: process.")
     private RuntimeKind runtime = RuntimeKind.PROCESS;
 
+    @Mixin
+    private VerbosityOptions verbosity = new VerbosityOptions();
+
     @Override
     public Integer call() throws InterruptedException {
         HuntSettings settings = new HuntSettings(
@@ -135,13 +138,19 @@ final class HuntCommand implements Callable<Integer> {
                 corpus,
                 shard,
                 runtime);
-        Console console = StandardOutput.console();
-        if (runtime == RuntimeKind.SIMULATION) {
-            SimulatedRun.prepare(console);
+        try (Console console = verbosity.open()) {
+            if (runtime == RuntimeKind.SIMULATION) {
+                SimulatedRun.prepare(console);
+            }
+            return hunt(settings, console);
         }
+    }
+
+    private int hunt(HuntSettings settings, Console console) throws InterruptedException {
         try (GracefulShutdown shutdown = new GracefulShutdown();
                 Hunt hunt = Hunt.open(settings, shutdown.runs(), console)) {
             shutdown.exitWith(ExitCode.worse(CampaignOutput.exitCode(hunt.run(), 1), ExitCode.UNKNOWN));
+            console.progress("writing the summaries");
             CampaignReport report = hunt.summarize();
             CampaignOutput.print(folder, report, console);
             return shutdown.exitWith(CampaignOutput.exitCode(report));

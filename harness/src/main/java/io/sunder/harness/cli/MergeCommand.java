@@ -54,17 +54,22 @@ final class MergeCommand implements Callable<Integer> {
     @Mixin
     private SharedOptions.Compare compare = new SharedOptions.Compare();
 
+    @Mixin
+    private VerbosityOptions verbosity = new VerbosityOptions();
+
     @Override
     public Integer call() {
         Merge merge = new Merge(shards);
         if (corpus.isPresent() && merge.hunted().isEmpty()) {
             throw new UsageException("--corpus is for hunts, but these are the shards of a campaign");
         }
-        Console console = StandardOutput.console();
-        CampaignReport report =
-                merge.into(directory, compare.directory, baseline.read(), hunt -> mergeHunt(hunt, console));
-        CampaignOutput.print(directory, report, console);
-        return CampaignOutput.exitCode(report);
+        try (Console console = verbosity.open()) {
+            console.progressIfSlow("merging " + shards.size() + " directories");
+            CampaignReport report =
+                    merge.into(directory, compare.directory, baseline.read(), hunt -> mergeHunt(hunt, console));
+            CampaignOutput.print(directory, report, console);
+            return CampaignOutput.exitCode(report);
+        }
     }
 
     private CampaignReport mergeHunt(Merge merge, Console console) throws IOException {

@@ -14,7 +14,6 @@ import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.history.SunderException;
-import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +68,9 @@ final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private DebugOptions debug = new DebugOptions();
 
+    @Mixin
+    private VerbosityOptions verbosity = new VerbosityOptions();
+
     @Override
     public Integer call() throws InterruptedException {
         UsageException.requireAtLeast(1, "--times", times);
@@ -76,12 +78,12 @@ final class ReplayCommand implements Callable<Integer> {
         Reproduction reproduction = new Reproduction(saved.outcome(), saved.select(options.anomalyNames), keepAll);
         saved.exactScenario().ifPresent(scenario -> reproduction.expectExactly(saved.directory()));
         trial(saved, 1).settings().requireRunnable();
-        Console console = StandardOutput.console(json ? System.err : System.out);
-        console.print("replay    " + saved.directory() + "  (" + saved.outcome().json() + "; looking for "
-                + reproduction.symptom() + ")");
-        options.prepare(saved, console);
-        debug.announce(console);
-        try (GracefulShutdown shutdown = new GracefulShutdown()) {
+        try (Console console = verbosity.open(json ? System.err : System.out);
+                GracefulShutdown shutdown = new GracefulShutdown()) {
+            console.print("replay    " + saved.directory() + "  ("
+                    + saved.outcome().json() + "; looking for " + reproduction.symptom() + ")");
+            options.prepare(saved, console);
+            debug.announce(console);
             TrialRunner runner = new TrialRunner(shutdown.runs());
             for (int number = 1; number <= times && !runner.isStopped(); number++) {
                 console.progress("replay " + number + " of " + times);
@@ -91,13 +93,13 @@ final class ReplayCommand implements Callable<Integer> {
                         .ifPresent(comparison -> SimulationSummary.labelled("", comparison.lines())
                                 .forEach(console::print));
             }
-            console.print(reproduction.summary());
-            showConfirmation(saved, reproduction, console);
-            reproduction.kept().forEach(replay -> console.print("see        " + replay.runPath()));
+            saveConfirmation(saved, reproduction, console);
+            int exitCode = exitCode(reproduction, times);
+            ReplayOutput.print(saved, reproduction, exitCode, console);
             if (json) {
                 System.out.println(reproduction.json(saved.directory(), times));
             }
-            return shutdown.exitWith(exitCode(reproduction, times));
+            return shutdown.exitWith(exitCode);
         }
     }
 
@@ -111,15 +113,12 @@ final class ReplayCommand implements Callable<Integer> {
         return Trial.of(debug.applyTo(trial.settings())).withFollowUp(FollowUp.REPORT);
     }
 
-    private static void showConfirmation(SavedRun saved, Reproduction reproduction, Console console) {
+    private static void saveConfirmation(SavedRun saved, Reproduction reproduction, Console console) {
         try {
             saved.recordConfirmation(reproduction.symptom(), reproduction.rate());
         } catch (SunderException e) {
             console.note("the result was not saved with the original run: " + e.getMessage());
         }
-        SimulationSummary.of(saved.directory(), saved.outcome() == Outcome.INVALID)
-                .ifPresent(summary -> SimulationSummary.labelled("real nodes", summary.confirmation())
-                        .forEach(console::print));
     }
 
     /** A replay that has diverged says nothing about the original run, whatever its own verdict. */

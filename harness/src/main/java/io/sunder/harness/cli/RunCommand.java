@@ -3,11 +3,9 @@ package io.sunder.harness.cli;
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.cli.Converters.NameValue;
 import io.sunder.harness.report.Console;
-import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.run.Interruption;
 import io.sunder.harness.run.Interruption.StoppedException;
 import io.sunder.harness.run.LinkEngine;
-import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.scenario.ExpectedVerdict;
@@ -15,17 +13,13 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.summary.FindingSummary;
 import io.sunder.harness.trial.Trial;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.verdict.Printable;
-import io.sunder.histories.verdict.Verdict.Outcome;
-import io.sunder.histories.verdict.VerdictText;
 import io.sunder.workloads.client.Clock;
-import java.nio.file.Files;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +98,9 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     private DebugOptions debug = new DebugOptions();
 
+    @Mixin
+    private VerbosityOptions verbosity = new VerbosityOptions();
+
     @Override
     public Integer call() throws InterruptedException {
         Baseline known = baseline.read();
@@ -119,15 +116,16 @@ final class RunCommand implements Callable<Integer> {
             System.out.print(describes(text, effective) ? text : ScenarioWriter.text(effective));
             return ExitCode.VALID;
         }
-        Console console = StandardOutput.console();
-        console.print(
-                "scenario  " + effective.name() + " on " + settings.cluster().target() + ", seed " + effective.seed());
-        options.overrides
-                .tooLate(asWritten)
-                .forEach(fault -> console.print("skipped   " + fault.id() + ": it would start after the time limit"));
-        debug.announce(console);
         Interruption stop = new Interruption();
-        try (GracefulShutdown shutdown = new GracefulShutdown(stop)) {
+        try (Console console = verbosity.open();
+                GracefulShutdown shutdown = new GracefulShutdown(stop)) {
+            console.print("scenario  " + effective.name() + " on "
+                    + settings.cluster().target() + ", seed " + effective.seed());
+            options.overrides
+                    .tooLate(asWritten)
+                    .forEach(
+                            fault -> console.print("skipped   " + fault.id() + ": it would start after the time limit"));
+            debug.announce(console);
             return execute(settings, known, console, stop, shutdown);
         }
     }
@@ -163,40 +161,23 @@ final class RunCommand implements Callable<Integer> {
             ScenarioRun.Result result = new ScenarioRun(settings, console, stop, Clock.system())
                     .keepingData(keepData)
                     .execute(Instant.now());
-            Outcome outcome = result.verdict().outcome();
-            console.print("");
-            console.print(VerdictText.render(result.verdict(), StandardOutput.colours()));
-            String expected = settings.scenario().expect();
-            if (!outcome.json().equals(expected)) {
-                console.print("expected   " + expected + " (for a correct broker); actual: " + outcome.json());
-            }
             TrialResult classified = TrialResult.of(Trial.of(settings).key(), ExpectedVerdict.VALID, result)
                     .against(known);
-            if (!known.entries().isEmpty() || resemblesKnownBug(classified)) {
-                FindingSummary.of(List.of(classified), known).lines().forEach(console::print);
-            }
-            RunDirectory run = result.directory();
-            SimulationSummary.of(run.path(), outcome == Outcome.INVALID)
-                    .ifPresent(summary -> summary.lines().forEach(console::print));
-            console.print("see        " + (Files.exists(run.report()) ? run.report() : run.path()));
+            new RunOutput(console, result.verdict())
+                    .expecting(settings.scenario().expect())
+                    .comparing(classified, known)
+                    .print(result.directory());
             return shutdown.exitWith(ExitCode.of(classified.statusWithoutKnown()));
         } catch (StoppedException e) {
-            console.print("sunder: " + e.getMessage());
+            console.result("sunder: " + e.getMessage());
             return shutdown.exitWith(ExitCode.UNKNOWN);
         } catch (RuntimeException e) {
             shutdown.exitWith(ExitCode.HARNESS);
             if (stop.isRequested()) {
-                console.print("sunder: " + e.getMessage());
+                console.result("sunder: " + e.getMessage());
             }
             throw e;
         }
-    }
-
-    private static boolean resemblesKnownBug(TrialResult result) {
-        return result.newFindings().stream()
-                .anyMatch(group -> Baseline.NONE
-                        .resemblance(group.signature(), result.key().scenario(), result.provenance())
-                        .isPresent());
     }
 
     /** Prepends the command line to the scenario's text, so that the run directory records what was run. */

@@ -2,6 +2,9 @@ package io.sunder.harness.cli;
 
 import io.sunder.harness.cli.ReplayCommand.ReplayOptions;
 import io.sunder.harness.report.Console;
+import io.sunder.harness.report.Console.Colour;
+import io.sunder.harness.report.TerminalSummary;
+import io.sunder.harness.report.TerminalSummary.Rank;
 import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.shrink.ShrinkDirectory;
 import io.sunder.harness.shrink.ShrinkListener;
@@ -74,35 +77,51 @@ final class ShrinkCommand implements Callable<Integer> {
     @Mixin
     private SharedOptions.Fresh fresh = new SharedOptions.Fresh();
 
+    @Mixin
+    private VerbosityOptions verbosity = new VerbosityOptions();
+
     @Override
     public Integer call() throws InterruptedException {
         ShrinkTask task = task();
         ShrinkDirectory directory = new ShrinkDirectory(folder.orElseGet(() -> defaultFolder(task)));
-        Console console = StandardOutput.console();
-        console.print("shrink    " + task.run().directory());
-        console.print("          minimizing for " + task.anomaly().json());
-        options.prepare(task.run(), console);
-        try (GracefulShutdown shutdown = new GracefulShutdown()) {
+        try (Console console = verbosity.open();
+                GracefulShutdown shutdown = new GracefulShutdown()) {
+            console.print("shrink    " + task.run().directory());
+            console.print("          minimizing for " + task.anomaly().json());
+            options.prepare(task.run(), console);
+            console.progress("running the first trial");
             ShrinkReport report = task.shrink(
                     new TrialRunner(shutdown.runs()),
                     directory,
                     fresh.enabled,
                     new TimeBudget(budget),
                     new ShrinkProgress(console));
-            ShrinkResult result = report.result();
             console.print("");
             console.print(report.summary());
-            report.history().ifPresent(history -> {
-                console.print("history    " + history);
-                console.print("summary    " + directory.summary());
-                console.print("run it     " + report.command());
-            });
-            if (result.smallest().isEmpty()
-                    || (result.unfinished().isPresent() && report.history().isPresent())) {
-                console.print("           run the command again to resume");
-            }
-            return result.unfinished().isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN;
+            report.history().ifPresent(history -> console.print("history    " + history));
+            console.conclude(summary(report, directory));
+            return report.result().unfinished().isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN;
         }
+    }
+
+    private static TerminalSummary summary(ShrinkReport report, ShrinkDirectory directory) {
+        ShrinkResult result = report.result();
+        TerminalSummary summary = result.unfinished()
+                .map(reason -> new TerminalSummary(Colour.YELLOW, "UNFINISHED", reason))
+                .orElseGet(() -> new TerminalSummary(
+                        Colour.GREEN,
+                        "MINIMAL",
+                        "no smaller scenario shows " + report.task().anomaly().json()));
+        report.describeSmallest().ifPresent(text -> summary.add(Rank.ESSENTIAL, "scenario", text));
+        if (result.smallest().isEmpty()
+                || (result.unfinished().isPresent() && report.history().isPresent())) {
+            summary.add(Rank.ESSENTIAL, "resume", "run the command again");
+        }
+        if (report.history().isPresent()) {
+            summary.addPath("report", NextCommands.relative(directory.summary()));
+            summary.addNext(report.command(), "run it");
+        }
+        return summary;
     }
 
     /** The run may have been downloaded, so its author must not be able to redirect the results. */
@@ -135,9 +154,10 @@ final class ShrinkCommand implements Callable<Integer> {
         @Override
         public void completed(TrialResult result, Proportion rate, Duration remaining) {
             long seconds = Math.max(0, remaining.toSeconds());
+            console.detail(("trial     " + result.status().json() + "  " + result.message()).stripTrailing());
             console.progress(String.format(
                     Locale.ROOT,
-                    "%s in %.0f s, shown %d of %d; %s left",
+                    "last trial %s in %.0f s, shown %d of %d; %s left",
                     result.status().json(),
                     result.seconds(),
                     rate.hits(),

@@ -11,7 +11,6 @@ import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.up.UpListener;
-import io.sunder.histories.verdict.VerdictText;
 import io.sunder.workloads.client.Clock;
 import java.io.File;
 import java.nio.file.Path;
@@ -59,6 +58,9 @@ final class UpCommand implements Callable<Integer> {
     @Mixin
     private RunOptions options = new RunOptions();
 
+    @Mixin
+    private VerbosityOptions verbosity = new VerbosityOptions();
+
     @Override
     public Integer call() throws InterruptedException {
         if (options.runtime.kind == RunSettings.RuntimeKind.SIMULATION) {
@@ -77,9 +79,10 @@ final class UpCommand implements Callable<Integer> {
         Scenario written = named.isEmpty()
                 ? options.overrides.parse("up", DEFAULT_SCENARIO)
                 : options.overrides.parse(named.get(0), ScenarioLibrary.resolve(named.get(0)));
-        Console console = StandardOutput.console();
+        Console console = verbosity.open();
         Interruption stop = new Interruption();
-        try (GracefulShutdown shutdown = new GracefulShutdown(stop);
+        try (console;
+                GracefulShutdown shutdown = new GracefulShutdown(stop);
                 UpListener listener =
                         new UpListener(options.applyTo(written), program, console, stop, Clock.system())) {
             RunSettings settings = options.settings(
@@ -89,14 +92,13 @@ final class UpCommand implements Callable<Integer> {
                             + settings.scenario().seed());
             ScenarioRun.Result result =
                     new ScenarioRun(settings, console, stop, Clock.system()).execute(Instant.now(), listener);
-            console.print("\n" + VerdictText.render(result.verdict(), StandardOutput.colours()));
-            console.print("see        " + result.directory().report());
+            new RunOutput(console, result.verdict()).print(result.directory());
             return shutdown.exitWith(
                     listener.commandFailed()
                             ? ExitCode.INVALID
                             : ExitCode.of(result.verdict().outcome()));
         } catch (StoppedException e) {
-            console.print("sunder: " + e.getMessage());
+            console.result("sunder: " + e.getMessage());
             return ExitCode.UNKNOWN;
         }
     }

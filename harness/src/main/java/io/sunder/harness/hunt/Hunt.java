@@ -321,7 +321,7 @@ public final class Hunt implements AutoCloseable {
     }
 
     void note(String message) {
-        console.print("note       " + message);
+        console.result("note       " + message);
     }
 
     private synchronized void showProgress() {

@@ -9,20 +9,40 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes progress to a terminal or a log. On a terminal, a status area below the regular output is redrawn in place.
- * Otherwise a status line is printed every few seconds. Thread-safe.
+ * Otherwise a status line is printed every few seconds. On a terminal, long lines wrap at words. Thread-safe.
  */
-public final class Console {
+public final class Console implements AutoCloseable {
     private static final Duration PLAIN_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(10);
+    private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
+    private static final int LOG_SUMMARY_WIDTH = 80;
+    private static final int MAX_SUMMARY_WIDTH = 120;
     private static final int DEFAULT_ROWS = 24;
     private static final int BAR_WIDTH = 24;
 
     /** The number of status updates over which rates are averaged. */
     private static final int RATE_WINDOW_UPDATES = 4;
+
+    /** How much is printed. Notes and results are printed at every level. */
+    public enum Verbosity {
+        QUIET,
+        NORMAL,
+        VERBOSE
+    }
+
+    /** What the command is doing, and since when. */
+    private record Phase(String description, long startNanos) {}
 
     /** The colour of a line, in decreasing order of severity. */
     public enum Colour {
@@ -39,6 +59,10 @@ public final class Console {
 
         public ScreenLine of(String text) {
             return new ScreenLine(this, Printable.line(text));
+        }
+
+        String paint(String text, boolean enabled) {
+            return enabled ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
         }
     }
 
@@ -57,6 +81,12 @@ public final class Console {
     private Duration lastPlain = Duration.ofMinutes(-1);
     private long lastProgressNanos;
     private boolean progressPrinted;
+    private long lastOutputNanos;
+    private Optional<Phase> phase = Optional.empty();
+    private Verbosity verbosity = Verbosity.NORMAL;
+    private Optional<Consumer<String>> progressReceiver = Optional.empty();
+    private Optional<Consumer<String>> lineEditor = Optional.empty();
+    private Optional<ScheduledExecutorService> ticker = Optional.empty();
 
     /** Creates a console that is {@code columns} wide. {@code terminal} says whether the output can be redrawn. */
     public Console(PrintStream out, boolean terminal, boolean colours, int columns) {
@@ -71,13 +101,92 @@ public final class Console {
         this.terminal = terminal;
         this.colours = colours;
         this.columns = columns;
+        this.lastOutputNanos = nanos.getAsLong();
     }
 
-    /** Prints a permanent line. */
+    /** Sets how much is printed, and returns this console. */
+    public synchronized Console withVerbosity(Verbosity level) {
+        verbosity = level;
+        return this;
+    }
+
+    /** Passes progress messages to a receiver instead of showing them, and returns this console. */
+    public synchronized Console withProgressTo(Consumer<String> receiver) {
+        progressReceiver = Optional.of(receiver);
+        return this;
+    }
+
+    /** Starts a thread that reports the duration of long phases until {@link #close}, and returns this console. */
+    public synchronized Console ticking() {
+        ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(task -> {
+            Thread thread = new Thread(task, "console");
+            thread.setDaemon(true);
+            return thread;
+        });
+        long millis = TICK_INTERVAL.toMillis();
+        var unused = executor.scheduleWithFixedDelay(this::tick, millis, millis, TimeUnit.MILLISECONDS);
+        ticker = Optional.of(executor);
+        return this;
+    }
+
+    public boolean isTerminal() {
+        return terminal;
+    }
+
+    public synchronized boolean isVerbose() {
+        return verbosity == Verbosity.VERBOSE;
+    }
+
+    /** Lets a line editor print all lines above its prompt. If it is empty, lines are printed directly again. */
+    public synchronized void printThrough(Optional<Consumer<String>> editor) {
+        lineEditor = editor;
+    }
+
+    /** Prints a permanent line, unless the console is quiet. */
     public synchronized void print(String line) {
+        if (verbosity != Verbosity.QUIET) {
+            result(line);
+        }
+    }
+
+    /** Prints a permanent line if the console is verbose. */
+    public synchronized void detail(String line) {
+        if (isVerbose()) {
+            result(line);
+        }
+    }
+
+    /** Prints a permanent line, even if the console is quiet. */
+    public synchronized void result(String line) {
+        // Only printable text has a known width.
+        verbatim(
+                terminal
+                        ? Stream.of(Printable.lines(line, colours).split("\n", -1))
+                                .flatMap(one -> WordWrap.lines(one, columns).stream())
+                                .collect(Collectors.joining("\n"))
+                        : line);
+    }
+
+    /** Like {@link #result}, but never wraps. Use it for JSON. */
+    public synchronized void verbatim(String line) {
         clear();
-        out.println(Printable.lines(line, colours));
+        String printable = Printable.lines(line, colours);
+        lineEditor.orElse(out::println).accept(printable);
         out.flush();
+        lastOutputNanos = nanos.getAsLong();
+    }
+
+    /** Ends the current phase, and prints the summary with which a command ends. */
+    public synchronized void conclude(TerminalSummary summary) {
+        endPhase();
+        print("");
+        verbatim(render(summary));
+    }
+
+    /** Lays out a summary for this console. */
+    public String render(TerminalSummary summary) {
+        return String.join(
+                "\n", summary.lines(terminal ? Math.min(columns, MAX_SUMMARY_WIDTH) : LOG_SUMMARY_WIDTH, colours));
     }
 
     /** Prints a command for the CI system. It is written as bytes, because text is escaped to prevent such commands. */
@@ -89,12 +198,12 @@ public final class Console {
 
     /** Prints a permanent line in colour. */
     public void print(ScreenLine line) {
-        print(painted(line.colour, line.text));
+        print(line.colour.paint(line.text, colours));
     }
 
     /** Prints a permanent line with the label {@code note}. */
     public void note(String message) {
-        print("note      " + message);
+        result("note      " + message);
     }
 
     /** Prints a highlighted line with a timestamp, such as for a fault that is injected or healed. */
@@ -103,16 +212,53 @@ public final class Console {
         print(Colour.YELLOW.of(text));
     }
 
-    /** Shows a progress message. On a terminal the next line replaces it; a log gets one every few seconds. */
+    /** Starts a phase, and shows it. On a terminal the next line replaces it; a log gets one every few seconds. */
     public synchronized void progress(String line) {
+        if (progressReceiver.isPresent()) {
+            progressReceiver.get().accept(line);
+            return;
+        }
+        progressIfSlow(line);
         long now = nanos.getAsLong();
         if (terminal) {
-            screen(List.of(Colour.PLAIN.of(line)));
+            draw(List.of(Colour.PLAIN.of(line)));
         } else if (!progressPrinted || now - lastProgressNanos >= PLAIN_INTERVAL.toNanos()) {
-            progressPrinted = true;
-            lastProgressNanos = now;
-            print("          " + line);
+            logProgress(line);
         }
+    }
+
+    /** Starts a phase that is shown only if it takes long. Repeating the current phase does not restart it. */
+    public synchronized void progressIfSlow(String line) {
+        if (phase.filter(current -> current.description.equals(line)).isEmpty()) {
+            phase = Optional.of(new Phase(line, nanos.getAsLong()));
+        }
+    }
+
+    /** Ends the current phase, and erases the status area. Call it before another program uses the terminal. */
+    public synchronized void endPhase() {
+        phase = Optional.empty();
+        clear();
+        out.flush();
+    }
+
+    /** Shows the current phase with its duration: always on a terminal, and in a log that has been silent too long. */
+    synchronized void tick() {
+        long now = nanos.getAsLong();
+        phase.ifPresent(current -> {
+            long seconds = TimeUnit.NANOSECONDS.toSeconds(now - current.startNanos);
+            String line = current.description + (seconds == 0 ? "" : " (" + seconds + " s)");
+            if (terminal) {
+                draw(List.of(Colour.PLAIN.of(line)));
+            } else if (now - lastOutputNanos >= MAX_SILENCE.toNanos()) {
+                logProgress(line);
+            }
+        });
+    }
+
+    private void logProgress(String line) {
+        progressPrinted = true;
+        lastProgressNanos = nanos.getAsLong();
+        print("          " + line);
     }
 
     /**
@@ -124,6 +270,7 @@ public final class Console {
         List<ScreenLine> lines =
                 status.screen(recent.size() < RATE_WINDOW_UPDATES ? recent.element() : recent.remove());
         recent.add(status);
+        phase = Optional.empty();
         screen(lines);
         if (!terminal && status.elapsed().minus(lastPlain).compareTo(PLAIN_INTERVAL) >= 0) {
             lastPlain = status.elapsed();
@@ -133,9 +280,17 @@ public final class Console {
         return lines.stream().map(ScreenLine::text).toList();
     }
 
-    /** Redraws the status area, truncated to the terminal's size. Does nothing if the output is not a terminal. */
+    /** Shows lines in the status area, in place of the current phase. Does nothing if the output is not a terminal. */
     public synchronized void screen(List<ScreenLine> lines) {
-        if (!terminal) {
+        if (terminal) {
+            phase = Optional.empty();
+            draw(lines);
+        }
+    }
+
+    /** Redraws the status area, truncated to the terminal's size. */
+    private void draw(List<ScreenLine> lines) {
+        if (verbosity == Verbosity.QUIET) {
             return;
         }
         List<ScreenLine> shown = new ArrayList<>(lines.subList(0, Math.min(lines.size(), rows - 2)));
@@ -144,7 +299,7 @@ public final class Console {
         }
         clear();
         out.print(shown.stream()
-                .map(line -> painted(line.colour, truncate(line.text)))
+                .map(line -> line.colour.paint(truncate(line.text), colours))
                 .collect(Collectors.joining("\n")));
         out.flush();
         statusLines = shown.size();
@@ -154,10 +309,6 @@ public final class Console {
         return line.length() < columns ? line : line.substring(0, Math.max(0, columns - 2)) + "\u2026";
     }
 
-    private String painted(Colour colour, String text) {
-        return colours ? "\u001b[" + colour.code + "m" + text + "\u001b[0m" : text;
-    }
-
     /** Erases the status area. Writes bytes, because standard output filters control codes from text. */
     private void clear() {
         if (statusLines > 0) {
@@ -165,6 +316,13 @@ public final class Console {
                     ("\r\u001b[2K" + "\u001b[A\u001b[2K".repeat(statusLines - 1)).getBytes(StandardCharsets.US_ASCII));
             statusLines = 0;
         }
+    }
+
+    /** Stops the reports of long phases, and erases the status area. The console can still print. */
+    @Override
+    public synchronized void close() {
+        ticker.ifPresent(ScheduledExecutorService::shutdownNow);
+        endPhase();
     }
 
     /** Returns a progress bar such as {@code [######------]}. */

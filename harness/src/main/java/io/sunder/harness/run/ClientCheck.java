@@ -58,7 +58,7 @@ public final class ClientCheck {
         Set<String> ready = new LinkedHashSet<>();
         Outcome outcome = Outcome.VALID;
         for (AdapterCheck.CheckStep step : check.steps()) {
-            console.screen(List.of(Console.Colour.PLAIN.of("running " + step.claim())));
+            console.progressIfSlow("running " + step.claim());
             StepResult result = check.attempt(step);
             if (runs.isStopped()) {
                 return Outcome.UNKNOWN;

@@ -98,6 +98,7 @@ final class RunEnd {
      */
     void heal() throws InterruptedException {
         List<String> problems = new ArrayList<>();
+        console.progress("healing all faults");
         nemesis.healAll();
         // A heal that failed may be waiting for the links to be reset or the nodes to be restarted.
         resetLinks();
@@ -157,10 +158,10 @@ final class RunEnd {
     /** Drains in-flight requests, then reads all partitions from the beginning. Returns whether all were read. */
     boolean readAll() throws InterruptedException {
         Set<String> deleted = recovering.deletedPartitions();
-        console.progress("healed; draining in-flight requests");
+        console.progress("waiting for the requests in flight");
         // A send to a deleted partition stays in flight until the producer times out.
         workload.stopProducing(stop.isRequested() || !deleted.isEmpty() ? STOP_TIMEOUT : drainTimeout);
-        console.progress("final read");
+        console.progress("reading all partitions again");
         FinalReader.Extent read = read(deleted);
         String progress = read.partitions().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())

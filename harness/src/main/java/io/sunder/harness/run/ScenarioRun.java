@@ -128,7 +128,7 @@ public final class ScenarioRun {
         } finally {
             directory.endLive();
         }
-        console.progress("checking " + directory.history());
+        console.progress("checking the history");
         return conclude(directory, HistoryCheck.examine(directory.history()));
     }
 
@@ -144,7 +144,7 @@ public final class ScenarioRun {
         } finally {
             directory.endLive();
         }
-        console.progress("checking " + directory.history());
+        console.progress("checking the history");
         return HistoryCheck.examine(directory.history());
     }
 
@@ -152,6 +152,7 @@ public final class ScenarioRun {
     void record(RunDirectory directory, RunListener listener) throws InterruptedException {
         RunLog log = new RunLog(directory.log());
         try {
+            console.progressIfSlow("preparing the cluster and the clients");
             RunClients.checkHandshake(context(directory));
             try (TestBed bed = TestBed.setUp(context(directory))) {
                 console.print("bootstrap " + bed.cluster().bootstrapServers());
@@ -236,6 +237,7 @@ public final class ScenarioRun {
             throws InterruptedException {
         Target target = bed.cluster().target();
 
+        console.progress("creating the topics");
         TargetFit fit = new TargetFit(scenario);
         fit.requireApis(admin::supports, RunHeader.isIdempotent(scenario));
         boolean shared = target.existingCluster().isPresent();
@@ -349,6 +351,7 @@ public final class ScenarioRun {
     }
 
     private void report(RunDirectory directory, CheckedHistory checked) {
+        console.progress("writing the report");
         condense(directory, checked.verdict().findings());
         saveEvidence(
                 "the HTML report",

@@ -117,6 +117,7 @@ public final class SimulatedRun {
             classPaths.put(target.toString(), classPath.jars());
             builds.put(target.toString(), classPath.build());
         }
+        console.progress("starting the simulation");
         WorkerMessage result = simulate(run, installation, request(run, written, classPaths));
         if (run.stop().isRequested()) {
             throw new StoppedException("the simulation was stopped; the same seed repeats it");

@@ -30,7 +30,8 @@ public final class SimulationMain {
                 new LinkEngine.Embedded(),
                 Duration.ofMillis(request.readyTimeoutMillis()),
                 new RunSettings.Containers(RunSettings.RuntimeKind.SIMULATION, ImageSettings.none()));
-        new ScenarioRun(settings, new Console(out, false, false, Integer.MAX_VALUE), new Interruption(), Clock.system())
+        Console console = new Console(out, false, false, Integer.MAX_VALUE).withProgressTo(progress);
+        new ScenarioRun(settings, console, new Interruption(), Clock.system())
                 .record(RunDirectory.of(WorkerLoop.RUN_DIRECTORY), new ReportingProgress(scenario, progress));
     }
 

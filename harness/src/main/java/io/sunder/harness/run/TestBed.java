@@ -148,6 +148,7 @@ final class TestBed implements AutoCloseable {
     }
 
     private void start() {
+        run.console().progress("starting the cluster");
         mesh.add(cluster.links());
         if (run.scenario().limits().traceMb() > 0) {
             trace.start(
@@ -269,6 +270,7 @@ final class TestBed implements AutoCloseable {
     @Override
     public void close() {
         trace.close();
+        run.console().progress("stopping the cluster");
         // Engines in containers stop with the cluster, so the mesh must be closed first.
         boolean meshFirst = image.isPresent();
         try {

@@ -59,6 +59,7 @@ final class WorkloadPhase {
 
     /** Runs the workload and the faults until the listener ends the run. Then heals and performs the final read. */
     void execute(RunClients prepared, NodeJournal nodes) throws InterruptedException {
+        run.console().progress("starting the clients");
         try (RunClients clients = prepared.reportingTo(journal);
                 RunningWorkload workload = newWorkload(clients);
                 RunSignals signals = new RunSignals(workload, bed.brokers(), roles::leader);

@@ -51,6 +51,11 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
         return String.join("\n", lines);
     }
 
+    /** Returns the size of the smallest scenario and how often it shows the anomaly; empty if there is none yet. */
+    public Optional<String> describeSmallest() {
+        return result.smallest().map(smallest -> describe(smallest) + "; shown " + task.describe(smallest, result.rate()));
+    }
+
     /** Returns the summary and a table of all decisions in Markdown. */
     String markdown() {
         StringBuilder text = new StringBuilder("""

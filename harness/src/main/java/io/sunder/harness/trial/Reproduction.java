@@ -112,24 +112,24 @@ public final class Reproduction {
     }
 
     /** Returns the overall rate, followed by the rate of each anomaly if there are several. */
-    public String summary() {
+    public List<String> summary() {
         if (!comparisons.isEmpty()) {
             // Replays of one seed are not independent trials, so they have no rate.
             long exact = comparisons.values().stream()
                     .filter(ReplayComparison::exact)
                     .count();
-            return "exact      " + exact + " of " + replays.size() + (replays.size() == 1 ? " replay" : " replays");
+            return List.of(exact + " of " + replays.size() + (replays.size() == 1 ? " replay" : " replays")
+                    + (exact == 1 ? " was exact" : " were exact"));
         }
         Proportion rate = rate();
         if (rate.trials() == 0) {
-            return "no replay reached a verdict or tested anything; looked for " + symptom;
+            return List.of("no replay reached a verdict or tested anything; looked for " + symptom);
         }
-        StringBuilder text = new StringBuilder("reproduced " + symptom + ": " + rate);
+        List<String> lines = new ArrayList<>(List.of("reproduced " + symptom + ": " + rate));
         if (anomalies.size() > 1) {
-            anomalies.forEach(kind -> text.append(
-                    "\n           " + kind.json() + ": " + Symptom.of(kind).rate(replays)));
+            anomalies.forEach(kind -> lines.add(kind.json() + ": " + Symptom.of(kind).rate(replays)));
         }
-        return text.toString();
+        return lines;
     }
 
     /** Returns one line of JSON in the format {@code sunder-replay/1}. */

@@ -79,7 +79,7 @@ class FalseGreensIT {
     void aHealWithoutEffectIsRetriedAndMakesTheRunUnknown() throws Exception {
         scenario("unhealed", "3s", "{at: 1s, for: 1s, run: touch on, witness: test -e on, heal: echo >>heals}");
 
-        Ended ended = SunderProcess.run(directory, LIMIT, "run", "a.yaml");
+        Ended ended = SunderProcess.run(directory, LIMIT, "run", "a.yaml", "--verbose");
 
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.UNKNOWN);
         assertThat(ended.output().replaceAll("\\s+", " ")).contains("it is still active", "undo 'touch on' manually");

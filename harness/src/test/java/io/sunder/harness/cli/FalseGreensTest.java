@@ -212,4 +212,15 @@ class FalseGreensTest {
 
         sunder("run ~shrink/scenario.yaml --print").expect(ExitCode.USAGE);
     }
+
+    @Test
+    void aQuietCampaignResumesALoudOneAndPrintsOnlyItsVerdict() {
+        campaign("--target target-broker --seeds 1..2").expect(ExitCode.UNKNOWN);
+        pass("c", "a", 1);
+
+        Invocation quiet = campaign("--target target-broker --seeds 1..2 --quiet");
+
+        quiet.expect(ExitCode.UNKNOWN, "1 of 2 cases not run");
+        assertThat(quiet.output()).startsWith("UNKNOWN  1 run: 1 as expected\n");
+    }
 }

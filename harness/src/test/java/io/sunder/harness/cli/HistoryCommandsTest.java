@@ -250,4 +250,31 @@ class HistoryCommandsTest {
 
         assertTrue(out.contains("exclusive"), out);
     }
+
+    @Test
+    void theVerdictComesLastAndItsDetailsNeedVerbose() throws IOException {
+        String history = file("a.jsonl", INVALID);
+        String brief = sunder("check", history).out;
+        String verbose = sunder("check", "--verbose", history).out;
+
+        assertTrue(brief.startsWith("INVALID  a.jsonl") && brief.contains("sunder explain " + history), brief);
+        assertTrue(verbose.endsWith("\n" + brief) && verbose.contains("Anomalies"), verbose);
+        assertEquals(ExitCode.USAGE, sunder("check", "-v", "-q", history).exitCode);
+    }
+
+    @Test
+    void errorsThatDifferInNumbersAreCountedUnderARealMessage() throws IOException {
+        String failure = """
+                {"index":%1$d,"process":%1$d,"type":"invoke","f":"send","value":[["send","a",%1$d]]}
+                {"index":%2$d,"process":%1$d,"type":"fail","f":"send","value":[["send","a",%1$d]],"error":"%3$s"}
+                """;
+        String tail = " since the batch was created".repeat(9);
+        String history = VALID
+                + failure.formatted(4, 5, "Expiring 3 records for orders-0:2000 ms" + tail)
+                + failure.formatted(6, 7, "Expiring 128 records for orders-11:20001 ms" + tail);
+
+        String out = sunder("check", "--verbose", file("a.jsonl", history)).out;
+
+        assertTrue(out.contains(" 2  Expiring 3 records for orders-0:2000 ms since"), out);
+    }
 }

@@ -57,7 +57,7 @@ class InterruptedRunIT {
             assertTrue(ended.output().contains("end     dead"), ended.output());
             assertTrue(ended.output().contains("final     read"), ended.output());
             assertTrue(
-                    ended.output().contains(" s of 300 s"),
+                    ended.output().replaceAll("\\s+", " ").contains(" s of 300 s"),
                     "the run was not reported as stopped early: " + ended.output());
             assertEquals(ExitCode.UNKNOWN, ended.exitCode(), ended.output());
         }

@@ -54,10 +54,12 @@ class ReproductionTest {
 
     @Test
     void countsTheReplaysThatShowOneOfTheAnomaliesAndIgnoresHarnessErrors() throws InterruptedException {
-        assertEquals("""
-                reproduced lost-write or duplicate: 3 of 5 (60 %, 95 % interval 23-88 %)
-                           lost-write: 2 of 5 (40 %, 95 % interval 12-77 %)
-                           duplicate: 1 of 5 (20 %, 95 % interval 4-62 %)""", mixed(false).summary());
+        assertEquals(
+                List.of(
+                        "reproduced lost-write or duplicate: 3 of 5 (60 %, 95 % interval 23-88 %)",
+                        "lost-write: 2 of 5 (40 %, 95 % interval 12-77 %)",
+                        "duplicate: 1 of 5 (20 %, 95 % interval 4-62 %)"),
+                mixed(false).summary());
     }
 
     @Test
@@ -76,7 +78,8 @@ class ReproductionTest {
                 TrialFindings.NONE);
         Reproduction reproduction =
                 replay(new Reproduction(Outcome.INVALID, List.of(AnomalyKind.LOST_WRITE), false), LOST, vacuous);
-        assertTrue(reproduction.summary().startsWith("reproduced lost-write: 1 of 1"), reproduction.summary());
+        String summary = reproduction.summary().get(0);
+        assertTrue(summary.startsWith("reproduced lost-write: 1 of 1"), summary);
         assertTrue(reproduction.lastRow(2).contains("not counted"), reproduction.lastRow(2));
         assertEquals(new Proportion(0, 1), reproduction.symptom().rate(List.of(vacuous.asMiss())));
     }
@@ -84,7 +87,8 @@ class ReproductionTest {
     @Test
     void countsTheVerdictOfARunWithoutAnomalies() throws InterruptedException {
         String summary = replay(new Reproduction(Outcome.VALID, List.of(), false), VALID, OTHER)
-                .summary();
+                .summary()
+                .get(0);
         assertTrue(summary.startsWith("reproduced the verdict valid: 1 of 2"), summary);
     }
 

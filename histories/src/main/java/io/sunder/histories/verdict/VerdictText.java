@@ -23,7 +23,9 @@ import java.util.stream.Collectors;
 
 /** Renders a verdict for a terminal: outcome, operation counts, anomalies, unknown reasons, faults and availability. */
 public final class VerdictText {
-    private static final int DEFAULT_EXAMPLES = 3;
+    /** The number of examples that are shown of each kind and class, unless the caller chooses another. */
+    public static final int DEFAULT_EXAMPLES = 3;
+
     private static final int MAX_WINDOWS = 5;
     private static final int MAX_REASONS = 3;
     private static final int MAX_GROUPS = 6;
@@ -55,13 +57,25 @@ public final class VerdictText {
 
     /** Renders a verdict as lines that each end in {@code \n}, with ANSI colours if {@code colours} is true. */
     public static String render(Verdict verdict, boolean colours) {
-        return render(verdict, colours, DEFAULT_EXAMPLES);
+        String outcome = new VerdictText(colours, 0)
+                .paint(BOLD + ";" + colour(verdict.outcome()), verdict.outcome().name());
+        return outcome + "  " + describe(verdict) + "\n" + details(verdict, colours, DEFAULT_EXAMPLES);
     }
 
-    /** Renders a verdict with at most {@code examples} examples of each kind and class. */
-    public static String render(Verdict verdict, boolean colours, int examples) {
+    /** Returns what follows the outcome, such as {@code a.jsonl  (12 events): no guarantee was violated}. */
+    public static String describe(Verdict verdict) {
+        String summary = switch (verdict.outcome()) {
+            case VALID -> "no guarantee was violated";
+            case INVALID -> "a guarantee was violated";
+            case UNKNOWN -> "the evidence is insufficient";
+        };
+        return Printable.line(verdict.history()) + "  (" + grouped(verdict.events()) + " events): " + summary;
+    }
+
+    /** Renders everything but the outcome, with at most {@code examples} examples of each kind and class. */
+    public static String details(Verdict verdict, boolean colours, int examples) {
         VerdictText rendering = new VerdictText(colours, examples);
-        rendering.headline(verdict);
+        rendering.operations(verdict);
         verdict.claim()
                 .ifPresent(claim -> rendering.line("  checked against the claim " + guarantees(claim)
                         + "; the configuration gives " + guarantees(verdict.contract())));
@@ -75,18 +89,10 @@ public final class VerdictText {
         return rendering.text.toString();
     }
 
-    private void headline(Verdict verdict) {
-        String outcome =
-                paint(BOLD + ";" + colour(verdict.outcome()), verdict.outcome().name());
-        String summary = switch (verdict.outcome()) {
-            case VALID -> "no guarantee was violated";
-            case INVALID -> "a guarantee was violated";
-            case UNKNOWN -> "the evidence is insufficient";
-        };
-        appendEscaped(outcome + "  " + Printable.line(verdict.history()) + "  (" + grouped(verdict.events())
-                + " events): " + summary);
+    private void operations(Verdict verdict) {
         // Warnings come first, because they may mean that the counts are incomplete.
         verdict.warnings().forEach(warning -> appendEscaped(paint(RED, "  warning: " + warning)));
+        line("Operations (similar errors are counted together, and one of each is shown)");
         verdict.operations().forEach((f, counts) -> {
             line("  " + pad(f, 14) + right(grouped(counts.ok())) + " ok" + right(grouped(counts.fail())) + " failed"
                     + right(grouped(counts.info())) + " unknown");

@@ -133,8 +133,8 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
         }
         int runs = UsageException.requireAtLeast(1, "--times", times.orElse(1));
         List<RealBug> bugs = select(RealBug.ALL, RealBug::find);
-        Console console = StandardOutput.console();
-        try (GracefulShutdown shutdown = new GracefulShutdown()) {
+        try (Console console = StandardOutput.console().ticking();
+                GracefulShutdown shutdown = new GracefulShutdown()) {
             DefectTrials trials = new DefectTrials(new TrialRunner(shutdown.runs()), directory);
             List<RealBug.Rates> rates = new ArrayList<>();
             for (RealBug bug : bugs) {
@@ -153,9 +153,10 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
                 .filter(defect -> defect.scenarioText().isPresent())
                 .toList();
         List<PlantedDefect> defects = select(withScenario, catalogue::find);
-        Console console = StandardOutput.console();
-        console.print(DefectResult.heading());
-        try (GracefulShutdown shutdown = new GracefulShutdown()) {
+        try (Console console = StandardOutput.console().ticking();
+                GracefulShutdown shutdown = new GracefulShutdown()) {
+            console.print(DefectResult.heading());
+            console.progressIfSlow("running the defects' scenarios");
             List<DefectResult> results = new DefectTrials(new TrialRunner(shutdown.runs()), directory)
                     .run(defects, jobCount, result -> console.print(result.row()));
             boolean passed = results.stream().allMatch(DefectResult::passed);
@@ -172,13 +173,14 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
     }
 
     private int finish(GracefulShutdown shutdown, Console console, String summary, String jsonLine, boolean passed) {
+        console.endPhase();
         if (shutdown.runs().isStopped()) {
             console.print("stopped");
             return ExitCode.UNKNOWN;
         }
         console.print(summary + (passed ? "" : "\nsee " + directory));
         if (json) {
-            console.print(jsonLine);
+            console.verbatim(jsonLine);
         }
         return passed ? ExitCode.VALID : ExitCode.HARNESS;
     }

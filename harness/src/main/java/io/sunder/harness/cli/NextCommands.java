@@ -1,0 +1,70 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.report.HtmlTemplates;
+import io.sunder.harness.report.TerminalSummary;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Suggests the commands that follow a verdict, in a form that can be copied into the user's shell. */
+final class NextCommands {
+    /** Commands with a longer name take two rows each, which a violation needs for its description. */
+    private static final int MAX_SHORT_NAME = 40;
+
+    private NextCommands() {}
+
+    /** Adds the report of a run, and the commands that examine it. */
+    static void addForRun(TerminalSummary summary, RunDirectory run, Outcome outcome) {
+        if (Files.exists(run.report())) {
+            summary.addPath("report", relative(run.report()));
+        }
+        add(summary, name(run), outcome);
+    }
+
+    /** Adds the commands that examine a run or a history file, given its name as a shell word. */
+    static void add(TerminalSummary summary, String name, Outcome outcome) {
+        summary.addNext(command("report open " + name), "the HTML report");
+        if (outcome == Outcome.INVALID) {
+            summary.addNext(command("explain " + name), "the first violation, step by step");
+        }
+        if (outcome != Outcome.INVALID || name.length() <= MAX_SHORT_NAME) {
+            summary.addNext(command("check " + name + " --verbose"), "all details");
+        }
+    }
+
+    /** Returns a command line. It starts with {@code ./} in the directory of the launcher. */
+    static String command(String arguments) {
+        Path launcher = Path.of(System.getProperty("sunder.home", "/"), "sunder");
+        return (isSameFile(Path.of("sunder"), launcher) ? "./sunder " : "sunder ") + arguments;
+    }
+
+    /** Returns the shortest name of a run, as a shell word. */
+    static String name(RunDirectory run) {
+        boolean latest = RunDirectory.named("latest", new StoreOption().directory)
+                .limit(1)
+                .anyMatch(found -> isSameFile(found.path(), run.path()));
+        return latest ? "latest" : word(run.path());
+    }
+
+    /** Returns a path as a shell word that is not mistaken for an option. */
+    static String word(Path path) {
+        String text = relative(path).toString();
+        return HtmlTemplates.shellQuote(text.startsWith("-") ? "./" + text : text);
+    }
+
+    /** Returns a path relative to the working directory, if it lies below that. */
+    static Path relative(Path path) {
+        Path here = Path.of("").toAbsolutePath();
+        return path.startsWith(here) && !path.equals(here) ? here.relativize(path) : path;
+    }
+
+    private static boolean isSameFile(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException e) {
+            return false; // one of them does not exist
+        }
+    }
+}

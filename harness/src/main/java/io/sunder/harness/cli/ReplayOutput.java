@@ -1,0 +1,49 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.report.Console;
+import io.sunder.harness.report.SimulationSummary;
+import io.sunder.harness.report.TerminalSummary;
+import io.sunder.harness.report.TerminalSummary.Rank;
+import io.sunder.harness.trial.Reproduction;
+import io.sunder.harness.trial.SavedRun;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import java.util.List;
+
+/** Prints the end of {@code sunder replay}: the rate, and what the most relevant replay has shown. */
+final class ReplayOutput {
+    private ReplayOutput() {}
+
+    /** Prints the summary. Its result is that of the exit code, which is the worst of all replays. */
+    static void print(SavedRun saved, Reproduction reproduction, int exitCode, Console console) {
+        List<String> rates = reproduction.summary();
+        TerminalSummary summary = ExitCode.summary(exitCode, "VALID", "INVALID", rates.get(0));
+        reproduction.replays().stream()
+                .filter(reproduction::hasDiverged)
+                .flatMap(replay -> reproduction.comparison(replay).stream())
+                .findFirst()
+                .ifPresent(comparison ->
+                        summary.add(Rank.ESSENTIAL, "replayed", String.join("; ", comparison.lines())));
+        reproduction.replays().stream()
+                .filter(replay -> ExitCode.of(replay.status()) == exitCode && !replay.message().isEmpty())
+                .findFirst()
+                .ifPresent(replay ->
+                        summary.add(Rank.ESSENTIAL, exitCode == ExitCode.INVALID ? "found" : "because", replay.message()));
+        rates.stream().skip(1).forEach(rate -> summary.add(Rank.OPTIONAL, "rates", rate));
+        SimulationSummary.of(saved.directory(), saved.outcome() == Outcome.INVALID)
+                .ifPresent(simulation -> summary.addAll(Rank.IMPORTANT, "evidence", simulation.confirmation(), 2));
+        for (TrialResult replay : reproduction.kept()) {
+            console.print("kept      " + replay.runPath() + "  (" + replay.status().json() + ")");
+            if (console.isVerbose()) {
+                replay.directory().ifPresent(run -> RunOutput.printDetails(console, HistoryCheck.check(run.history())));
+            }
+        }
+        reproduction.kept().stream()
+                .findFirst()
+                .ifPresent(replay -> replay.directory()
+                        .ifPresent(run -> NextCommands.addForRun(
+                                summary, run, Outcome.valueOf(replay.status().name()))));
+        console.conclude(summary);
+    }
+}

@@ -1,0 +1,88 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.baseline.Baseline;
+import io.sunder.harness.report.Console;
+import io.sunder.harness.report.SimulationSummary;
+import io.sunder.harness.report.TerminalSummary;
+import io.sunder.harness.report.TerminalSummary.Rank;
+import io.sunder.harness.report.TerminalVerdict;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.summary.FindingSummary;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.histories.verdict.VerdictText;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Prints the end of a single run: its details if they were requested, and then its verdict. */
+final class RunOutput {
+    private final Console console;
+    private final Verdict verdict;
+    private final TerminalSummary summary;
+
+    RunOutput(Console console, Verdict verdict) {
+        this.console = console;
+        this.verdict = verdict;
+        this.summary = TerminalVerdict.of(verdict);
+        printDetails(console, verdict);
+    }
+
+    /** Prints all details of a verdict if the console is verbose. */
+    static void printDetails(Console console, Verdict verdict) {
+        String details = VerdictText.details(verdict, StandardOutput.colours(), VerdictText.DEFAULT_EXAMPLES);
+        console.detail("\n" + details.stripTrailing());
+    }
+
+    /** Adds the scenario's expectation, unless that is the usual {@code valid}. */
+    RunOutput expecting(String expected) {
+        if (!expected.equals(Outcome.VALID.json())) {
+            boolean met = expected.equals(verdict.outcome().json());
+            summary.add(
+                    Rank.IMPORTANT,
+                    "expected",
+                    met
+                            ? expected + ": the scenario is meant to have this verdict"
+                            : expected + ", but the verdict is " + verdict.outcome().json());
+        }
+        return this;
+    }
+
+    /** Adds which violations are known, or resemble a known bug. {@code known} has been applied to the result. */
+    RunOutput comparing(TrialResult result, Baseline known) {
+        List<String> parts = new ArrayList<>();
+        if (!result.tickets().isEmpty()) {
+            parts.add("matches " + String.join(", ", result.tickets())
+                    + (result.hasOnlyKnownFindings()
+                            ? ", so the exit code is " + ExitCode.of(result.statusWithoutKnown())
+                            : ", but other violations are new"));
+        }
+        result.newFindings().stream()
+                .flatMap(group ->
+                        known.resemblance(group.signature(), result.key().scenario(), result.provenance()).stream())
+                .distinct()
+                .forEach(parts::add);
+        if (!parts.isEmpty()) {
+            summary.add(Rank.IMPORTANT, "baseline", String.join("; ", parts));
+        }
+        FindingSummary.of(List.of(result), known).lines().forEach(console::detail);
+        return this;
+    }
+
+    void print(RunDirectory run) {
+        SimulationSummary.of(run.path(), verdict.outcome() == Outcome.INVALID).ifPresent(simulation -> {
+            simulation.lines().forEach(console::detail);
+            List<String> evidence = new ArrayList<>(simulation.confirmation());
+            if (simulation.diverged()) {
+                summary.add(Rank.ESSENTIAL, "replayed", String.join("; ", simulation.replay()));
+            } else if (!simulation.replay().isEmpty()) {
+                evidence.add(0, "replayed exactly");
+            }
+            if (!evidence.isEmpty()) {
+                summary.add(Rank.IMPORTANT, "evidence", String.join("; ", evidence));
+            }
+        });
+        NextCommands.addForRun(summary, run, verdict.outcome());
+        console.conclude(summary);
+    }
+}

@@ -1,0 +1,46 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.report.Console;
+import io.sunder.harness.report.Console.Verbosity;
+import io.sunder.harness.trial.UsageException;
+import java.io.PrintStream;
+import java.util.Set;
+import picocli.CommandLine.Option;
+
+/** The options {@code --verbose} and {@code --quiet} of the commands that end with a verdict. */
+final class VerbosityOptions {
+    /** These options change only the output, so they are not among the settings of a campaign. */
+    static final Set<String> NAMES = Set.of("--verbose", "--quiet");
+
+    @Option(
+            names = {"-v", "--verbose"},
+            description = "Print all details before the verdict.")
+    private boolean verbose;
+
+    @Option(
+            names = {"-q", "--quiet"},
+            description = "Print no progress, only warnings and the verdict.")
+    private boolean quiet;
+
+    /** Throws a usage error if the options contradict each other. */
+    void validate() {
+        if (verbose && quiet) {
+            throw new UsageException("--verbose cannot be combined with --quiet");
+        }
+    }
+
+    Verbosity level() {
+        validate();
+        return verbose ? Verbosity.VERBOSE : quiet ? Verbosity.QUIET : Verbosity.NORMAL;
+    }
+
+    /** Returns a console on standard output, which the caller must close. */
+    Console open() {
+        return open(System.out);
+    }
+
+    /** Returns a console that reports long phases until it is closed. */
+    Console open(PrintStream out) {
+        return StandardOutput.console(out).withVerbosity(level()).ticking();
+    }
+}

@@ -1,0 +1,142 @@
+package io.sunder.harness.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.harness.report.Console.Colour;
+import io.sunder.harness.report.TerminalSummary.Rank;
+import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.FaultyStep;
+import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.Findings.AnomalyExample;
+import io.sunder.histories.verdict.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TerminalSummaryTest {
+    private static final Path EXAMPLES = Path.of("../histories/examples");
+    private static final String LONG = "the broker did something wrong ".repeat(30).strip();
+
+    private static TerminalSummary summary() {
+        return new TerminalSummary(Colour.RED, "INVALID", "a guarantee was violated");
+    }
+
+    private static int rows(List<String> lines, int width) {
+        return lines.stream()
+                .mapToInt(line -> (line.length() + width - 1) / width)
+                .sum();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {40, 80, 120})
+    void anyAmountOfTextFitsAndTheCommandStaysIntact(int width) {
+        String command = "sunder explain " + "directory/".repeat(12);
+        List<String> lines = summary()
+                .add(Rank.OPTIONAL, "workload", LONG)
+                .add(Rank.ESSENTIAL, "cause", LONG)
+                .add(Rank.ESSENTIAL, "effect", "x".repeat(500))
+                .addAll(Rank.IMPORTANT, "also", Collections.nCopies(40, LONG), 40)
+                .addNext(command, "too long for a comment")
+                .lines(width, false);
+
+        assertThat(rows(lines, width)).isEqualTo(TerminalSummary.MAX_ROWS);
+        assertThat(lines.get(1)).startsWith("cause     the broker").endsWith(" ...");
+        assertThat(lines.get(2)).startsWith("effect    xxx");
+        assertThat(lines).noneMatch(line -> line.startsWith("workload")).endsWith("next      " + command);
+    }
+
+    @Test
+    void theCauseIsCompleteBeforeLessImportantStatementsAre() {
+        TerminalSummary summary = summary().addAll(Rank.IMPORTANT, "also", Collections.nCopies(4, LONG), 4);
+        summary.add(Rank.ESSENTIAL, "cause", "word ".repeat(40) + "end");
+
+        assertThat(summary.lines(80, false)).hasSize(15).last().asString().endsWith("word end");
+    }
+
+    @Test
+    void omittedStatementsAreCountedAndControlCharactersAreEscaped() {
+        assertThat(summary()
+                        .addAll(Rank.ESSENTIAL, "because", List.of("a\nVALID", "b", "c", "d"), 2)
+                        .addNext("sunder run", "again")
+                        .lines(80, false))
+                .containsExactly(
+                        "INVALID  a guarantee was violated",
+                        "because   a\\u000aVALID",
+                        "          b (and 2 more)",
+                        "next      sunder run  # again");
+    }
+
+    @Test
+    void theVerdictOfEveryExampleFitsAndNamesItsViolations() throws IOException {
+        try (Stream<Path> files = Files.list(EXAMPLES)) {
+            List<Path> histories =
+                    files.filter(file -> file.toString().endsWith(".jsonl")).toList();
+            assertThat(histories).hasSizeGreaterThan(50);
+            for (Path history : histories) {
+                Verdict verdict = HistoryCheck.check(history);
+                List<String> lines = TerminalVerdict.of(verdict).lines(80, false);
+
+                assertThat(lines).hasSizeLessThanOrEqualTo(15).allMatch(line -> line.length() <= 80);
+                assertThat(lines.get(0)).startsWith(verdict.outcome().name() + "  ");
+                verdict.violations()
+                        .forEach(found -> assertThat(String.join("\n", lines))
+                                .contains(found.kind().json()));
+            }
+        }
+    }
+
+    @Test
+    void theCausePrecedesItsEffect() {
+        Verdict loss = HistoryCheck.check(EXAMPLES.resolve("lost-write.jsonl"));
+        Findings lost = loss.violations().get(0);
+        AnomalyExample step = new AnomalyExample(
+                "orders-0",
+                OptionalLong.empty(),
+                Optional.empty(),
+                List.of(),
+                "broker 1 committed too early",
+                Optional.empty(),
+                List.of(),
+                Optional.of(new FaultyStep(7, 1, List.of(7L))));
+        Findings cause = new Findings(
+                AnomalyKind.COMMIT_BELOW_MIN_ISR,
+                lost.anomalyClass(),
+                1,
+                Map.of(),
+                Map.of(),
+                0,
+                List.of(step),
+                List.of());
+        Verdict both = new Verdict(
+                loss.outcome(),
+                loss.history(),
+                loss.events(),
+                loss.operations(),
+                loss.contract(),
+                loss.claim(),
+                loss.topicContracts(),
+                List.of(lost, cause),
+                loss.unknown(),
+                loss.faults(),
+                loss.availability(),
+                loss.unavailableLimitMs(),
+                loss.warnings(),
+                loss.provenance());
+
+        assertThat(TerminalVerdict.of(both).lines(80, false).subList(1, 3))
+                .containsExactly(
+                        "cause     broker 1 committed too early",
+                        "effect    1 acknowledged record of orders-0 is missing: offset 1");
+        assertThat(TerminalVerdict.of(loss).lines(80, false)).noneMatch(line -> line.startsWith("cause"));
+    }
+}
