@@ -23,6 +23,10 @@
           <groupId>info.picocli</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+        <exclusion>
+          <groupId>org.jline</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
         <!-- Simulations use the jars in sunder.home. -->
         <exclusion>
           <groupId>org.ow2.asm</groupId>

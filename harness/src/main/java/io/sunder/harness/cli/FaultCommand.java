@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
             "  sunder fault pause 2 for 5s",
             "  sunder fault delay '{links: client, latency: 200ms}'",
             "  sunder fault heal",
+            "  sunder fault restart 2",
             "  sunder fault status",
             "  sunder fault quit",
             "",
@@ -33,7 +34,7 @@ final class FaultCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "COMMAND",
-            description = "A fault (see 'sunder list faults'), heal [ID], status [TOPIC] or quit.")
+            description = "A fault (see 'sunder list faults'), heal [ID], restart NODE, status [TOPIC] or quit.")
     private List<String> arguments = new ArrayList<>();
 
     @Mixin

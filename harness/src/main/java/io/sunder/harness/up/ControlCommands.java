@@ -1,5 +1,8 @@
 package io.sunder.harness.up;
 
+import io.sunder.harness.cluster.ClusterNode.NodeState;
+import io.sunder.harness.fault.PauseFault;
+import io.sunder.harness.fault.StopFault;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.InjectedFault;
 import io.sunder.harness.nemesis.ScheduleReader;
@@ -15,7 +18,6 @@ import io.sunder.workloads.client.PartitionNames;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -25,11 +27,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Executes the one-line commands of {@code sunder up}: inject a fault, heal, status and quit. Thread-safe. */
+/** Executes the one-line commands of {@code sunder up}: inject a fault, heal, restart, status and quit. Thread-safe. */
 public final class ControlCommands {
     static final String HELP = """
-            kill leader(orders-0)    inject a fault (see 'sunder list faults'); add 'for 5s' to heal it after 5 s
+            kill leader(orders-0)    inject a fault (see 'sunder list faults')
+            pause 2 for 5s           inject a fault, and heal it after 5 s
             heal [ID]                heal all faults, or one
+            restart NODE             start a node that is down, or restart it
             status [TOPIC]           show nodes, faults and leaders
             quit                     heal, check, and stop the cluster""".indent(10).stripTrailing();
 
@@ -72,6 +76,7 @@ public final class ControlCommands {
                         case "help" -> HELP;
                         case "status" -> status(argument);
                         case "heal" -> heal(argument);
+                        case "restart" -> restart(argument);
                         case "quit" -> {
                             quitRequested = true;
                             yield "healing, checking, and stopping the cluster";
@@ -103,6 +108,10 @@ public final class ControlCommands {
     }
 
     private String inject(String command) throws InterruptedException {
+        return "injected " + describe(live.nemesis().inject(parse(command)));
+    }
+
+    private FaultSpec parse(String command) throws InterruptedException {
         String text = yaml(command);
         Scenario scenario = live.scenario();
         List<TopicSpec> topics = new ArrayList<>(scenario.topics());
@@ -113,11 +122,61 @@ public final class ControlCommands {
                 topics.add(new TopicSpec(named.group(1), Integer.parseInt(named.group(2)) + 1, 1, List.of(), Map.of()));
             }
         }
-        FaultSpec spec = ScheduleReader.readOne(
-                "manual-" + faults.incrementAndGet(),
-                text,
-                scenario.withTopics(topics).names());
-        return "injected " + describe(live.nemesis().inject(spec));
+        return ScheduleReader.readOne(
+                nextId(), text, scenario.withTopics(topics).names());
+    }
+
+    private String nextId() {
+        return "manual-" + faults.incrementAndGet();
+    }
+
+    /** Heals the faults that keep the selected nodes down. If all of them are up, shuts them down and starts them. */
+    private String restart(Optional<String> nodes) throws InterruptedException {
+        String selector = nodes.orElseThrow(
+                () -> new IllegalArgumentException("name the node, such as 'restart 2' or 'restart leader(orders-0)'"));
+        FaultSpec stop = parse("{stop: " + selector + "}");
+        List<Integer> ids = ((StopFault) stop.fault())
+                .nodes()
+                .resolve(live.roles(), clock.random(live.scenario().seed(), stop.id().hashCode()));
+        List<String> causes = live.cluster().nodes().stream()
+                .filter(node -> ids.contains(node.id()))
+                .flatMap(node -> causeOfState(node).stream())
+                .map(InjectedFault::id)
+                .distinct()
+                .toList();
+        if (!causes.isEmpty()) {
+            return heal(causes);
+        }
+        InjectedFault stopped = live.nemesis().inject(stop);
+        heal(List.of(stopped.id()));
+        return "restarted " + String.join(" ", stopped.targets());
+    }
+
+    /** Returns the active fault because of which a node is down or paused. */
+    private Optional<InjectedFault> causeOfState(Node node) {
+        NodeState state = live.cluster().state(node.id());
+        return active().filter(fault -> fault.targets().contains(node.name()))
+                .filter(injected -> injected.fault()
+                        .filter(fault -> state == NodeState.PAUSED
+                                ? fault instanceof PauseFault
+                                : state == NodeState.STOPPED && fault.kind().terminatesNodes())
+                        .isPresent())
+                .findFirst();
+    }
+
+    /** Returns a text such as {@code broker-2 killed (manual-1)}. */
+    private String describe(Node node) {
+        Optional<InjectedFault> cause = causeOfState(node);
+        boolean killed = cause.flatMap(InjectedFault::fault)
+                .filter(fault -> !(fault instanceof StopFault))
+                .isPresent();
+        String state = switch (live.cluster().state(node.id())) {
+            case RUNNING -> "running";
+            case PAUSED -> "paused";
+            case STOPPED -> killed ? "killed" : "shut down";
+            case CRASHED -> "crashed";
+        };
+        return node.name() + " " + state + cause.map(fault -> " (" + fault.id() + ")").orElse("");
     }
 
     /** Returns whether a match of {@link #PARTITION} is a node or a link, such as {@code broker-1} or {@code 2-to-1}. */
@@ -139,13 +198,16 @@ public final class ControlCommands {
     }
 
     private String heal(Optional<String> id) {
-        List<String> ids = active().map(InjectedFault::id)
-                .filter(one -> id.orElse(one).equals(one))
-                .toList();
+        List<String> ids =
+                activeIds().stream().filter(one -> id.orElse(one).equals(one)).toList();
         if (ids.isEmpty() && id.isPresent()) {
             throw new IllegalArgumentException(
                     "no fault '" + id.get() + "' is active; 'status' lists the active faults");
         }
+        return heal(ids);
+    }
+
+    private String heal(List<String> ids) {
         ids.forEach(live.nemesis()::heal);
         for (InjectedFault fault : live.nemesis().injected()) {
             if (ids.contains(fault.id())
@@ -164,10 +226,7 @@ public final class ControlCommands {
         List<String> lines =
                 new ArrayList<>(List.of("bootstrap " + live.cluster().bootstrapServers()));
         lines.add("nodes     "
-                + live.cluster().nodes().stream()
-                        .map(node -> node.name() + " "
-                                + live.cluster().state(node.id()).name().toLowerCase(Locale.ROOT))
-                        .collect(Collectors.joining(", ")));
+                + live.cluster().nodes().stream().map(this::describe).collect(Collectors.joining(", ")));
         active().forEach(fault -> lines.add(
                 "fault     " + describe(fault) + "; " + fault.witness().orElse("no effect seen yet")));
         live.observer().view().partitions().forEach((partition, reported) -> {
@@ -179,6 +238,10 @@ public final class ControlCommands {
             }
         });
         return String.join("\n", lines);
+    }
+
+    List<String> activeIds() {
+        return active().map(InjectedFault::id).toList();
     }
 
     private Stream<InjectedFault> active() {

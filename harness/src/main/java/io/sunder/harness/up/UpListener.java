@@ -10,16 +10,14 @@ import io.sunder.harness.run.RunListener;
 import io.sunder.harness.run.RunListener.LiveRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.target.Node;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
 import io.sunder.workloads.workload.Workload;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,6 +53,7 @@ public final class UpListener implements RunListener, AutoCloseable {
     private Optional<Parts> parts = Optional.empty();
     private Optional<Process> process = Optional.empty();
     private Optional<OrphanGuard> guard = Optional.empty();
+    private Optional<CommandPrompt> prompt = Optional.empty();
     private boolean pastLimit;
     private boolean failed;
 
@@ -123,6 +122,7 @@ public final class UpListener implements RunListener, AutoCloseable {
         Path runPath = directory.orElseThrow().path();
         Path appended = runPath.resolve("appended.jsonl");
         ControlCommands commands = new ControlCommands(live, clock);
+        console.endPhase();
         console.print("topics    "
                 + userScenario.topics().stream().map(TopicSpec::name).collect(Collectors.joining(", "))
                 + " for you; Sunder's clients use " + COPY_PREFIX + "*");
@@ -132,9 +132,7 @@ public final class UpListener implements RunListener, AutoCloseable {
             if (command.isEmpty()) {
                 console.print("up        type a command, or pass it to 'sunder fault' in another terminal:\n"
                         + ControlCommands.HELP);
-                Thread keyboard = new Thread(() -> listen(commands), "keyboard");
-                keyboard.setDaemon(true);
-                keyboard.start();
+                prompt = Optional.of(openPrompt(live, commands));
             } else {
                 console.print("command   " + SecretSettings.maskedText(String.join(" ", command)));
                 ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
@@ -151,12 +149,13 @@ public final class UpListener implements RunListener, AutoCloseable {
         }
     }
 
-    /** Executes commands from standard input. End of input does not quit, because a script may provide no input. */
-    private void listen(ControlCommands commands) {
-        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
-                .lines()
-                .filter(line -> !line.isBlank())
-                .forEach(line -> console.print(commands.execute(line).text()));
+    private CommandPrompt openPrompt(LiveRun live, ControlCommands commands) {
+        List<String> nodes = live.cluster().nodes().stream().map(Node::name).toList();
+        CommandCompletion completion = new CommandCompletion(userScenario, nodes, commands::activeIds);
+        return new CommandPrompt(
+                CommandPrompt.systemTerminal(console),
+                console,
+                new CommandPrompt.Actions(line -> commands.execute(line).text(), completion::after, stop::request));
     }
 
     @Override
@@ -182,6 +181,7 @@ public final class UpListener implements RunListener, AutoCloseable {
     @Override
     public void ending(Duration elapsed) {
         Parts current = parts.orElseThrow();
+        prompt.ifPresent(CommandPrompt::close);
         current.socket().close();
         if (!stop.isRequested()) {
             List<String> waiting = current.live().nemesis().cancelPending();
@@ -251,6 +251,7 @@ public final class UpListener implements RunListener, AutoCloseable {
 
     @Override
     public void close() {
+        prompt.ifPresent(CommandPrompt::close);
         terminateCommand();
         parts.ifPresent(current -> {
             current.socket().close();

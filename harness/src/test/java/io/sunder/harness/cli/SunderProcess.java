@@ -1,5 +1,6 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.report.HtmlTemplates;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assertions;
 
 /** Runs the {@code sunder} command in its own JVM, with real exit codes and signals. */
@@ -34,6 +36,21 @@ public final class SunderProcess implements AutoCloseable {
     static SunderProcess start(Path folder, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(defaultSignals());
         command.addAll(command(List.of(arguments)));
+        return start(folder, command);
+    }
+
+    /** Starts the command on a pseudo-terminal of 80 columns, which {@code script} from util-linux provides. */
+    static SunderProcess startOnTerminal(Path folder, String... arguments) throws IOException {
+        List<String> options = new ArrayList<>(CLASSES);
+        options.addAll(List.of("-Dsunder.terminal=true", "-Dsunder.columns=80", "-Dsunder.rows=24"));
+        String java = command(options, List.of(arguments)).stream()
+                .map(HtmlTemplates::shellQuote)
+                .collect(Collectors.joining(" "));
+        String shell = "stty columns 80 rows 24; TERM=xterm exec " + java;
+        return start(folder, List.of("env", "SHELL=/bin/sh", "script", "-qefc", shell, "/dev/null"));
+    }
+
+    private static SunderProcess start(Path folder, List<String> command) throws IOException {
         Path output = Files.createTempFile(folder, "output", ".txt");
         Process process = new ProcessBuilder(command)
                 .directory(folder.toFile())

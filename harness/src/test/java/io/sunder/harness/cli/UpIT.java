@@ -1,6 +1,7 @@
 package io.sunder.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.cli.SunderProcess.Ended;
@@ -68,7 +69,7 @@ class UpIT {
                 "sh",
                 "-c",
                 "sleep 600 & echo $! >orphan; exit 7");
-        assertThat(up.output())
+        assertThat(up.output().replaceAll("\\s+", " "))
                 .contains("UNKNOWN", "failed with exit code 7", "before these faults were injected: late");
         assertEquals(1, up.exitCode(), up.output());
         assertThat(ProcessIdentity.of(Long.parseLong(
@@ -91,14 +92,45 @@ class UpIT {
             assertEquals(ExitCode.USAGE, fault("kill", "leader(mine-1)"));
             assertEquals(0, fault("kill", "leader(mine-0)"));
             up.type("status");
-            assertThat(printed(up, "nodes (.*)\n")).contains("broker-1 running", "broker-2 stopped");
+            assertThat(printed(up, "nodes (.*)\n")).contains("broker-1 running", "broker-2 killed (manual-2)");
             up.type("heal");
             printed(up, "(healed manual)");
+            up.type("restart 3");
+            printed(up, "(restarted broker-3)");
             assertEquals(0, fault("quit"));
             Ended ended = up.await(LIMIT);
             assertEquals(0, ended.exitCode(), ended.output());
             assertEquals(ExitCode.USAGE, fault("status"));
         }
+    }
+
+    @Test
+    @Tag("ci")
+    void onATerminalItEditsAndCompletesCommandsAndEndsWithTheVerdict() throws IOException, InterruptedException {
+        try (SunderProcess up = SunderProcess.startOnTerminal(folder, "up", "--target=target-broker")) {
+            awaitPromptAfter(up, "type a command");
+            up.type("ki\t2");
+            awaitPromptAfter(up, "injected manual-1: kill broker-2");
+            up.type("tatus\u0001s");
+            awaitPromptAfter(up, "broker-2 killed (manual-1)");
+            up.type("rest\t2");
+            awaitPromptAfter(up, "healed manual-1");
+            up.type("\u001bOA\u007f3");
+            awaitPromptAfter(up, "restarted broker-3");
+            up.type("quit");
+            Ended ended = up.await(LIMIT);
+
+            assertEquals(0, ended.exitCode(), ended.output());
+            String end = ended.output().substring(ended.output().lastIndexOf("VALID"));
+            assertThat(end.lines().count()).as(end).isLessThanOrEqualTo(15);
+            assertThat(end).contains("check latest --verbose").doesNotContain("sunder>");
+        }
+    }
+
+    private static void awaitPromptAfter(SunderProcess up, String text) {
+        await().atMost(LIMIT)
+                .failFast(() -> !up.handle().isAlive())
+                .untilAsserted(() -> assertThat(up.output()).containsSubsequence(text, "sunder>"));
     }
 
     private int fault(String... order) {
