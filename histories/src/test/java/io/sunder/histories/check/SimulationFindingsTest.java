@@ -210,6 +210,11 @@ class SimulationFindingsTest extends HistoryCases {
                 """;
         expectOutcome(Outcome.VALID, history.formatted("3"));
         expectOutcome(Outcome.INVALID, history.formatted("2,3"));
+        // The broker that returns learns that the partition is offline, which does not show that it has led.
+        String elected = "observer: a 2 epoch=3";
+        String returned = "observer: a -1 epoch=2 isr=2 reported-by=[2,3]\n";
+        expectOutcome(
+                Outcome.VALID, history.replace(elected, returned + elected).formatted("3"));
     }
 
     @Test

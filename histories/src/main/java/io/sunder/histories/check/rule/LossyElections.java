@@ -278,8 +278,13 @@ final class LossyElections {
 
     /** The controller can elect a dead broker until its session expires. The partition then goes offline until it returns. */
     private boolean mayNeverHaveLed(Election earlier, Election election) {
+        long offlineEvent = timeline.phases().stream()
+                .filter(phase -> phase.observedEvent() > earlier.observedEvent()
+                        && !phase.state().hasLeader())
+                .mapToLong(phase -> phase.observedEvent())
+                .reduce(election.earliestEvent(), Math::min);
         return election.afterOffline()
                 && earlier.after().epoch() >= 0
-                && timeline.reportedBy(earlier.to(), earlier) > election.earliestEvent();
+                && timeline.reportedBy(earlier.to(), earlier) > offlineEvent;
     }
 }
