@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.metadata.PartitionRecord;
+import org.apache.commons.lang3.SystemUtils;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -78,7 +79,6 @@ public final class WorkerInstallation {
             "-Xmn320m",
             "-XX:+UseSerialGC",
             "-XX:+ExitOnOutOfMemoryError",
-            "-XX:TieredStopAtLevel=1",
             "-XX:ReservedCodeCacheSize=240m",
             "-XX:-UsePerfData",
             "-Dsunder.node.container=true", // a node has no pipe to the harness, and no terminal
@@ -160,6 +160,9 @@ public final class WorkerInstallation {
     public List<String> command(Class<?> mainClass, List<String> options) {
         List<String> all = new ArrayList<>(command);
         all.addAll(OPTIONS);
+        if (SystemUtils.IS_OS_LINUX) {
+            all.add("-XX:TrimNativeHeapInterval=5000"); // returns the memory that the JIT compiler has freed
+        }
         // The worker runs in a private directory, but a scenario's relative paths refer to the user's.
         all.add("-Duser.dir=" + Path.of("").toAbsolutePath());
         for (String property : List.of("sunder.home", "user.home")) {

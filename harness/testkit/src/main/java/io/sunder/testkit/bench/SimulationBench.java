@@ -41,6 +41,7 @@ import picocli.CommandLine.Option;
         description = {
             "Measures simulation against processes: the CPU time of a hunt's episodes, a first run, and a worker's memory.",
             "Both runtimes run the same episodes, one at a time, after a warm-up. CPU time covers Sunder and all its child processes.",
+            "A worker speeds up for some time, so the simulation repeats the measured episodes at the end.",
             "A first run starts new JVMs, with the cache on disk prepared. That preparation is measured separately.",
             "Exits with 2 if an episode could not be carried out, because the ratios then compare different work."
         })
@@ -92,7 +93,7 @@ public final class SimulationBench implements Callable<Integer> {
     @Mixin
     private SharedOptions.Scratch scratch = new SharedOptions.Scratch();
 
-    /** The samples of each worker, by process id. There is only one worker unless a simulation fails. */
+    /** The samples of each worker, by process id. The first worker is soon replaced by an optimized one. */
     private final Map<Long, List<Long>> residentBytes = new LinkedHashMap<>();
 
     private int failures;
@@ -125,14 +126,15 @@ public final class SimulationBench implements Callable<Integer> {
     private void measure(JvmTarget jvmTarget, Path directory, OngoingRuns runs)
             throws IOException, InterruptedException {
         SearchCost preparation = preparation(jvmTarget, directory.resolve("cache"));
-        RuntimeCosts hunt = new RuntimeCosts(
-                episodes(RuntimeKind.PROCESS, directory, runs),
-                episodes(RuntimeKind.SIMULATION, directory, runs),
-                episodes);
+        SearchCost processes = episodes(RuntimeKind.PROCESS, 0, directory, runs);
+        RuntimeCosts early =
+                new RuntimeCosts(processes, episodes(RuntimeKind.SIMULATION, memoryEpisodes, directory, runs), episodes);
+        RuntimeCosts late = new RuntimeCosts(processes, episodes(RuntimeKind.SIMULATION, 0, directory, runs), episodes);
         SimulationWorker.stopIdle();
         System.out.println(RuntimeCosts.HEADER);
-        System.out.println(hunt.cpuRow("CPU seconds per episode"));
-        System.out.println(hunt.wallRow("elapsed seconds per episode"));
+        System.out.println(early.cpuRow("CPU seconds per episode, early"));
+        System.out.println(late.cpuRow("CPU seconds per episode, late"));
+        System.out.println(late.wallRow("elapsed per episode, late"));
         RuntimeCosts first = new RuntimeCosts(
                 firstRun(RuntimeKind.PROCESS, directory), firstRun(RuntimeKind.SIMULATION, directory), 1);
         System.out.println(first.cpuRow("CPU seconds of a first run"));
@@ -154,7 +156,8 @@ public final class SimulationBench implements Callable<Integer> {
         return meter.get();
     }
 
-    private SearchCost episodes(RuntimeKind runtime, Path directory, OngoingRuns runs) throws InterruptedException {
+    /** Returns the cost of the measured episodes, and continues after them up to the episode {@code last}. */
+    private SearchCost episodes(RuntimeKind runtime, int last, Path directory, OngoingRuns runs) throws InterruptedException {
         String name = YamlValue.keyword(runtime);
         try (EpisodeSeries series = new EpisodeSeries(target, seed, runtime, directory.resolve(name), runs)) {
             System.out.println(name + ": warm-up " + run(series, warmUp, runs));
@@ -162,7 +165,6 @@ public final class SimulationBench implements Callable<Integer> {
             Map<String, Integer> verdicts = run(series, episodes, runs);
             SearchCost cost = meter.get();
             System.out.println(name + ": measured " + verdicts);
-            int last = runtime == RuntimeKind.SIMULATION ? memoryEpisodes : 0;
             for (int done = warmUp + episodes; done < last; done += EPISODES_PER_PROGRESS_LINE) {
                 int count = Math.min(EPISODES_PER_PROGRESS_LINE, last - done);
                 System.out.println(name + ": to episode " + (done + count) + " " + run(series, count, runs) + ", RSS "
