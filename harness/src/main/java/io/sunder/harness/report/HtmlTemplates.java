@@ -65,7 +65,8 @@ public final class HtmlTemplates {
         return resource("/META-INF/resources/webjars/uplot/" + version + "/" + file);
     }
 
-    static String resource(String name) {
+    /** Returns the contents of a script, style sheet or template of this package. */
+    public static String resource(String name) {
         try (InputStream in = Objects.requireNonNull(HtmlTemplates.class.getResourceAsStream(name), name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

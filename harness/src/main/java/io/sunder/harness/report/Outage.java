@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 record Outage(String key, double from, double to, String length, String span, String why) {
 
     /** Returns the outages of all partitions in time order. */
-    static List<Outage> all(Verdict verdict, ReportSeries series) {
+    static List<Outage> all(Verdict verdict, List<ReportFault> faults, ReportSeries series) {
         List<Outage> outages = new ArrayList<>();
         verdict.availability()
                 .forEach((key, availability) -> availability.windows().forEach(window -> {
@@ -28,19 +28,18 @@ record Outage(String key, double from, double to, String length, String span, St
                             ms(to),
                             seconds(to - from),
                             seconds(from) + " to " + seconds(to),
-                            reasons(verdict, key, series.states(key), from, to)));
+                            reasons(verdict, faults, key, series.states(key), from, to)));
                 }));
         outages.sort(Comparator.comparingDouble(Outage::from));
         return outages;
     }
 
-    private static String reasons(Verdict verdict, String partition, List<LeaderState> states, long from, long to) {
+    private static String reasons(
+            Verdict verdict, List<ReportFault> faults, String partition, List<LeaderState> states, long from, long to) {
         Set<String> reasons = new LinkedHashSet<>();
-        verdict.faults().stream()
-                .filter(fault -> fault.witness().isPresent()
-                        && fault.beginNanos() <= to
-                        && fault.endNanos().orElse(to) >= from)
-                .forEach(fault -> reasons.add(fault.describe()));
+        faults.stream()
+                .filter(fault -> fault.witnessed() && fault.from() <= ms(to) && fault.to() >= ms(from))
+                .forEach(fault -> reasons.add(fault.what()));
 
         for (int i = 0; i < states.size(); i++) {
             LeaderState state = states.get(i);

@@ -3,29 +3,36 @@ package io.sunder.harness.report;
 import static io.sunder.histories.verdict.Extent.seconds;
 
 import io.sunder.harness.evidence.ReplicaDump;
+import io.sunder.harness.report.ReportSeries.LeaderState;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.LogTruncation;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a partition's replicas: a row for each broker, a column for each election, and a column for the final
- * log on disk.
+ * The state of a partition's replicas: a row for each broker, a column for each leader epoch with an election or a
+ * truncation, and a column for the final log on disk.
  *
- * @param note describes omitted elections; may be empty
+ * @param note describes omitted epochs; may be empty
  */
-record ReplicaTable(String key, boolean open, List<String> columns, List<BrokerRow> rows, String note) {
-    private static final int MAX_ELECTIONS = 8;
+record ReplicaTable(String key, boolean open, List<TableColumn> columns, List<BrokerRow> rows, String note) {
+    private static final int MAX_EPOCHS = 8;
+
+    record TableColumn(String title, List<String> details) {}
 
     record BrokerRow(int broker, List<List<CellLine>> cells) {}
 
@@ -35,6 +42,7 @@ record ReplicaTable(String key, boolean open, List<String> columns, List<BrokerR
     /**
      * Returns the table, or empty if the brokers reported nothing.
      *
+     * @param states the partition's leaders according to the cluster's metadata
      * @param disks the replica dumps by broker
      * @param causes the causes of the partition's findings, which are highlighted
      * @param example a finding whose offset is looked up in each dump
@@ -42,25 +50,32 @@ record ReplicaTable(String key, boolean open, List<String> columns, List<BrokerR
     static Optional<ReplicaTable> of(
             String key,
             ReplicaTimeline timeline,
+            List<LeaderState> states,
             Map<Integer, ReplicaDump> disks,
             List<Cause> causes,
             Optional<AnomalyExample> example) {
         List<ReplicaReport> reports = timeline.of(key);
-        List<LogTruncation> truncations = timeline.truncations(key);
-        List<ReplicaReport> elections = timeline.elections(key);
+        // The first report of each epoch: preferably that of its leader.
+        NavigableMap<Long, ReplicaReport> starts = new TreeMap<>();
+        timeline.elections(key).forEach(election -> starts.put(election.epoch(), election));
+        Map<Long, List<LogTruncation>> truncations = new HashMap<>();
+        for (LogTruncation truncation : timeline.truncations(key)) {
+            epochOf(truncation, reports).ifPresent(entered -> {
+                starts.putIfAbsent(entered.epoch(), entered);
+                truncations
+                        .computeIfAbsent(entered.epoch(), epoch -> new ArrayList<>())
+                        .add(truncation);
+            });
+        }
+        List<ReplicaReport> epochs = List.copyOf(starts.values());
         long decisive = causes.isEmpty() ? Long.MIN_VALUE : causes.get(0).timeNanos();
-        int before = (int) elections.stream()
-                .filter(election -> election.time() < decisive)
-                .count();
-        int first = Math.max(0, Math.min(before - 2, elections.size() - MAX_ELECTIONS));
-        int end = Math.min(elections.size(), first + MAX_ELECTIONS);
-        List<String> columns = new ArrayList<>();
-        elections
-                .subList(first, end)
-                .forEach(election -> columns.add(seconds(Math.max(0, election.time())) + ": " + election.broker()
-                        + " leads, epoch " + election.epoch()));
+        int before = (int) epochs.stream().filter(start -> start.time() < decisive).count();
+        int first = Math.max(0, Math.min(before - 2, epochs.size() - MAX_EPOCHS));
+        int end = Math.min(epochs.size(), first + MAX_EPOCHS);
+        List<TableColumn> columns = new ArrayList<>();
+        epochs.subList(first, end).forEach(start -> columns.add(column(start, states)));
         if (!disks.isEmpty()) {
-            columns.add("On disk at the end");
+            columns.add(new TableColumn("On disk at the end", List.of()));
         }
         Set<Integer> brokers = new TreeSet<>(disks.keySet());
         reports.forEach(report -> brokers.add(report.broker()));
@@ -69,15 +84,11 @@ record ReplicaTable(String key, boolean open, List<String> columns, List<BrokerR
             List<ReplicaReport> ownReports =
                     reports.stream().filter(report -> report.broker() == broker).toList();
             List<List<CellLine>> cells = new ArrayList<>();
-            for (int i = first; i < end; i++) {
-                ReplicaReport election = elections.get(i);
-                long until = i + 1 < elections.size() ? elections.get(i + 1).time() : Long.MAX_VALUE;
+            for (ReplicaReport start : epochs.subList(first, end)) {
                 cells.add(Stream.concat(
-                                state(ownReports, election).stream(),
-                                truncations.stream()
-                                        .filter(truncation -> truncation.cause().broker() == broker
-                                                && truncation.cause().timeNanos() >= election.time()
-                                                && truncation.cause().timeNanos() < until)
+                                state(ownReports, start).stream(),
+                                truncations.getOrDefault(start.epoch(), List.of()).stream()
+                                        .filter(truncation -> truncation.cause().broker() == broker)
                                         .map(truncation -> line(truncation, causes)))
                         .toList());
             }
@@ -86,13 +97,46 @@ record ReplicaTable(String key, boolean open, List<String> columns, List<BrokerR
             }
             rows.add(new BrokerRow(broker, cells));
         }
-        String note = end - first < elections.size()
-                ? "Elections " + (first + 1) + " to " + end + " of " + elections.size()
-                        + "; the timeline shows all of them."
+        String note = end - first < epochs.size()
+                ? (end - first) + " of " + epochs.size() + " epochs are listed; the timeline shows all of them."
                 : "";
         return columns.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ReplicaTable(key, example.isPresent(), columns, rows, note));
+    }
+
+    /**
+     * Returns the report of the epoch that the truncating broker was in. The time of the leader's election cannot decide
+     * this, because a follower may enter an epoch before its leader, or still be in an earlier one. Only if the broker
+     * has reported no epoch, the last one of any broker is used.
+     */
+    private static Optional<ReplicaReport> epochOf(LogTruncation truncation, List<ReplicaReport> reports) {
+        Cause cause = truncation.cause();
+        List<ReplicaReport> known = reports.stream()
+                .filter(report -> report.epoch() >= 0 && report.time() <= cause.timeNanos())
+                .filter(report -> !report.role().isEmpty() || report.event() == truncation.event())
+                .toList();
+        return known.stream()
+                .filter(report -> report.broker() == cause.broker())
+                .reduce((one, later) -> later)
+                .or(() -> known.stream().max(Comparator.comparingLong(ReplicaReport::epoch)));
+    }
+
+    /** Names both times at which an epoch begins: a leader that is cut off learns of its election much later. */
+    private static TableColumn column(ReplicaReport start, List<LeaderState> states) {
+        Optional<LeaderState> elected =
+                states.stream().filter(state -> state.epoch() == start.epoch()).findFirst();
+        int leader = start.leads()
+                ? start.broker()
+                : elected.map(LeaderState::leader).orElse(-1);
+        List<String> details = new ArrayList<>();
+        elected.filter(state -> !state.equals(states.get(0)))
+                .filter(state -> !start.leads() || state.time() < start.time())
+                .ifPresent(state -> details.add((leader < 0 ? "from " : "elected at ") + seconds(state.time())));
+        if (start.leads()) {
+            details.add(start.time() < 0 ? "from the start" : "leading from " + seconds(start.time()));
+        }
+        return new TableColumn("Epoch " + start.epoch() + (leader < 0 ? "" : ": leader " + leader), details);
     }
 
     private static CellLine line(LogTruncation truncation, List<Cause> causes) {
@@ -112,6 +156,9 @@ record ReplicaTable(String key, boolean open, List<String> columns, List<BrokerR
             String late = role.time() - election.time() > 1_000_000_000 ? " from " + seconds(role.time()) : "";
             return List.of(
                     new CellLine(role.role() + late, role.leads() ? "strong" : ""), new CellLine(offsets(role), ""));
+        }
+        if (ownReports.stream().anyMatch(report -> report.epoch() == election.epoch())) {
+            return List.of(new CellLine("in this epoch; role not logged", "faint"));
         }
         List<ReplicaReport> earlier = ownReports.stream()
                 .filter(report -> report.time() <= election.time() && report.truncatedTo() < 0)
@@ -143,10 +190,10 @@ record ReplicaTable(String key, boolean open, List<String> columns, List<BrokerR
         lines.add(new CellLine(
                 "LEO " + dump.end() + "; epochs "
                         + dump.epochs().stream()
-                                .limit(MAX_ELECTIONS)
+                                .limit(MAX_EPOCHS)
                                 .map(Object::toString)
                                 .collect(Collectors.joining(", "))
-                        + (dump.epochs().size() > MAX_ELECTIONS ? ", ..." : ""),
+                        + (dump.epochs().size() > MAX_EPOCHS ? ", ..." : ""),
                 ""));
         example.filter(one -> one.offset().isPresent())
                 .flatMap(one -> recordAt(dump, one))

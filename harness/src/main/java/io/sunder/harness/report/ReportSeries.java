@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -30,7 +31,8 @@ final class ReportSeries implements HistoryVisitor {
     record LeaderState(long time, int leader, int epoch, List<Integer> isr) {}
 
     private final class PartitionSeries {
-        private final List<LeaderState> states = new ArrayList<>();
+        private final List<LeaderState> ofController = new ArrayList<>();
+        private final List<LeaderState> ofBrokers = new ArrayList<>();
         /** The next offset that each process reads. */
         private final Long2LongOpenHashMap positions = new Long2LongOpenHashMap();
 
@@ -49,6 +51,7 @@ final class ReportSeries implements HistoryVisitor {
     private final long[] slowest;
     private final Map<String, PartitionSeries> partitions = new LinkedHashMap<>();
     private final List<Optional<PartitionFinalRead>> finalReads;
+    private final NodeStates nodes = new NodeStates();
     private int bucket;
 
     /** Creates empty series. {@code drawn} are the partitions that are drawn individually. */
@@ -150,9 +153,7 @@ final class ReportSeries implements HistoryVisitor {
 
     @Override
     public void observed(Event event) {
-        if (event.isFromController()) {
-            return; // the brokers' metadata lags behind, so a mix of both sources would flap
-        }
+        nodes.observed(event);
         partitions.forEach((name, partition) -> {
             JsonNode observed = event.partitions().path(name);
             if (observed.has("leader")) {
@@ -166,22 +167,33 @@ final class ReportSeries implements HistoryVisitor {
                                 .valueStream()
                                 .map(id -> id.asInt(-1))
                                 .toList());
-                LeaderState before =
-                        partition.states.isEmpty() ? null : partition.states.get(partition.states.size() - 1);
+                List<LeaderState> states = event.isFromController() ? partition.ofController : partition.ofBrokers;
+                LeaderState before = states.isEmpty() ? null : states.get(states.size() - 1);
                 // Ignore older epochs, which come from brokers with stale metadata.
                 if (before == null
                         || (now.epoch >= before.epoch
                                 && !now.equals(new LeaderState(now.time, before.leader, before.epoch, before.isr)))) {
-                    partition.states.add(now);
+                    states.add(now);
                 }
             }
         });
     }
 
-    /** Returns the observed states of a partition, or an empty list if it is not drawn. */
+    /**
+     * Returns the observed states of a partition, or an empty list if it is not drawn. The brokers' metadata lags behind
+     * the controller and skips states, so it is used only for epochs after the controller's last known one.
+     */
     List<LeaderState> states(String name) {
         PartitionSeries partition = partitions.get(name);
-        return partition == null ? List.of() : partition.states;
+        if (partition == null) {
+            return List.of();
+        }
+        List<LeaderState> states = new ArrayList<>(partition.ofController);
+        Optional<LeaderState> last = states.stream().reduce((one, later) -> later);
+        partition.ofBrokers.stream()
+                .filter(state -> last.isEmpty() || (state.epoch > last.get().epoch && state.time >= last.get().time))
+                .forEach(states::add);
+        return states;
     }
 
     /** Returns the data for run.js, with all times in milliseconds. */
@@ -193,21 +205,61 @@ final class ReportSeries implements HistoryVisitor {
         json.put("counts", counts);
         json.put("slowest", Arrays.stream(slowest).mapToDouble(ReportSeries::ms).toArray());
         json.put("partitions", partitions.keySet().stream().map(this::json).toList());
+        json.put("nodes", nodes.views(index.cluster().faults().all(), to));
         return json;
     }
 
     private Map<String, Object> json(String partition) {
         PartitionSeries series = Objects.requireNonNull(partitions.get(partition));
-        var states = series.states.stream()
+        var states = states(partition).stream()
                 .map(state -> List.of(ms(state.time), state.leader, state.epoch, state.isr))
                 .toList();
         List<List<Object>> cuts = new ArrayList<>();
         for (var truncation : index.cluster().replicas().truncations(partition)) {
             var cause = truncation.cause();
-            cuts.add(List.of(ms(cause.timeNanos()), truncation.from(), truncation.to(), cause.text()));
+            cuts.add(List.of(ms(cause.timeNanos()), truncation.from(), truncation.to(), cause.text(), cause.broker()));
         }
         return Map.of(
-                "key", partition, "lag", series.lag, "states", states, "offsets", offsets(partition), "cuts", cuts);
+                "key",
+                partition,
+                "lag",
+                series.lag,
+                "states",
+                states,
+                "offsets",
+                offsets(partition),
+                "cuts",
+                cuts,
+                "leaders",
+                leaders(partition));
+    }
+
+    /**
+     * Returns {@code [broker, epoch, from, to]} for each period in which a broker considered itself the leader. The
+     * period ends when the broker reports another epoch. A broker that was deposed without reporting it, for example
+     * because its replica was removed, is shown until its last response.
+     */
+    private List<List<Number>> leaders(String name) {
+        List<List<Number>> rows = new ArrayList<>();
+        Map<Integer, ReplicaReport> leading = new TreeMap<>();
+        Map<Integer, Long> lastSeen = new HashMap<>();
+        for (ReplicaReport report : index.cluster().replicas().of(name)) {
+            ReplicaReport start = leading.get(report.broker());
+            if (start != null && (!report.role().isEmpty() || report.epoch() > start.epoch())) {
+                rows.add(List.of(start.broker(), start.epoch(), ms(start.time()), ms(report.time())));
+                leading.remove(report.broker());
+            }
+            if (report.leads()) {
+                leading.put(report.broker(), report);
+            }
+            lastSeen.put(report.broker(), report.time());
+        }
+        List<LeaderState> states = states(name);
+        leading.forEach((broker, start) -> {
+            boolean deposed = states.stream().anyMatch(state -> state.epoch > start.epoch() && state.leader != broker);
+            rows.add(List.of(broker, start.epoch(), ms(start.time()), ms(deposed ? lastSeen.getOrDefault(broker, to) : to)));
+        });
+        return rows;
     }
 
     /**

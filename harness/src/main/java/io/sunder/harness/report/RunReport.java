@@ -1,14 +1,11 @@
 package io.sunder.harness.report;
 
 import static io.sunder.harness.report.ReportSeries.ms;
-import static io.sunder.histories.verdict.Extent.seconds;
 
-import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.evidence.ReplicaDump;
 import io.sunder.harness.evidence.ServerLogs;
 import io.sunder.harness.evidence.ServerLogs.LogLine;
 import io.sunder.harness.report.HtmlTemplates.FileLink;
-import io.sunder.harness.signature.Fact;
 import io.sunder.harness.signature.Signatures;
 import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
@@ -24,8 +21,8 @@ import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
+import io.sunder.histories.verdict.Headline;
 import io.sunder.histories.verdict.Verdict;
-import io.sunder.histories.verdict.Verdict.FaultSummary;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -71,6 +68,7 @@ public final class RunReport {
     private final List<Findings> findings;
 
     private final List<String> partitions;
+    private final List<ReportFault> faults;
     private final ReportRecords records;
     private final ReportSeries series;
     private final List<ViolationGroup> signatures;
@@ -87,7 +85,12 @@ public final class RunReport {
         findings = verdict.findings().stream()
                 .sorted(Comparator.comparing(Findings::anomalyClass).reversed())
                 .toList();
-        Set<String> all = new LinkedHashSet<>(findings.stream()
+        faults = ReportFault.all(index);
+        Set<String> all = new LinkedHashSet<>();
+        verdict.headline()
+                .flatMap(Headline::cause)
+                .ifPresent(cause -> all.add(cause.example().partition()));
+        all.addAll(findings.stream()
                 .filter(found -> !found.kind().concernsNode())
                 .flatMap(found -> found.extents().stream())
                 .map(Extent::partition)
@@ -124,11 +127,7 @@ public final class RunReport {
 
     private String render(Path history, Path directory) throws IOException {
         Optional<HistoryHeader> header = index.header();
-        String name =
-                header.map(HistoryHeader::run).filter(text -> !text.isEmpty()).orElse(verdict.history());
-        String target = header.filter(runHeader -> !runHeader.target().isEmpty())
-                .map(runHeader -> " on " + runHeader.target() + ", seed " + runHeader.seed())
-                .orElse("");
+        ReportSummary summary = ReportSummary.of(verdict, index, signatures);
         Contract checked = verdict.claim().orElse(verdict.contract());
         var topicContracts = header.stream()
                 .flatMap(runHeader -> runHeader.topics().stream()
@@ -138,18 +137,28 @@ public final class RunReport {
                 .filter(topic -> !topic.getValue().isEmpty())
                 .map(topic -> Map.of(
                         "topic", topic.getKey(), "fields", topic.getValue().describe()));
-        var firstViolation =
-                violations().flatMap(found -> extents(found).stream()).limit(1);
-        var findingsWithExtents = findings.stream().map(found -> Map.of("found", found, "extents", extents(found)));
+        Optional<String> consequence = verdict.headline().flatMap(Headline::consequence);
+        var headlineExtent = violations()
+                .flatMap(found -> extents(found).stream())
+                .filter(extent -> consequence.filter(extent.headline()::equals).isPresent())
+                .limit(1);
+        var findingsWithExtents = findings.stream()
+                .map(found -> Map.of(
+                        "found",
+                        found,
+                        "extents",
+                        extents(found),
+                        "violation",
+                        found.anomalyClass() == AnomalyClass.VIOLATION));
         var operations = verdict.operations().entrySet().stream()
                 .map(entry -> Map.of("f", entry.getKey(), "counts", entry.getValue()));
-        List<Outage> outages = Outage.all(verdict, series);
+        List<Outage> outages = Outage.all(verdict, faults, series);
         var longestOutage = outages.stream().max(Comparator.comparingDouble(outage -> outage.to() - outage.from()));
 
         Map<String, Object> model = new HashMap<>();
         model.put("verdict", verdict);
-        model.put("headline", headline());
-        model.put("about", name + target);
+        model.put("summary", summary);
+        model.put("invalid", verdict.outcome() == Outcome.INVALID);
         model.put(
                 "suspicion",
                 ClientSuspicion.of(verdict).map(ClientSuspicion::describe).stream()
@@ -161,11 +170,10 @@ public final class RunReport {
         model.put("simulation", simulation.stream().toList());
         model.put("contract", ContractOverrides.all(checked).describe());
         model.put("topicContracts", topicContracts.toList());
-        model.put("lead", firstViolation.toList());
+        model.put("lead", headlineExtent.toList());
         model.put("findings", findingsWithExtents.toList());
-        model.put("mechanisms", mechanisms());
         model.put("operations", operations.toList());
-        model.put("faults", verdict.faults().stream().map(this::fault).toList());
+        model.put("faults", faults);
         model.put("outages", outages);
         model.put("longest", longestOutage.stream().toList());
         model.put("tables", tables());
@@ -182,41 +190,11 @@ public final class RunReport {
                 "script",
                 "/*\n" + HtmlTemplates.chartLibrary("LICENSE") + "\n*/\n"
                         + HtmlTemplates.chartLibrary("dist/uPlot.iife.min.js") + concatenate(SCRIPTS));
-        return HtmlTemplates.render("run", verdict.outcome().json() + ": " + name, model);
+        return HtmlTemplates.render("run", verdict.outcome().json() + ": " + summary.name(), model);
     }
 
     private static String concatenate(List<String> resources) {
         return resources.stream().map(HtmlTemplates::resource).collect(Collectors.joining("\n"));
-    }
-
-    /** A group of violations whose mechanism is known, and the bug of the shipped baseline that it matches. */
-    record MechanismView(String violations, List<String> tickets, List<String> facts) {}
-
-    private List<MechanismView> mechanisms() {
-        return Baseline.kafka().classify(signatures, "", verdict.provenance()).stream()
-                .filter(group -> !group.signature().mechanism().isEmpty() || group.isKnown())
-                .map(group -> new MechanismView(
-                        group.describe(),
-                        group.ticket().stream().toList(),
-                        group.signature().facts().stream()
-                                .map(Fact::description)
-                                .toList()))
-                .toList();
-    }
-
-    private String headline() {
-        return switch (verdict.outcome()) {
-            case INVALID ->
-                findings.get(0).extents().get(0).headline(findings.get(0).kind());
-            case UNKNOWN -> "No violation was found, but there is too little evidence for a valid verdict";
-            case VALID ->
-                "No guarantee was violated: " + counted(index.acknowledged(), "acknowledged record") + ", "
-                        + counted(verdict.faults().size(), "fault");
-        };
-    }
-
-    private static String counted(long count, String noun) {
-        return HtmlTemplates.grouped(count) + " " + noun + (count == 1 ? "" : "s");
     }
 
     /** An {@link Extent} for run.html and run.js. Times are in milliseconds; offsets are -1 if there are none. */
@@ -257,17 +235,6 @@ public final class RunReport {
         return findings.stream().flatMap(found -> found.extents().stream());
     }
 
-    /** A fault for run.html and timeline.js. Times are in milliseconds. */
-    record FaultView(String id, String what, String witness, double from, double to, String span) {}
-
-    private FaultView fault(FaultSummary fault) {
-        long from = fault.beginNanos();
-        long to = fault.endNanos().orElse(index.times().lastTime());
-        String span = seconds(from) + " to " + (fault.endNanos().isPresent() ? seconds(to) : "the end");
-        String witness = fault.witness().orElse("no effect was measured");
-        return new FaultView(fault.id(), fault.describe(), witness, ms(from), ms(to), span);
-    }
-
     private List<ReplicaTable> tables() throws IOException {
         Map<String, SortedMap<Integer, Path>> files = run.isPresent() ? ReplicaDump.files(run.get()) : Map.of();
         List<ReplicaTable> tables = new ArrayList<>();
@@ -284,7 +251,7 @@ public final class RunReport {
             Optional<AnomalyExample> example = violationExamples()
                     .filter(candidate -> candidate.partition().equals(partition))
                     .findFirst();
-            ReplicaTable.of(partition, index.cluster().replicas(), disks, causes, example)
+            ReplicaTable.of(partition, index.cluster().replicas(), series.states(partition), disks, causes, example)
                     .ifPresent(tables::add);
         }
         return tables;
@@ -378,8 +345,9 @@ public final class RunReport {
     private String data(List<Outage> outages) throws IOException {
         Map<String, Object> data = series.json();
         index.header().flatMap(HistoryHeader::started).ifPresent(start -> data.put("started", start.toEpochMilli()));
-        data.put("faults", verdict.faults().stream().map(this::fault).toList());
+        data.put("faults", faults);
         data.put("outages", outages);
+        verdict.headline().flatMap(Headline::step).ifPresent(step -> data.put("cause", ms(step.timeNanos())));
         data.put("findings", findings.stream().map(FindingsView::new).toList());
         data.put("records", records.json());
         data.put("lines", logLines());

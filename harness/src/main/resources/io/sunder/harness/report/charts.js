@@ -93,8 +93,17 @@ class Charts {
       note(at);
     }
     note(report.data.to);
-    this.chart(`Log end offset of ${key} (dashed: high watermark; gap: no response)`, 190, columns, brokers.flatMap(broker =>
-      [{label: 'broker ' + broker, colour: brokerColour(broker), width: 2}, {colour: brokerColour(broker), dash: [4, 4]}]), {
+    // Each broker's lines are shifted by their width, so that replicas with the same offset remain visible.
+    const shifted = i => (...range) => {
+      const paths = uPlot.paths.stepped({align: 1})(...range);
+      const stroke = new Path2D();
+      const shift = (2 * i - brokers.length + 1) * devicePixelRatio;
+      stroke.addPath(paths.stroke, new DOMMatrix().translate(shift, shift));
+      return {...paths, stroke};
+    };
+    this.chart(`Log end offset of ${key} (dashed: high watermark; gap: no response)`, 190, columns, brokers.flatMap((broker, i) =>
+      [{label: 'broker ' + broker, colour: brokerColour(broker), width: 2, paths: shifted(i)}, {colour: brokerColour(broker), dash: [4, 4], paths: shifted(i)}]), {
+      axis: {incrs: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9].flatMap(power => [1, 2, 5].map(factor => factor * 10 ** power))},
       scale, keys: lost ? [['offsets of the anomaly', 'bad']] : [], draw: chart => lost && this.drawBand(chart, lost.first, lost.last + 1),
     });
   }
@@ -109,10 +118,10 @@ class Charts {
   chart(title, height, columns, lines, {scale, axis, keys = [], draw} = {}) {
     const figure = element(this.root, 'figure');
     const caption = element(figure, 'figcaption', title);
-    const key = (label, colour) => Object.assign(element(caption, 'span', label), {style: `--colour: var(--${colour})`});
+    const key = (label, colour) => Object.assign(element(caption, 'span', label, 'key'), {style: `--colour: var(--${colour})`});
     keys.forEach(each => key(...each));
     const legend = lines.map(line => line.label && key(line.label, line.colour));
-    const axisStyle = {stroke: cssValue('faint'), grid: {stroke: cssValue('rule'), width: 1}, ticks: {show: false}};
+    const axisStyle = {font: cssValue('bar-font'), stroke: cssValue('faint'), grid: {stroke: cssValue('rule'), width: 1}, ticks: {show: false}};
     const chart = new uPlot({
       width: this.root.clientWidth, height, padding: [6, 12, 6, 0], legend: {show: false},
       cursor: {y: false, points: {show: false}, drag: {setScale: false, dist: 4}, bind: {dblclick: () => () => report.select({from: report.data.from, to: report.data.to})}},
@@ -120,7 +129,7 @@ class Charts {
       axes: [
         {...axisStyle, size: 0, splits: () => timeTicks(this.root.clientWidth).times, values: (_, ticks) => ticks.map(() => '')},
         {...axisStyle, size: parseInt(cssValue('left')), space: 20, ...axis}],
-      series: [{}, ...lines.map(line => ({...line, stroke: cssValue(line.colour), points: {show: false}, paths: uPlot.paths.stepped({align: 1})}))],
+      series: [{}, ...lines.map(line => ({stroke: cssValue(line.colour), points: {show: false}, paths: uPlot.paths.stepped({align: 1}), ...line}))],
       hooks: {
         draw: [drawn => this.drawMark(drawn), drawn => draw?.(drawn)],
         setSelect: [({select: {left, width}}) => {

@@ -19,12 +19,12 @@ async function load() {
   return data;
 }
 
-/** Selects the first finding, or else the slowest send. */
-function firstSelection({records, anomalies, findings, partitions, from}) {
+/** Selects the broken invariant, or else the first finding, or else the slowest send. */
+function firstSelection({records, anomalies, findings, partitions, from, cause}) {
   const latency = record => record?.sent && record.completed ? record.completed.at - record.sent.at : -1;
   const record = anomalies[0] ?? records.reduce((slowest, each) => latency(each) > latency(slowest) ? each : slowest, undefined);
   const extent = findings[0]?.extents[0];
-  return {record, partition: partitions[0]?.key ?? '', time: extent?.causes[0]?.at ?? extent?.from ?? record?.completed?.at ?? from};
+  return {record, partition: partitions[0]?.key ?? '', time: cause ?? extent?.causes[0]?.at ?? extent?.from ?? record?.completed?.at ?? from};
 }
 
 /** Points the commands at the report's current directory, which differs from the original after a download. */

@@ -19,7 +19,7 @@ function timeTicks(width) {
 report.tab('timeline', root => {
   const timeline = new Timeline(root);
   return changed => {
-    if (changed.has('partition')) timeline.build();
+    if (changed.has('partition') || changed.has('layout')) timeline.build();
     if (['partition', 'from', 'to', 'layout'].some(name => changed.has(name))) timeline.place();
     timeline.point();
   };
@@ -35,6 +35,11 @@ class Timeline {
     root.onkeydown = event => {
       if (!event.ctrlKey && !event.metaKey && !event.altKey && this.press(event.key)) event.preventDefault();
     };
+    byId('collapse').onclick = ({target}) => {
+      const collapsed = root.classList.toggle('collapsed');
+      Object.assign(target, {ariaExpanded: !collapsed, textContent: collapsed ? 'Show lanes' : 'Hide lanes'});
+    };
+    addEventListener('click', ({target}) => target.matches('.bar, .marker') || byId('picked').replaceChildren());
     [this.axis, this.lanes].forEach(area => this.listen(area));
   }
 
@@ -92,9 +97,11 @@ class Timeline {
     return Boolean(action);
   }
 
-  pick(time, description) {
+  /** Selects a time, and describes what was clicked. "link" is the text and the target of a link that follows the description. */
+  pick(time, description, link) {
     report.select({time});
-    byId('picked').textContent = byId('picked').title = description;
+    byId('picked').textContent = description;
+    if (link) element(byId('picked'), 'a', link[0]).href = link[1];
   }
 
   /** Draws the selected time, and shows it in UTC, as the server logs do. */
@@ -106,51 +113,58 @@ class Timeline {
     }
     byId('now').textContent = seconds(time);
     byId('clock').textContent = report.data.started ? new Date(report.data.started + time).toISOString().slice(11) : '';
-    byId('picked').textContent = '';
   }
 
   build() {
     this.bars = [];
     this.lanes.querySelectorAll('.lane').forEach(lane => lane.remove());
     byId('partition').value = report.selection.partition;
+    // The scrollbar of the lanes must not shift them against the axis.
+    this.lanes.style.width = byId('ruler').clientWidth + 'px';
+    this.text.font = cssValue('bar-font');
     new Lanes(this).draw();
   }
 
-  lane(name, kind = '') {
+  lane(name, kind = '', shortName = name) {
     const lane = element(this.lanes, 'div', '', 'lane ' + kind);
-    element(lane, 'span', name, 'name').title = name;
+    element(lane, 'span', this.text.measureText(name).width + 10 > this.axis.offsetLeft ? shortName : name, 'name').title = name;
     return element(lane, 'div');
   }
 
   /**
    * Adds a bar, or a marker if "to" is undefined. "labels" are in order of decreasing length. The first that fits is shown, because
-   * a clipped label, such as "ISR 1,2" for "ISR 1,2,3", would be false. A marker's label has room until the time "free".
+   * a clipped label, such as "ISR 1,2" for "ISR 1,2,3", would be false. If none fits, there may be room beside the bar, until the time "free".
+   * From the time "covered", something else is drawn on top of the bar.
    */
-  bar(lane, {from, to, free}, labels, description, colour, kind = '') {
+  bar(lane, {from, to, free, covered = Infinity}, labels, description, colour, kind = '') {
     const node = element(lane, 'button', '', (to === undefined ? 'marker ' : 'bar ') + kind);
     node.title = node.ariaLabel = description;
     node.style.setProperty('--colour', `var(--${colour})`);
     node.onclick = () => this.pick(from, description);
     const margin = to === undefined ? 500 : (to - from) / 10 + 50;
     node.ondblclick = () => report.select({from: from - margin, to: (to ?? from) + margin});
-    this.bars.push({node, from, to, free, labels});
+    this.bars.push({node, from, to, free, covered, labels});
     return node;
   }
 
   place() {
     const {from, to} = report.selection;
     const width = this.axis.clientWidth;
-    this.text.font = cssValue('bar-font');
     for (const bar of this.bars) {
       const left = Math.max(0, this.share(bar.from));
-      const length = Math.min(1, this.share(bar.to ?? bar.free ?? bar.from)) - left;
+      const lengthTo = time => Math.min(1, this.share(time)) - left;
+      const length = bar.to === undefined ? 0 : lengthTo(bar.to);
       bar.node.hidden = (bar.to ?? bar.from) < from || bar.from > to;
+      if (bar.node.hidden) continue;
       bar.node.style.left = 100 * left + '%';
       if (bar.to !== undefined) bar.node.style.width = 100 * length + '%';
-      const room = length * width - (bar.to === undefined ? 20 : 9);
-      bar.node.textContent = bar.labels.find(label => this.text.measureText(label).width <= room) ?? '';
+      const fits = (label, room) => this.text.measureText(label).width <= room;
+      const inside = label => fits(label, Math.min(length, lengthTo(bar.covered)) * width - 8);
+      const label = bar.labels.find(each => inside(each) || fits(each, (lengthTo(bar.free ?? bar.from) - length) * width - 18)) ?? '';
+      bar.node.textContent = label;
+      bar.node.classList.toggle('beside', Boolean(label) && !inside(label));
     }
-    const {times, digits} = timeTicks(this.root.clientWidth);
+    const {times, digits} = timeTicks(byId('ruler').clientWidth);
     this.axis.querySelectorAll('.tick').forEach(tick => tick.remove());
     times.forEach(time => element(this.axis, 'span', seconds(time, digits), 'tick').style.left = 100 * this.share(time) + '%');
     byId('range').value = seconds(from) + ' to ' + seconds(to);

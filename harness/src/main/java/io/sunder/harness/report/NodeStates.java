@@ -1,0 +1,135 @@
+package io.sunder.harness.report;
+
+import static io.sunder.harness.report.ReportSeries.ms;
+
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.history.FaultEffects.Effect;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Derives when each node was up from the observer's events. The heal of a kill only launches the process, so a
+ * restarted broker counts as starting until it responds to the observer or takes a role.
+ */
+final class NodeStates {
+    private enum NodeState {
+        UP,
+        PAUSED,
+        DOWN,
+        STARTING
+    }
+
+    /** A period of a node for lanes.js, in milliseconds. */
+    record NodePeriod(String state, double from, double to) {}
+
+    /** A node for lanes.js. */
+    record NodeView(int id, String role, List<NodePeriod> periods) {}
+
+    private static final class TrackedNode {
+        private final String role;
+        /** The state from each time onwards, in nanoseconds, without pauses. */
+        private final NavigableMap<Long, NodeState> changes = new TreeMap<>();
+
+        private long startedEvent;
+        private boolean hasResponded;
+
+        TrackedNode(String role) {
+            this.role = role;
+        }
+    }
+
+    private final Map<Integer, TrackedNode> nodes = new TreeMap<>();
+
+    void observed(Event event) {
+        JsonNode value = event.partitions();
+        if (event.f().equals("node")) {
+            if (value.path("node").canConvertToInt()) {
+                processChanged(event, value);
+            }
+            return;
+        }
+        for (JsonNode partition : value) {
+            long asOfEvent = partition.path("as-of").asLong(event.index());
+            partition.path("reported-by").forEach(broker -> responded(broker, asOfEvent, event.time()));
+            if (partition.has("leo")) {
+                // A row with a time of its own comes from the broker's log.
+                responded(partition.path("replica"), asOfEvent, partition.path("at").asLong(event.time()));
+            }
+        }
+    }
+
+    private void processChanged(Event event, JsonNode value) {
+        TrackedNode node = nodes.computeIfAbsent(
+                value.path("node").asInt(), id -> new TrackedNode(value.path("role").asString("node")));
+        String state = value.path("state").asString("");
+        if (state.equals("started")) {
+            node.startedEvent = event.index();
+            // A node that has never responded, such as a controller, is not polled.
+            node.changes.put(event.time(), node.hasResponded ? NodeState.STARTING : NodeState.UP);
+        } else if (state.equals("exited")) {
+            node.changes.put(event.time(), NodeState.DOWN);
+        }
+    }
+
+    private void responded(JsonNode broker, long asOfEvent, long timeNanos) {
+        TrackedNode node = broker.canConvertToInt() ? nodes.get(broker.asInt()) : null;
+        if (node == null || node.changes.isEmpty()) {
+            return;
+        }
+        node.hasResponded = true;
+        Map.Entry<Long, NodeState> last = node.changes.lastEntry();
+        // Evidence of the previous incarnation may be recorded late.
+        if (last.getValue() == NodeState.STARTING && asOfEvent > node.startedEvent && timeNanos > last.getKey()) {
+            node.changes.put(timeNanos, NodeState.UP);
+        }
+    }
+
+    /** Returns the nodes by id. There are none if Sunder did not start the cluster. */
+    List<NodeView> views(List<RecordedFault> faults, long endNanos) {
+        List<NodeView> views = new ArrayList<>();
+        nodes.forEach((id, node) -> {
+            List<RecordedFault> pauses = faults.stream()
+                    .filter(fault -> fault.witness().isPresent() && fault.effects().on(id, Effect.PAUSE))
+                    .toList();
+            views.add(new NodeView(id, node.role, periods(node, pauses, endNanos)));
+        });
+        return views;
+    }
+
+    private static List<NodePeriod> periods(TrackedNode node, List<RecordedFault> pauses, long endNanos) {
+        NavigableSet<Long> times = new TreeSet<>(node.changes.keySet());
+        pauses.forEach(pause ->
+                times.addAll(List.of(pause.beginTime(), pause.endTime().orElse(endNanos))));
+        List<NodePeriod> periods = new ArrayList<>();
+        for (long time : times.headSet(endNanos)) {
+            Map.Entry<Long, NodeState> change = node.changes.floorEntry(time);
+            if (change == null) {
+                continue;
+            }
+            // A restart ends a pause.
+            boolean paused = change.getValue() != NodeState.DOWN
+                    && pauses.stream()
+                            .anyMatch(pause -> change.getKey() <= pause.beginTime()
+                                    && pause.beginTime() <= time
+                                    && time < pause.endTime().orElse(endNanos));
+            String state = (paused ? NodeState.PAUSED : change.getValue()).name().toLowerCase(Locale.ROOT);
+            if (!periods.isEmpty()) {
+                NodePeriod last = periods.get(periods.size() - 1);
+                if (last.state.equals(state)) {
+                    continue;
+                }
+                periods.set(periods.size() - 1, new NodePeriod(last.state, last.from, ms(time)));
+            }
+            periods.add(new NodePeriod(state, ms(time), ms(endNanos)));
+        }
+        return periods;
+    }
+}

@@ -1,0 +1,114 @@
+package io.sunder.harness.report;
+
+import static io.sunder.harness.report.ReportSeries.ms;
+
+import io.sunder.harness.baseline.Baseline;
+import io.sunder.harness.signature.Fact;
+import io.sunder.harness.signature.ViolationGroup;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.Provenance;
+import io.sunder.histories.verdict.Extent;
+import io.sunder.histories.verdict.Headline;
+import io.sunder.histories.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The top of the HTML report: what was run, and the verdict's headline.
+ *
+ * @param heading the cause if there is one, otherwise the consequence or the outcome
+ * @param cause the broken invariant, if the heading describes one
+ * @param consequence the violation that followed the cause; empty if there is no cause, or nothing followed
+ * @param facts short texts such as the target and the seed
+ */
+record ReportSummary(
+        String name,
+        String heading,
+        List<CauseView> cause,
+        String consequence,
+        List<String> facts,
+        List<MechanismView> mechanisms) {
+    /** The place of a broken invariant. The time is in milliseconds. */
+    record CauseView(String kind, String partition, double at, String when) {}
+
+    /** The violations that share a mechanism, and the bug of the shipped baseline that it matches. */
+    record MechanismView(String violations, List<String> tickets, List<String> facts) {}
+
+    static ReportSummary of(Verdict verdict, HistoryIndex index, List<ViolationGroup> signatures) {
+        Optional<Headline> headline = verdict.headline();
+        List<String> lines = headline.map(Headline::lines).orElseGet(() -> List.of(outcome(verdict, index)));
+        List<CauseView> cause = headline.flatMap(Headline::cause).stream()
+                .flatMap(found -> found.example().step().stream()
+                        .map(step -> new CauseView(
+                                found.kind().json(),
+                                found.example().partition(),
+                                ms(step.timeNanos()),
+                                Extent.seconds(step.timeNanos()))))
+                .toList();
+        return new ReportSummary(
+                index.header()
+                        .map(HistoryHeader::run)
+                        .filter(run -> !run.isEmpty())
+                        .orElse(verdict.history()),
+                sentence(lines.get(0)),
+                cause,
+                lines.size() > 1 ? sentence(lines.get(1)) : "",
+                facts(verdict, index),
+                mechanisms(verdict, signatures));
+    }
+
+    /** Capitalizes the first word, unless it is a name such as {@code orders-0}. */
+    private static String sentence(String text) {
+        return text.matches("(?s)[a-z]+ .*") ? Character.toUpperCase(text.charAt(0)) + text.substring(1) : text;
+    }
+
+    private static String outcome(Verdict verdict, HistoryIndex index) {
+        return verdict.outcome() == Verdict.Outcome.VALID
+                ? "No guarantee was violated: " + counted(index.acknowledged(), "acknowledged record") + ", "
+                        + counted(verdict.faults().size(), "fault")
+                : "No violation was found, but there is too little evidence for a valid verdict";
+    }
+
+    private static List<String> facts(Verdict verdict, HistoryIndex index) {
+        List<String> facts = new ArrayList<>();
+        index.header().filter(header -> !header.target().isEmpty()).ifPresent(header -> {
+            facts.add(verdict.provenance()
+                    .map(Provenance::broker)
+                    .flatMap(broker -> broker.version().map(version -> broker.name() + " " + version))
+                    .orElse(header.target()));
+            facts.add("seed " + header.seed());
+        });
+        verdict.provenance().filter(Provenance::simulated).ifPresent(tested -> facts.add("simulated"));
+        if (index.times().advances()) {
+            facts.add(Extent.seconds(index.times().lastTime()));
+        }
+        facts.add(counted(verdict.events(), "event"));
+        return facts;
+    }
+
+    private static String counted(long count, String noun) {
+        return HtmlTemplates.grouped(count) + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    private static List<MechanismView> mechanisms(Verdict verdict, List<ViolationGroup> signatures) {
+        Map<List<List<String>>, String> violations = Baseline.kafka().classify(signatures, "", verdict.provenance()).stream()
+                .filter(group -> !group.signature().mechanism().isEmpty() || group.isKnown())
+                .collect(Collectors.groupingBy(
+                        group -> List.of(
+                                group.ticket().stream().toList(),
+                                group.signature().facts().stream()
+                                        .map(Fact::description)
+                                        .toList()),
+                        LinkedHashMap::new,
+                        Collectors.mapping(group -> group.describe(), Collectors.joining(", "))));
+        return violations.entrySet().stream()
+                .map(entry -> new MechanismView(
+                        entry.getValue(), entry.getKey().get(0), entry.getKey().get(1)))
+                .toList();
+    }
+}
