@@ -265,6 +265,11 @@ public final class RunDirectory {
         return path.resolve("verdict.json");
     }
 
+    /** Returns the path of the file with the length of the history: {@code {"duration-ms":33000}}. */
+    public Path timing() {
+        return path.resolve("timing.json");
+    }
+
     /** Returns the path of the HTML report. */
     public Path report() {
         return path.resolve("report.html");

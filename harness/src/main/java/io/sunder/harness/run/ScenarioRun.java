@@ -338,6 +338,9 @@ public final class ScenarioRun {
     /** Saves the verdict, the replica dumps and the HTML report. A finding of a simulation is replayed first. */
     Result conclude(RunDirectory directory, CheckedHistory checked) {
         saveVerdict(directory, checked.verdict());
+        long durationMs = checked.history().times().lastTime() / 1_000_000;
+        saveEvidence(
+                "the duration", () -> RunDirectory.write(directory.timing(), "{\"duration-ms\":" + durationMs + "}\n"));
         FollowUp followUp = settings.isSimulated() ? settings.simulation().followUp() : FollowUp.REPORT;
         if (followUp == FollowUp.REPORT_AND_REPLAY && checked.verdict().outcome() == Outcome.INVALID) {
             saveEvidence(

@@ -96,7 +96,7 @@ class RunReportIT {
         browser.tab("who");
         assertThat(browser.text(".who tbody tr:last-child")).contains("\u2192 " + firstLost, "another record");
         assertThat(browser.text("#timeline"))
-                .contains("leader 1, epoch 0, ISR 1,2,3", "kill broker-2");
+                .contains("leader 1, epoch 0", "ISR 1,2,3", "kill broker-2", "down");
         browser.tab("charts");
         assertThat(browser.text("#charts")).contains("Log end offset of orders-0");
     }
@@ -196,7 +196,11 @@ class RunReportIT {
     @Test
     void theStoreIndexLinksToTheReport() {
         browser.driver.get(server.address().toString());
+        assertThat(browser.text("#runs")).contains("defect KIP-101");
+        assertThat(browser.text("#runs .duration")).matches("(\\d+ min )?\\d+ s");
+        browser.one("#view-dates").click();
         assertThat(browser.text(".nights")).contains("defect-kip-101 1 of 1 failed");
+        browser.one("#view-runs").click();
         browser.one("td a").click();
         browser.awaitDrawn();
         assertThat(browser.one("#outages").getDomProperty("textContent"))

@@ -81,6 +81,17 @@ class StoreServerTest {
     }
 
     @Test
+    void aRunIsListedWithItsHeadlineVersionAndDuration() throws IOException {
+        Files.writeString(store.resolve(FIRST + "/timing.json"), "{\"duration-ms\":124600}");
+        Files.writeString(store.resolve(FIRST + "/verdict.json"), """
+                {"verdict":"invalid","headline":"a cause; afterwards, a loss",
+                 "tested":{"broker":{"name":"kafka","version":"3.9.0"},"runtime":"simulation"}}
+                """);
+        assertThat(get("/").replaceAll("(<[^>]*>|\\s)+", " "))
+                .contains("invalid a a cause; afterwards, a loss kafka 3.9.0 simulated 2026-12-04 22:00 2 min 5 s");
+    }
+
+    @Test
     void unreadableFilesAreReportedAndTheRestIsShown() throws IOException {
         Files.createDirectories(store.resolve("x/20261399T000000.000Z"));
         Files.createFile(store.resolve("x/nights.json"));
@@ -128,6 +139,7 @@ class StoreServerTest {
     void aDamagedFileAffectsOnlyItsEntry(String content) throws IOException {
         Files.writeString(Files.createDirectory(store.resolve("x")).resolve("nights.json"), content);
         Files.writeString(store.resolve(FIRST + "/verdict.json"), content);
+        Files.writeString(store.resolve(FIRST + "/timing.json"), content);
         assertThat(get("/")).startsWith("HTTP/1.1 200").contains(FIRST, "1 ok");
     }
 

@@ -33,6 +33,7 @@ public final class VerdictJson {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         node.put("format", FORMAT);
         node.put("verdict", verdict.outcome().json());
+        verdict.headline().ifPresent(headline -> node.put("headline", headline.describe()));
         node.put("history", verdict.history());
         node.put("events", verdict.events());
         ObjectNode operations = node.putObject("operations");
