@@ -44,7 +44,7 @@ record ReplicaTable(String key, boolean open, List<TableColumn> columns, List<Br
      *
      * @param states the partition's leaders according to the cluster's metadata
      * @param disks the replica dumps by broker
-     * @param causes the causes of the partition's findings, which are highlighted
+     * @param causes the causes of the partition's violations, which are highlighted
      * @param example a finding whose offset is looked up in each dump
      */
     static Optional<ReplicaTable> of(

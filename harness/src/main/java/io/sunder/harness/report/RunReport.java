@@ -244,7 +244,8 @@ public final class RunReport {
                     files.getOrDefault(partition, new TreeMap<>()).entrySet()) {
                 disks.put(file.getKey(), dump(file.getValue()));
             }
-            List<Cause> causes = allExtents()
+            List<Cause> causes = violations()
+                    .flatMap(found -> found.extents().stream())
                     .filter(extent -> extent.partition().equals(partition))
                     .flatMap(extent -> extent.causes().stream())
                     .toList();

@@ -56,7 +56,7 @@ record StoredRun(
         Optional<Provenance> tested = ProvenanceJson.read(json);
         String version = tested.map(Provenance::broker)
                 .flatMap(broker -> broker.version().map(number -> broker.name() + " " + number))
-                .orElse(settings.getOrDefault("target", ""));
+                .orElse(settings.getOrDefault("target", "").replaceFirst("^kafka:", "kafka "));
         Path shown = Stream.of(run.report(), run.verdict())
                 .filter(Files::exists)
                 .findFirst()

@@ -31,13 +31,14 @@ class Lanes {
       const lane = lanes.find(each => each.labelEnd <= item.from) ?? (lanes.length >= 3 ? overlapFree : undefined)
         ?? (lanes.length >= maxLanes ? lanes.reduce((a, b) => b.end < a.end ? b : a) : lanes[lanes.push({items: [], end: 0}) - 1]);
       const label = (this.timeline.text.measureText(item.short).width + 24) * this.msPerPixel;
-      lane.end = Math.max(lane.end, item.to ?? item.from + 6 * this.msPerPixel);
+      const end = item.to ?? item.from + 6 * this.msPerPixel;
+      if (lane.items.length) Object.assign(lane.items.at(-1), {free: Math.min(lane.items.at(-1).free, item.from), covered: item.from});
+      lane.items.push(Object.assign(item, {free: end < lane.end ? item.from : report.data.to}));
+      lane.end = Math.max(lane.end, end);
       lane.labelEnd = lane.end - item.from >= label ? lane.end : lane.end + label;
-      if (lane.items.length) lane.items.at(-1).free = item.from;
-      lane.items.push(Object.assign(item, {free: report.data.to}));
     }
     lanes.forEach((lane, i) => {
-      const node = this.timeline.lane(i ? '' : name, i ? 'plain' : 'plain first');
+      const node = this.timeline.lane(i ? '' : name, i ? '' : 'first');
       lane.items.forEach(item => draw(node, item));
     });
   }
@@ -46,7 +47,7 @@ class Lanes {
     const items = report.data.findings.filter(wanted).flatMap(finding => finding.extents.map(extent => ({
       finding, extent, short: finding.kind, from: extent.from, to: extent.to - extent.from > 8 * this.msPerPixel ? extent.to : undefined,
     })));
-    this.pack(name, items, colour === 'bad' ? 3 : 1, (lane, item) => {
+    this.pack(name, items, colour === 'bad' ? 3 : 2, (lane, item) => {
       const {finding, extent} = item;
       const description = `${extent.headline} (${extent.when})`;
       this.timeline.bar(lane, item, [finding.kind], description, colour, 'anomaly').onclick = () => {
@@ -105,11 +106,12 @@ class Lanes {
     const nodes = new Map(report.data.nodes.map(node => [node.id, node]));
     const brokers = [...leaders.map(([broker]) => broker), ...cuts.map(cut => cut[4])];
     brokers.forEach(id => nodes.has(id) || nodes.set(id, {id, role: 'broker', periods: []}));
-    const causes = new Set(report.data.findings.flatMap(finding => finding.extents).flatMap(extent => extent.causes).map(cause => cause.text));
+    const causes = new Set(report.data.findings.filter(finding => finding.grade === 'violation')
+      .flatMap(finding => finding.extents).flatMap(extent => extent.causes).map(cause => cause.text));
     [...nodes.values()].sort((a, b) => a.id - b.id).forEach(({id, role, periods}, i) => {
       const name = `${role}-${id}`;
       const colour = role === 'controller' ? 'faint' : brokerColour(id);
-      const lane = this.timeline.lane(name, i ? 'node' : 'node first', role === 'controller' ? 'ctrl-' + id : name);
+      const lane = this.timeline.lane(name, i ? '' : 'first', role === 'controller' ? 'ctrl-' + id : name);
       const own = cuts.filter(cut => cut[4] === id);
       const leading = this.leading(leaders.filter(([broker]) => broker === id), periods);
       const marks = [...own.map(([at]) => [at, at + 12 * this.msPerPixel]), ...leading.map(({from, to}) => [from, to])];

@@ -1,5 +1,5 @@
 
-// Starts the run report: loads the data that RunReport provides, and selects the first violation.
+// Starts the run report: loads the data that RunReport provides, and selects the first violation. Also has the smallest tabs.
 
 async function load() {
   const text = atob(byId('data').textContent);
@@ -42,6 +42,9 @@ function offerCommands() {
       .then(() => button.textContent = 'Copied', () => button.textContent = 'Press Ctrl+C');
   });
 }
+
+report.tab('who', panel => changed => changed.has('partition')
+  && panel.querySelectorAll('details').forEach(table => table.open = table.dataset.partition === report.selection.partition));
 
 offerCommands();
 load().then(data => {

@@ -3,6 +3,7 @@
 // in the address, so that they survive a reload. Data from a store is only ever inserted as text, never as HTML.
 
 const MAX_RUNS_IN_TREND = 30;
+const MAX_LATEST_RUNS = 60;
 const byId = id => document.getElementById(id);
 const colourOf = verdict => `--colour: var(--${verdict === 'valid' ? 'good' : verdict === 'invalid' ? 'bad' : 'network'})`;
 const filters = byId('filters').elements;
@@ -36,6 +37,7 @@ function update() {
   scenarios.forEach(item => item.row.hidden = !names.has(item.scenario) && !(!filters.verdict.value && !filters.version.value
     && selects(item, 'scenario') && words.every(word => item.scenario.toLowerCase().includes(word))));
   drawTotals(shown);
+  drawStrip(byId('latest').lastChild, shown.slice(0, MAX_LATEST_RUNS));
   drawDays(scenarios.filter(item => !item.row.hidden));
   drawTrends(shown);
   offerComparison();
@@ -66,7 +68,8 @@ function drawDays(rows) {
     return {date: heading.textContent, counts, all: counts[0] + counts[1] + counts[2]};
   }).reverse();
   const highest = Math.max(1, ...days.map(day => day.all));
-  const labelEvery = Math.ceil(days.length * 48 / Math.max(1, byId('days').clientWidth));
+  const labelEvery = Math.ceil(days.length / 6);
+  byId('days').style = `--days: ${days.length}`;
   byId('days').previousElementSibling.textContent = `All results of ${rows.length} scenario${rows.length === 1 ? '' : 's'} by date`;
   byId('days').replaceChildren();
   days.forEach(({date, counts: [ok, failed, unknown]}, i) => {
@@ -80,6 +83,17 @@ function drawDays(rows) {
   });
 }
 
+/** Draws a bar for each run, the oldest first. */
+function drawStrip(strip, group) {
+  const longest = Math.max(...group.map(run => run.duration));
+  strip.replaceChildren();
+  for (const run of [...group].reverse()) {
+    const height = run.duration > 0 ? Math.max(15, 100 * run.duration / longest) : 50;
+    const title = [run.scenario, run.text('started'), run.verdict, run.text('duration')].filter(Boolean).join(', ');
+    Object.assign(element(strip, 'a'), {href: run.row.querySelector('a').href, title, tabIndex: -1, style: `${colourOf(run.verdict)}; height: ${height}%`});
+  }
+}
+
 /** Describes the latest runs with the same verdict, and the verdict before them. */
 function streak(group) {
   const length = group.findIndex(run => run.verdict !== group[0].verdict);
@@ -87,28 +101,23 @@ function streak(group) {
   return `${length === 1 ? 'in the last run' : `in the last ${length} runs`}, ${group[length].verdict} before`;
 }
 
-/** Draws a row for each scenario and version, those whose latest run is not valid first. */
+/** Draws a row for each scenario and version, first those that are invalid now and were valid before. */
 function drawTrends(shown) {
   const groups = new Map();
   for (const run of shown.filter(each => each.verdict !== 'running')) {
     const key = run.scenario + '\n' + run.text('version');
     (groups.get(key) ?? groups.set(key, []).get(key)).push(run);
   }
-  const rank = ([latest]) => latest.verdict === 'invalid' ? 0 : latest.verdict === 'valid' ? 2 : 1;
+  const rank = group => group[0].verdict === 'valid' ? 3 : group[0].verdict !== 'invalid' ? 2 : group.some(run => run.verdict === 'valid') ? 0 : 1;
   const body = byId('trends').querySelector('tbody');
   body.replaceChildren();
   for (const group of [...groups.values()].sort((a, b) => rank(a) - rank(b) || a[0].scenario.localeCompare(b[0].scenario))) {
     const row = element(body, 'tr');
     element(row, 'td', group[0].scenario, 'scenario');
     row.append(group[0].row.querySelector('.version').cloneNode(true));
-    const strip = element(element(row, 'td'), 'span', '', 'strip');
+    drawStrip(element(element(row, 'td'), 'span', '', 'strip'), group.slice(0, MAX_RUNS_IN_TREND));
     const timed = group.filter(run => run.duration >= 0).sort((a, b) => a.duration - b.duration);
-    for (const run of group.slice(0, MAX_RUNS_IN_TREND).reverse()) {
-      const height = run.duration > 0 ? Math.max(20, 100 * run.duration / timed.at(-1).duration) : 50;
-      const title = [run.text('started'), run.verdict, run.text('duration')].filter(Boolean).join(', ');
-      Object.assign(element(strip, 'a'), {href: run.row.querySelector('a').href, title, style: `${colourOf(run.verdict)}; height: ${height}%`});
-    }
-    element(row, 'td').append(group[0].row.querySelector('.badge').cloneNode(true), ' ' + streak(group));
+    element(row, 'td', '', 'latest').append(group[0].row.querySelector('.badge').cloneNode(true), ' ' + streak(group));
     element(row, 'td', `${group.filter(run => run.verdict === 'invalid').length} of ${group.length}`, 'n count');
     element(row, 'td', timed[Math.floor((timed.length - 1) / 2)]?.text('duration'), 'n duration');
   }

@@ -113,6 +113,10 @@ class Timeline {
     }
     byId('now').textContent = seconds(time);
     byId('clock').textContent = report.data.started ? new Date(report.data.started + time).toISOString().slice(11) : '';
+    // A partly hidden tick label would read as another time.
+    const [now, axis] = [byId('now'), this.axis].map(node => node.getBoundingClientRect());
+    const ticks = [...this.axis.querySelectorAll('.tick')].map(tick => [tick, tick.getBoundingClientRect()]);
+    for (const [tick, {left, right}] of ticks) tick.classList.toggle('covered', right > axis.right || (right > now.left && left < now.right));
   }
 
   build() {
