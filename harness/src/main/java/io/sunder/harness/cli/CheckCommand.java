@@ -184,7 +184,7 @@ final class CheckCommand implements Callable<Integer> {
 
     private Verdict verdict(HistorySource source) throws IOException, InterruptedException {
         // Progress must not mix with verdicts that another program reads.
-        try (Console console = verbosity.open(StandardOutput.isTerminal() ? System.out : System.err)) {
+        try (Console console = verbosity.open(!StandardOutput.isTerminal())) {
             console.progressIfSlow("checking " + source.where());
             Consumer<String> progress = line -> console.print("sunder: " + source.where() + ": " + line);
             return multiPass

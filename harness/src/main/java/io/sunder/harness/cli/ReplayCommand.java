@@ -78,7 +78,7 @@ final class ReplayCommand implements Callable<Integer> {
         Reproduction reproduction = new Reproduction(saved.outcome(), saved.select(options.anomalyNames), keepAll);
         saved.exactScenario().ifPresent(scenario -> reproduction.expectExactly(saved.directory()));
         trial(saved, 1).settings().requireRunnable();
-        try (Console console = verbosity.open(json ? System.err : System.out);
+        try (Console console = verbosity.open(json);
                 GracefulShutdown shutdown = new GracefulShutdown()) {
             console.print("replay    " + saved.directory() + "  ("
                     + saved.outcome().json() + "; looking for " + reproduction.symptom() + ")");

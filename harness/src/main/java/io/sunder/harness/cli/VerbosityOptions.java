@@ -36,11 +36,12 @@ final class VerbosityOptions {
 
     /** Returns a console on standard output, which the caller must close. */
     Console open() {
-        return open(System.out);
+        return open(false);
     }
 
-    /** Returns a console that reports long phases until it is closed. */
-    Console open(PrintStream out) {
+    /** Returns a console on standard error or standard output. It reports long phases until it is closed. */
+    Console open(boolean onStandardError) {
+        PrintStream out = onStandardError ? System.err : System.out;
         return StandardOutput.console(out).withVerbosity(level()).ticking();
     }
 }

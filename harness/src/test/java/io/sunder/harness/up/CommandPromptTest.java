@@ -48,7 +48,7 @@ class CommandPromptTest {
     void open() throws IOException {
         Terminal terminal =
                 new ExternalTerminal("test", "xterm", new PipedInputStream(keys), screen, StandardCharsets.UTF_8);
-        terminal.setSize(new Size(80, 24));
+        terminal.setSize(Size.of(80, 24));
         CommandPrompt.Actions actions = new CommandPrompt.Actions(
                 line -> {
                     executed.add(line);
