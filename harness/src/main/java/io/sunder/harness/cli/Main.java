@@ -45,6 +45,7 @@ public final class Main implements Runnable {
               sunder run             run the quickstart on a real Kafka cluster
               sunder report open     open the HTML report of the latest run
               sunder list scenarios  choose another scenario for 'sunder run'
+              sunder init            write a scenario of your own
 
             Exit codes: 0 valid, 1 invalid (a guarantee was violated), 2 unknown,
                         254 invalid arguments or input, 255 harness error.""";
@@ -69,7 +70,7 @@ public final class Main implements Runnable {
                             ReportCommand.class,
                             ImportCommand.class,
                             ExportCommand.class)),
-            new CommandGroup("Set up", List.of(DoctorCommand.class, ListCommand.class, SetupCommand.class)));
+            new CommandGroup("Set up", List.of(InitCommand.class, DoctorCommand.class, ListCommand.class, SetupCommand.class)));
 
     @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Print stack traces with errors.")
     private boolean debug;
@@ -104,8 +105,8 @@ public final class Main implements Runnable {
 
     @Command(
             name = "setup",
-            description = "Downloads Kafka, builds images, or sets up tab completion.",
-            subcommands = {FetchCommand.class, ImagesCommand.class, CompletionCommand.class})
+            description = "Downloads Kafka, builds images, or sets up completion in shells and editors.",
+            subcommands = {FetchCommand.class, ImagesCommand.class, CompletionCommand.class, SchemasCommand.class})
     static final class SetupCommand implements Runnable {
         @Spec
         private CommandSpec command = CommandSpec.create();

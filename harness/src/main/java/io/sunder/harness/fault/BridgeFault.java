@@ -1,7 +1,11 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.target.Node.Role;
+import io.sunder.harness.yaml.ListSyntax;
+import io.sunder.harness.yaml.MappingSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
@@ -23,6 +27,11 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
             "bridge",
             "splits the nodes into two halves; one node still reaches both",
             "{node: 1, sides: [[2], [3, 101]], effect: cut}",
+            MappingSyntax.withShorthand(
+                    key("node", NameSyntax.NODE, "The node that reaches both halves.").orElse("any"),
+                    key("sides", new ListSyntax(new ListSyntax(NameSyntax.NODE_ID, 0), 2), "The two halves. By default, the seed chooses them."),
+                    LinkEffects.PARTITION_EFFECT,
+                    LinkGroup.PARTITIONED),
             BridgeFault::read);
 
     /** Two groups of node ids that cannot reach each other. A node in neither group reaches both. */
@@ -61,16 +70,11 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
         }
     }
 
-    private static Fault read(YamlValue value, ClusterNames names) {
-        Entries entries = value.entriesOr("node", "sides", "effect", "links");
-        Optional<YamlValue> node = entries.find("node");
-        node.filter(YamlValue::isList).ifPresent(list -> {
-            throw list.error("one node was expected: exactly one node bridges the two halves");
-        });
+    private static Fault read(Entries entries, ClusterNames names) {
         LinkGroup links = LinkGroup.of(entries);
-        names.requireThree(value, links);
+        names.requireThree(entries.owner(), links);
         return new BridgeFault(
-                node.map(names::nodes).orElse(new Selector.ByClusterRole(Selector.ClusterRole.ANY)),
+                names.nodes(entries.required("node")),
                 entries.find("sides").map(sides -> sides(sides, names)),
                 LinkEffects.partitionEffect(entries),
                 links);

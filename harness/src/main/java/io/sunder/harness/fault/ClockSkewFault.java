@@ -1,8 +1,12 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
@@ -25,17 +29,23 @@ public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
                     "clock-skew",
                     "moves the clocks of nodes forward or back (5s, -10m); needs libfaketime: nodes, by",
                     "{nodes: [any, controller], by: -1.5s}",
+                    MappingSyntax.of(
+                            key("nodes", NameSyntax.NODES, "The nodes whose clocks are moved.").required().withSynonyms("node"),
+                            key("by", ScalarSyntax.matching("-?" + DurationText.REGEX, ClockSkewFault::offset), "The offset, such as 5s or -10m.").required()),
                     ClockSkewFault::read)
+            .withSynonyms("clock", "skew")
             .excludedFromRandom("it needs libfaketime, which may not be installed");
 
-    private static Fault read(YamlValue value, ClusterNames names) {
-        Entries entries = value.entries("nodes", "by");
-        YamlValue by = entries.required("by");
+    private static Fault read(Entries entries, ClusterNames names) {
+        return new ClockSkewFault(names.nodes(entries.required("nodes")), offset(entries.required("by")));
+    }
+
+    private static Duration offset(YamlValue by) {
         boolean slow = by.text().startsWith("-");
         Duration length = DurationText.parse(slow ? by.text().substring(1) : by.text())
                 .filter(one -> !one.isZero())
                 .orElseThrow(() -> by.error("'" + by.text() + "' is not a clock offset; 5s or -10m was expected"));
-        return new ClockSkewFault(names.nodes(entries.required("nodes")), slow ? length.negated() : length);
+        return slow ? length.negated() : length;
     }
 
     @Override

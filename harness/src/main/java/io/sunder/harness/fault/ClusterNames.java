@@ -2,20 +2,31 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.TargetFile;
+import io.sunder.harness.yaml.ParseErrors;
+import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.harness.yaml.Suggestion;
 import io.sunder.harness.yaml.YamlValue;
-import io.sunder.workloads.client.PartitionNames;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The nodes and partitions of a scenario. Resolves the names in faults, and reports where one is unknown. */
 public final class ClusterNames {
     private static final int MIN_NODES = 3;
 
+    /** Empty if the topics are invalid. Every name is then accepted, to avoid follow-up errors. */
     private final Set<String> partitions;
+
     private final Set<String> internal;
     private final int brokers;
     private final int controllers;
@@ -38,10 +49,21 @@ public final class ClusterNames {
         this.controllers = controllers;
     }
 
+    /** Returns the functions that look up each kind of name in {@link NameSyntax}, for {@link ParseErrors#check}. */
+    public Map<String, Consumer<YamlValue>> resolvers() {
+        return Map.of(
+                NameSyntax.NODE.name(), value -> node(value.text(), value),
+                NameSyntax.NODE_ID.name(), this::id,
+                NameSyntax.BROKER_ID.name(), this::broker,
+                NameSyntax.LINK.name(), value -> LinkFault.link(value, this),
+                NameSyntax.PARTITION.name(), this::partition,
+                NameSyntax.OBSERVED_PARTITION.name(), this::observedPartition);
+    }
+
     /** Reads the name of a partition of the scenario's topics. */
     public String partition(YamlValue value) {
-        if (!partitions.contains(value.text())) {
-            throw value.error("no topic of this scenario has a partition '" + value.text() + "'");
+        if (!hasPartition(value.text())) {
+            throw unknownPartition(value.text(), value);
         }
         return value.text();
     }
@@ -53,12 +75,22 @@ public final class ClusterNames {
     }
 
     private void requireObserved(String partition, YamlValue at) {
-        if (!partitions.contains(partition) && !isInternal(partition)) {
-            throw at.error("no topic of this scenario has a partition '" + partition + "'"
-                    + (partition.startsWith("__")
-                            ? "; the workload's internal partitions are " + new TreeSet<>(internal)
-                            : ""));
+        if (!hasPartition(partition) && !isInternal(partition)) {
+            throw unknownPartition(partition, at);
         }
+    }
+
+    private boolean hasPartition(String partition) {
+        return partitions.isEmpty() || partitions.contains(partition);
+    }
+
+    private ScenarioException unknownPartition(String partition, YamlValue at) {
+        String advice = partition.startsWith("__")
+                ? "the workload's internal partitions are " + new TreeSet<>(internal)
+                : "did you mean '"
+                        + Suggestion.nearest(partition, partitions).orElseGet(() -> Collections.min(partitions)) + "'?";
+        return at.error(
+                "no topic of this scenario has a partition '" + partition + "'" + (isInternal(partition) ? "" : "; " + advice));
     }
 
     boolean isInternal(String partition) {
@@ -66,15 +98,24 @@ public final class ClusterNames {
     }
 
     String topic(YamlValue value) {
-        if (partitions.stream().map(PartitionNames::topic).noneMatch(value.text()::equals)) {
+        if (!hasPartition(value.text() + "-0")) {
             throw value.error("there is no topic '" + value.text() + "' in this scenario");
         }
         return value.text();
     }
 
-    /** Reads a broker id. */
-    int broker(YamlValue value) {
-        return value.integer(1, brokers);
+    /** Reads a broker, such as {@code 2} or {@code broker-2}, and returns its id. */
+    public int broker(YamlValue value) {
+        return broker(value, brokers);
+    }
+
+    /** Like {@link #broker(YamlValue)}, for a cluster with the given number of brokers. */
+    public static int broker(YamlValue value, int brokers) {
+        int id = Node.idOf(value.text()).orElse(0);
+        if (id < 1 || id > brokers) {
+            throw value.error("there is no broker '" + value.text() + "'; brokers are 1.." + brokers);
+        }
+        return id;
     }
 
     /** Reads one node or a list of nodes. */
@@ -93,8 +134,7 @@ public final class ClusterNames {
     /** Parses a selector, and reports errors at the position of {@code at}. */
     Selector node(String text, YamlValue at) {
         Selector selector = Selector.parse(text)
-                .orElseThrow(() -> at.error("'" + text.trim() + "' is not a node; " + Selector.FORMS
-                        + (at.path().endsWith(".from") ? ", or client," : "") + " was expected"));
+                .orElseThrow(() -> at.error("'" + text.trim() + "' is not a node; " + advice(text.trim(), at)));
         if (selector instanceof Selector.ById byId && !exists(byId.id())) {
             throw at.error("there is no node " + byId.id() + "; brokers are 1.." + brokers + ", controllers 101.."
                     + (100 + controllers));
@@ -107,6 +147,33 @@ public final class ClusterNames {
             throw at.error("'" + selector + "' chooses among brokers, and '" + other.excluded() + "' is a controller");
         }
         return selector;
+    }
+
+    private String advice(String text, YamlValue at) {
+        if (text.equals(LinkFault.CLIENTS)) {
+            return "clients only open connections, so for traffic to them write 'from: client' and"
+                    + " 'direction: response'";
+        }
+        if (text.matches("(broker|controller)-?\\d+")) {
+            return "the names are broker-1 to broker-" + brokers + ", and controller-101 to controller-"
+                    + (100 + controllers);
+        }
+        Matcher call = Pattern.compile("([^(]*)(?:\\((.*)\\))?").matcher(text);
+        String role = call.matches() ? call.group(1) : text;
+        String partition = call.matches() && call.group(2) != null && hasPartition(call.group(2))
+                ? call.group(2)
+                : partitions.stream().sorted().findFirst().orElse("orders-0");
+        Map<String, String> forms = new HashMap<>();
+        Stream.of(Selector.PartitionRole.values())
+                .map(YamlValue::keyword)
+                .forEach(keyword -> forms.put(keyword, keyword + "(" + partition + ")"));
+        Stream.of(Selector.ClusterRole.values()).map(YamlValue::keyword).forEach(keyword -> forms.put(keyword, keyword));
+        if (at.path().endsWith(".from")) {
+            forms.put(LinkFault.CLIENTS, LinkFault.CLIENTS);
+        }
+        return Suggestion.nearest(role, forms.keySet())
+                .map(keyword -> "did you mean '" + forms.get(keyword) + "'?")
+                .orElse(Selector.FORMS + (forms.containsKey(LinkFault.CLIENTS) ? ", or client," : "") + " was expected");
     }
 
     private boolean exists(int id) {
@@ -137,14 +204,14 @@ public final class ClusterNames {
 
     /** Reads a list of node ids. Roles are not allowed. */
     List<Integer> ids(YamlValue value) {
-        List<Integer> ids = new ArrayList<>();
-        for (YamlValue each : value.list()) {
-            if (!(node(each.text(), each) instanceof Selector.ById byId)) {
-                throw each.error("the id of a node was expected");
-            }
-            ids.add(byId.id());
+        return value.list().stream().map(this::id).toList();
+    }
+
+    private int id(YamlValue value) {
+        if (!(node(value.text(), value) instanceof Selector.ById byId)) {
+            throw value.error("the id of a node was expected");
         }
-        return ids;
+        return byId.id();
     }
 
     static void requireDistinct(YamlValue value, List<Integer> ids) {
@@ -164,7 +231,7 @@ public final class ClusterNames {
     }
 
     /** Returns all nodes, controllers first: in an upgrade, they must understand the requests of upgraded brokers. */
-    Selector allNodes() {
+    private Selector allNodes() {
         List<Selector> all = new ArrayList<>(
                 Selector.All.ids(Node.FIRST_CONTROLLER, controllers).parts());
         all.addAll(Selector.All.ids(1, brokers).parts());

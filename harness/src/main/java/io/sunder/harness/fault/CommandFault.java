@@ -1,5 +1,11 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
+import io.sunder.harness.yaml.KeySyntax;
+import io.sunder.harness.yaml.ListSyntax;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
@@ -16,7 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -33,16 +38,6 @@ import org.apache.commons.io.FileUtils;
  */
 public record CommandFault(String command, String heal, String witness, Optional<Selector> node, List<Effect> effects)
         implements Fault {
-    static final FaultKind KIND = FaultKind.of(
-                    "run",
-                    "runs your own commands: command, heal, witness, node, effects",
-                    "{command: ./stop-broker, heal: ./start-broker, witness: ./is-down, node: 2}",
-                    CommandFault::read)
-            .excludedFromRandom("the commands must be specified");
-
-    /** The keys that accompany {@code run: COMMAND} in the short form. */
-    public static final Set<String> KEYS = Set.of("heal", "witness", "node", "effects");
-
     private static final List<Effect> EFFECTS = List.of(
             Effect.SHUTDOWN,
             Effect.CRASH,
@@ -54,22 +49,53 @@ public record CommandFault(String command, String heal, String witness, Optional
     /** By default, a command may restart or isolate a broker. Neither permits the loss of fully replicated records. */
     private static final List<Effect> DEFAULT_EFFECTS = List.of(Effect.SHUTDOWN, Effect.CONTROLLER_PARTITION);
 
-    private static Fault read(YamlValue value, ClusterNames names) {
-        boolean isShort = value.map().containsKey("run");
-        Entries entries = isShort
-                ? new Entries(value, value.mapWithCurrentKeys())
-                : value.entries("command", "heal", "witness", "node", "effects");
+    /** The keys that accompany the command. In the short form, {@code run: COMMAND}, they are in the entry itself. */
+    public static final List<KeySyntax> KEYS = List.of(
+            key("heal", ScalarSyntax.TEXT, "The shell command that ends the fault.")
+                    .required(),
+            key("witness", ScalarSyntax.TEXT, "A shell command that succeeds only while the fault is active.")
+                    .required(),
+            key("node", NameSyntax.NODES, "The brokers that are passed to the commands."),
+            key(
+                    "effects",
+                    new ListSyntax(ScalarSyntax.oneOf(CommandFault::effectNames, CommandFault::effect), 0),
+                    "What the command does to the brokers. The default is shutdown and controller-partition."));
+
+    /** The kind, whose value is the long form. */
+    public static final FaultKind KIND = FaultKind.of(
+                    "run",
+                    "runs your own commands: command, heal, witness, node, effects",
+                    "{command: ./stop-broker, heal: ./start-broker, witness: ./is-down, node: 2}",
+                    MappingSyntax.of(key("command", ScalarSyntax.TEXT, "The shell command that injects the fault.")
+                                    .required())
+                            .and(KEYS),
+                    (entries, names) -> read(entries.text("command"), entries, names))
+            .withSynonyms("command", "exec", "shell", "script")
+            .excludedFromRandom("the commands must be specified");
+
+    /** Parses the {@link #KEYS} that accompany a command. */
+    public static Fault read(String command, Entries entries, ClusterNames names) {
         return new CommandFault(
-                entries.required(isShort ? "run" : "command").text(),
-                entries.required("heal").text(),
-                entries.required("witness").text(),
+                command,
+                entries.text("heal"),
+                entries.text("witness"),
                 entries.find("node").map(names::nodes),
                 entries.find("effects")
-                        .map(all -> all.list().stream()
-                                .map(name ->
-                                        name.oneOf(EFFECTS, "is not an effect on a broker", LegacyNames.FAULT_EFFECT))
-                                .toList())
+                        .map(all ->
+                                all.list().stream().map(CommandFault::effect).toList())
                         .orElse(DEFAULT_EFFECTS));
+    }
+
+    private static List<String> effectNames() {
+        return EFFECTS.stream().map(YamlValue::keyword).toList();
+    }
+
+    private static Effect effect(YamlValue name) {
+        int index = effectNames().indexOf(LegacyNames.FAULT_EFFECT.current(name.text()));
+        if (index < 0) {
+            throw name.notOneOf(effectNames(), "is not an effect on a broker");
+        }
+        return EFFECTS.get(index);
     }
 
     @Override

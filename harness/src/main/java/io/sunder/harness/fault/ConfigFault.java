@@ -1,6 +1,12 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.fault.Administrator.SettingsOwner;
+import io.sunder.harness.yaml.ChoiceSyntax;
+import io.sunder.harness.yaml.DictionarySyntax;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
@@ -28,6 +34,11 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
                     "config",
                     "changes settings of a topic or of brokers, then restores them: topic or brokers, set",
                     "{topic: orders, set: {flush.messages: 1}}",
+                    MappingSyntax.of(
+                            key("topic", ScalarSyntax.TEXT, "The topic to reconfigure."),
+                            key("brokers", ChoiceSyntax.keywordOr(List.of("all"), NameSyntax.NODES), "The brokers to reconfigure."),
+                            key("set", DictionarySyntax.of(ScalarSyntax.TEXT), "The new settings.").required())
+                    .exactlyOne("topic", "brokers"),
                     ConfigFault::read)
             .excludedFromRandom("the settings must be specified");
 
@@ -54,12 +65,8 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
         return new ConfigFault(Optional.empty(), brokers, settings);
     }
 
-    private static Fault read(YamlValue value, ClusterNames names) {
-        Entries entries = value.entries("topic", "brokers", "set");
+    private static Fault read(Entries entries, ClusterNames names) {
         YamlValue set = entries.required("set");
-        if (entries.has("topic") == entries.has("brokers")) {
-            throw value.error("exactly one of the keys 'topic' and 'brokers' was expected");
-        }
         if (set.map().isEmpty()) {
             throw set.error("at least one setting was expected, as in {flush.messages: 1}");
         }

@@ -1,6 +1,10 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.target.ClusterException;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
@@ -30,6 +34,11 @@ public record CorruptFault(Selector nodes, String partition, How how, Where wher
                     "corrupt",
                     "kills a broker, damages a log file, then restarts it: node, partition, how, where",
                     "{node: 2, partition: orders-0, how: truncate, where: any}",
+                    MappingSyntax.withShorthand(
+                            key("node", NameSyntax.NODES, "The brokers whose log is damaged.").required().withSynonyms("nodes"),
+                            key("partition", NameSyntax.PARTITION, "The partition. By default, that of the node's role."),
+                            key("how", ScalarSyntax.constants(How.class, "is not a type of corruption"), "Flip one bit, or truncate the file within a batch.").orElse(How.FLIP),
+                            key("where", ScalarSyntax.constants(Where.class, "is not a location"), "The part of the log that is damaged.").orElse(Where.TAIL)),
                     CorruptFault::read)
             .terminatingNodes();
 
@@ -56,15 +65,14 @@ public record CorruptFault(Selector nodes, String partition, How how, Where wher
         INDEX
     }
 
-    private static Fault read(YamlValue value, ClusterNames names) {
-        Entries entries = value.entriesOr("node", "partition", "how", "where");
+    private static Fault read(Entries entries, ClusterNames names) {
         YamlValue node = entries.required("node");
         Selector broker = names.brokers(node, "have logs to corrupt");
         return new CorruptFault(
                 broker,
                 entries.find("partition").map(names::partition).orElseGet(() -> partitionOf(broker, node, names)),
-                entries.constant("how", How.FLIP, "is not a type of corruption"),
-                entries.constant("where", Where.TAIL, "is not a location"));
+                entries.constant("how", How.class),
+                entries.constant("where", Where.class));
     }
 
     /** Defaults to the partition that the node's role refers to. */

@@ -18,14 +18,14 @@ import java.util.stream.Collectors;
  * bytes. If no broker lost data, there is no witness; if only some did, the others are reported as a problem.
  */
 public record DataLossFault(Scope scope, Selector nodes) implements NodeFault {
-    private static final FaultKind WIPE = FaultKind.of(
+    private static final FaultKind WIPE = FaultKind.ofNodes(
                     "wipe",
                     "kills brokers, then restarts them with an empty disk",
                     "isr-follower(orders-0)",
                     (value, names) -> read(Scope.EVERYTHING, value, names))
             .terminatingNodes();
 
-    private static final FaultKind LOSE_UNFLUSHED = FaultKind.of(
+    private static final FaultKind LOSE_UNFLUSHED = FaultKind.ofNodes(
                     "lose-unflushed",
                     "kills brokers, removes what was not fsynced, then restarts them",
                     "[1, 2]",

@@ -1,5 +1,9 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
@@ -26,6 +30,12 @@ public record DiskErrorFault(Selector nodes, Operation operation, int nth, Strin
                     "disk-error",
                     "fails a chosen write or fsync, or fills the disk at it: nodes, operation, nth, files, error",
                     "{nodes: 2, operation: write, nth: 3, files: '*.log', error: no-space}",
+                    MappingSyntax.withShorthand(
+                            key("nodes", NameSyntax.NODES, "The nodes whose disks fail.").required().withSynonyms("node"),
+                            key("operation", ScalarSyntax.constants(Operation.class, "is not a disk operation"), "The operation that fails.").orElse(Operation.WRITE),
+                            key("nth", ScalarSyntax.integer(1, Integer.MAX_VALUE), "Which of these operations fails, counted from the injection.").orElse(1),
+                            key("files", ScalarSyntax.TEXT, "A pattern with * and ? for the path within the data directory.").orElse("*"),
+                            key("error", ScalarSyntax.constants(ErrorCode.class, "is not a disk error"), "The error of the operating system.").orElse(ErrorCode.IO)),
                     DiskErrorFault::read)
             .onlyInSimulation();
 
@@ -37,14 +47,13 @@ public record DiskErrorFault(Selector nodes, Operation operation, int nth, Strin
         NO_SPACE
     }
 
-    private static Fault read(YamlValue value, ClusterNames names) {
-        Entries entries = value.entriesOr("nodes", "operation", "nth", "files", "error");
+    private static Fault read(Entries entries, ClusterNames names) {
         return new DiskErrorFault(
                 names.nodes(entries.required("nodes")),
-                entries.constant("operation", Operation.WRITE, "is not a disk operation"),
-                entries.integer("nth", 1, Integer.MAX_VALUE, 1),
-                entries.text("files", "*"),
-                entries.constant("error", ErrorCode.IO, "is not a disk error"));
+                entries.constant("operation", Operation.class),
+                entries.integer("nth"),
+                entries.text("files"),
+                entries.constant("error", ErrorCode.class));
     }
 
     @Override

@@ -1,9 +1,12 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
-import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects.Effect;
 import java.util.LinkedHashMap;
@@ -21,24 +24,26 @@ import java.util.random.RandomGenerator;
  * @param megabytes the size of the disk that each broker gets at startup
  */
 public record DiskFullFault(Selector nodes, int megabytes) implements NodeFault {
-    static final FaultKind KIND = FaultKind.of(
-                    "disk-full",
-                    "fills the disks of brokers, then frees them: nodes, megabytes",
-                    "{nodes: 2, megabytes: 32}",
-                    DiskFullFault::read)
-            .excludedFromRandom("all brokers would get small disks, which could also fill up during other faults");
-
     /** Even an almost empty broker needs several megabytes. */
     private static final int MIN_MEGABYTES = 16;
 
     private static final int DEFAULT_MEGABYTES = 64;
     private static final int MAX_MEGABYTES = 4096;
 
-    private static Fault read(YamlValue value, ClusterNames names) {
-        Entries entries = value.entriesOr("nodes", "megabytes");
+    static final FaultKind KIND = FaultKind.of(
+                    "disk-full",
+                    "fills the disks of brokers, then frees them: nodes, megabytes",
+                    "{nodes: 2, megabytes: 32}",
+                    MappingSyntax.withShorthand(
+                            key("nodes", NameSyntax.NODES, "The brokers whose disks are filled.").required().withSynonyms("node"),
+                            key("megabytes", ScalarSyntax.integer(MIN_MEGABYTES, MAX_MEGABYTES), "The size of each broker's disk.").orElse(DEFAULT_MEGABYTES)),
+                    DiskFullFault::read)
+            .excludedFromRandom("all brokers would get small disks, which could also fill up during other faults");
+
+    private static Fault read(Entries entries, ClusterNames names) {
         return new DiskFullFault(
                 names.brokers(entries.required("nodes"), "have disks that can be filled"),
-                entries.integer("megabytes", MIN_MEGABYTES, MAX_MEGABYTES, DEFAULT_MEGABYTES));
+                entries.integer("megabytes"));
     }
 
     @Override

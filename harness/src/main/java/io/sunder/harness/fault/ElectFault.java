@@ -1,5 +1,9 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
@@ -21,29 +25,26 @@ public record ElectFault(String partition, Selector leader) implements Fault {
             "elect",
             "elects a chosen broker of the ISR: partition, leader; or type: preferred, unclean",
             "{partition: orders-1, leader: isr-follower(orders-1)}",
-            ElectFault::read);
+            MappingSyntax.of(
+                    key("partition", NameSyntax.OBSERVED_PARTITION, "The partition.").required(),
+                    key("leader", NameSyntax.NODE, "The member of the ISR to elect."),
+                    key("type", ScalarSyntax.constants(Type.class, "is not a type of election"), "An election in which the controller chooses the leader."))
+            .exactlyOne("leader", "type"),
+            ElectFault::read)
+            .withSynonyms("election", "failover");
 
-    private static Fault read(YamlValue value, ClusterNames names) {
-        Entries entries = value.entries("partition", "leader", "type");
+    private static Fault read(Entries entries, ClusterNames names) {
         String partition = names.observedPartition(entries.required("partition"));
         if (entries.has("type")) {
             YamlValue type = entries.required("type");
-            if (entries.has("leader")) {
-                throw type.error("cannot be combined with a chosen leader; one of 'type' and 'leader' was expected");
-            }
-            Type chosen = type.oneOf(List.of(Type.values()), "is not a type of election");
+            Type chosen = type.constant(Type.class);
             if (chosen == Type.UNCLEAN && names.isInternal(partition)) {
                 throw type.error(
                         "an internal partition cannot have an unclean election: no contract defines what it may lose");
             }
             return new ByType(partition, chosen);
         }
-        YamlValue leader =
-                entries.find("leader").orElseThrow(() -> value.error("the key 'leader' or 'type' is missing"));
-        if (leader.isList()) {
-            throw leader.error("one node was expected: a partition has one leader");
-        }
-        return new ElectFault(partition, names.nodes(leader));
+        return new ElectFault(partition, names.nodes(entries.required("leader")));
     }
 
     @Override

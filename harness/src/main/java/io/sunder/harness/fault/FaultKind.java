@@ -1,63 +1,97 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.yaml.KeySyntax;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ParseErrors;
+import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.YamlValue;
+import io.sunder.harness.yaml.YamlValue.Entries;
 import java.util.Optional;
 
 /**
- * The name, help text and parser of a type of fault.
+ * The name, help text, syntax and parser of a type of fault.
  *
- * @param name the key in YAML
- * @param description a one-line description, with the fault's keys
+ * @param key the fault's key in YAML, with the syntax of its value and a one-line description
  * @param example an example value for the key
  * @param terminatesNodes whether the fault terminates nodes, so that {@code restart-after} may specify its duration
  * @param needsSimulation whether only a simulation can inject the fault
  * @param excludedFromRandom why random schedules exclude the fault; empty if they include it
- * @param reader parses the key's value
+ * @param reader parses the key's value, which has the key's syntax
  */
 public record FaultKind(
-        String name,
-        String description,
+        KeySyntax key,
         String example,
         boolean terminatesNodes,
         boolean needsSimulation,
         Optional<String> excludedFromRandom,
-        Reader reader) {
-    /** Parses a fault. */
+        Reader<YamlValue> reader) {
+
+    /** Parses a fault from a value, or from the entries of a mapping. */
     @FunctionalInterface
-    public interface Reader {
+    public interface Reader<T> {
         /** Parses the value of the fault's key, which may refer only to the given nodes and partitions. */
-        Fault read(YamlValue value, ClusterNames names);
+        Fault read(T value, ClusterNames names);
     }
 
     /** Returns a kind that random schedules include and that does not terminate nodes. */
-    static FaultKind of(String name, String description, String example, Reader reader) {
-        return new FaultKind(name, description, example, false, false, Optional.empty(), reader);
+    static FaultKind of(KeySyntax key, String example, Reader<YamlValue> reader) {
+        return new FaultKind(key, example, false, false, Optional.empty(), reader);
+    }
+
+    /** Returns a kind whose value is a mapping. */
+    static FaultKind of(String name, String description, String example, MappingSyntax syntax, Reader<Entries> reader) {
+        return of(
+                KeySyntax.key(name, syntax, description),
+                example,
+                (value, names) -> reader.read(syntax.entries(value), names));
+    }
+
+    /** Returns a kind whose value is one node or a list of nodes. */
+    static FaultKind ofNodes(String name, String description, String example, Reader<YamlValue> reader) {
+        return of(KeySyntax.key(name, NameSyntax.NODES, description), example, reader);
+    }
+
+    /** Returns the key in YAML. */
+    public String name() {
+        return key.name();
+    }
+
+    /** Returns a one-line description, with the fault's keys. */
+    public String description() {
+        return key.description() + (needsSimulation ? " (only in simulation)" : "");
+    }
+
+    /** Parses the value of the fault's key, or throws a {@link ScenarioException} with all its errors. */
+    public Fault read(YamlValue value, ClusterNames names) {
+        ParseErrors errors = new ParseErrors();
+        errors.check(value, key.syntax(), names.resolvers());
+        errors.throwAny();
+        return reader.read(value, names);
+    }
+
+    /** Returns a copy that is suggested to users who write one of these names. */
+    FaultKind withSynonyms(String... names) {
+        return new FaultKind(
+                key.withSynonyms(names), example, terminatesNodes, needsSimulation, excludedFromRandom, reader);
     }
 
     /** Returns a copy that terminates nodes. */
     FaultKind terminatingNodes() {
-        return new FaultKind(name, description, example, true, needsSimulation, excludedFromRandom, reader);
+        return new FaultKind(key, example, true, needsSimulation, excludedFromRandom, reader);
     }
 
     /** Returns a copy that only a simulation can inject. */
     FaultKind onlyInSimulation() {
-        return new FaultKind(
-                name,
-                description + " (only in simulation)",
-                example,
-                terminatesNodes,
-                true,
-                excludedFromRandom,
-                reader);
+        return new FaultKind(key, example, terminatesNodes, true, excludedFromRandom, reader);
     }
 
     /** Returns a copy that random schedules exclude. */
     FaultKind excludedFromRandom(String reason) {
-        return new FaultKind(name, description, example, terminatesNodes, needsSimulation, Optional.of(reason), reader);
+        return new FaultKind(key, example, terminatesNodes, needsSimulation, Optional.of(reason), reader);
     }
 
     @Override
     public String toString() {
-        return name;
+        return name();
     }
 }

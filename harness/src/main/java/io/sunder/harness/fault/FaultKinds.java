@@ -1,7 +1,6 @@
 package io.sunder.harness.fault;
 
 import io.sunder.harness.yaml.Suggestion;
-import io.sunder.harness.yaml.YamlValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,21 +33,17 @@ public final class FaultKinds {
         return ALL.stream().filter(kind -> kind.name().equals(name)).findFirst();
     }
 
-    /** Returns all names, sorted and comma-separated, for messages. */
-    public static String names() {
-        return String.join(", ", sortedNames());
+    /** Returns the kinds that a user probably meant by an unknown name. */
+    public static List<FaultKind> resembling(String name) {
+        List<FaultKind> synonymous = ALL.stream()
+                .filter(kind -> kind.key().synonyms().contains(name))
+                .toList();
+        return synonymous.isEmpty() ? misspelledAs(name).stream().toList() : synonymous;
     }
 
-    private static List<String> sortedNames() {
-        return ALL.stream().map(FaultKind::name).sorted().toList();
-    }
-
-    /** Parses a fault of the named kind. */
-    public static Fault read(String name, YamlValue value, ClusterNames names) {
-        return find(name)
-                .orElseThrow(() ->
-                        value.error("unknown fault kind '" + name + "'; " + Suggestion.orAll(name, sortedNames())))
-                .reader()
-                .read(value, names);
+    /** Returns the kind whose name is the given one, or differs from it by a typo. */
+    public static Optional<FaultKind> misspelledAs(String name) {
+        return Suggestion.nearest(name, ALL.stream().map(FaultKind::name).toList())
+                .flatMap(FaultKinds::find);
     }
 }

@@ -1,107 +1,133 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.toxiproxy.ApiNames;
-import io.sunder.harness.yaml.Suggestion;
+import io.sunder.harness.toxiproxy.InjectedError;
+import io.sunder.harness.yaml.ChoiceSyntax;
+import io.sunder.harness.yaml.ConditionalSyntax;
+import io.sunder.harness.yaml.KeySyntax;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.NamedSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
+import io.sunder.harness.yaml.Syntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Parses and writes effects on selected Kafka frames: {@code hold}, {@code drop}, {@code close}, {@code error}, and
  * {@code delay} with an {@code api}.
  */
 final class FrameEffects {
+    /** The keys that select the links, and the frames on them. */
+    private static final MappingSyntax FRAMES = MappingSyntax.of(LinkFault.LINKS.keys())
+            .exactlyOne("link", "from", "links")
+            .and(List.of(
+                    key(
+                                    "api",
+                                    new NamedSyntax("api", ScalarSyntax.oneOf(ApiNames::all, FrameEffects::api)),
+                                    "The Kafka API of the frames.")
+                            .required(),
+                    key("nth", ScalarSyntax.integer(1, Long.MAX_VALUE), "The first matching frame that is affected.")
+                            .orElse(1),
+                    key(
+                                    "count",
+                                    ChoiceSyntax.keywordOr(List.of("all"), ScalarSyntax.integer(1, Long.MAX_VALUE)),
+                                    "How many frames are affected.")
+                            .orElse(1),
+                    key("percent", ScalarSyntax.integer(1, 100), "The share of the matching frames that is affected.")
+                            .orElse(100),
+                    key("client-id", ScalarSyntax.TEXT, "Matches only the frames of this client."),
+                    key("partition", NameSyntax.PARTITION, "Matches only Fetch or Produce frames of this partition."),
+                    key("transactional-id", ScalarSyntax.TEXT, "Matches only requests with this transactional id.")));
+
+    private static final KeySyntax MESSAGE = key(
+                    "message",
+                    ScalarSyntax.keywords(List.of("request", "response"), "is not a message type"),
+                    "Whether requests or responses are affected.")
+            .required()
+            .withSynonyms("direction");
+
+    private static final KeySyntax CODE = key(
+                    "code",
+                    ScalarSyntax.oneOf(InjectedError::names, YamlValue::text),
+                    "The error, such as NOT_LEADER_OR_FOLLOWER.")
+            .required()
+            .withSynonyms("error");
+
     static final List<FaultKind> KINDS = List.of(
             kind(
-                    "hold",
+                    FrameEffect.Action.HOLD,
                     "holds chosen requests or responses: api, message, nth, count, percent, client-id, transactional-id, partition",
                     "{from: leader(orders-0), to: controller, api: AlterPartition, message: request}"),
             kind(
-                    "drop",
+                    FrameEffect.Action.DROP,
                     "discards a chosen request or response, and what follows on its connection",
                     "{link: 2-to-1, api: Fetch, message: response, nth: 2, count: all, partition: orders-0}"),
             kind(
-                    "close",
+                    FrameEffect.Action.CLOSE,
                     "closes the connection instead of delivering a chosen request or response",
                     "{link: client-to-1, api: Produce, message: request, count: 7, client-id: me}"),
             kind(
-                    "error",
+                    FrameEffect.Action.ERROR,
                     "responds to chosen requests with an error, instead of the broker: api, code, nth, count",
                     "{from: client, to: txn-coordinator(pay), api: EndTxn, code: INVALID_TXN_STATE, count: 3}"));
 
-    private static final String ERROR_KIND = "error";
-
-    private static final Set<String> FILTER_KEYS =
-            Set.of("api", "nth", "count", "percent", "client-id", "partition", "transactional-id");
-
     private FrameEffects() {}
 
-    private static FaultKind kind(String name, String description, String example) {
-        return LinkFault.kind(name, description, example)
+    private static FaultKind kind(FrameEffect.Action action, String description, String example) {
+        return FaultKind.of(
+                        YamlValue.keyword(action),
+                        description,
+                        example,
+                        FRAMES.and(List.of(action == FrameEffect.Action.ERROR ? CODE : MESSAGE)),
+                        (entries, names) -> read(action, entries, names))
                 .excludedFromRandom("the frames must be specified, and only the embedded engine parses them");
     }
 
-    /** Returns whether this kind always applies to frames. */
-    static boolean isFrameKind(String kind) {
-        return KINDS.stream().anyMatch(one -> one.name().equals(kind));
+    /** Extends the kind that delays bytes, so that it delays frames if its value has the key {@code api}. */
+    static FaultKind delay(FaultKind ofBytes, List<KeySyntax> settings) {
+        MappingSyntax ofFrames = FRAMES.and(List.of(MESSAGE)).and(settings);
+        Syntax either =
+                new ConditionalSyntax("api", Optional.empty(), ofFrames, ofBytes.key().syntax());
+        return FaultKind.of(
+                key(ofBytes.name(), either, ofBytes.description()),
+                ofBytes.example(),
+                (value, names) -> value.isMap() && value.map().containsKey("api")
+                        ? read(FrameEffect.Action.DELAY, ofFrames.entries(value), names)
+                        : ofBytes.reader().read(value, names));
     }
 
-    /** Returns whether this kind applies to frames when it has these keys. */
-    static boolean appliesToFrames(String kind, Set<String> settings) {
-        return isFrameKind(kind) || (kind.equals("delay") && settings.contains("api"));
-    }
-
-    /** Reads the direction of the selected frames. {@code error} applies only to requests. */
-    static Direction direction(String kind, Entries entries) {
-        return kind.equals(ERROR_KIND)
-                ? Direction.REQUEST
-                : entries.required("message")
-                        .oneOf(List.of(Direction.REQUEST, Direction.RESPONSE), "is not a message type");
-    }
-
-    /** Reads the effect from the fault's entries. */
-    static LinkEffect read(String kind, Entries entries, ClusterNames names) {
-        Set<String> known = new TreeSet<>(FILTER_KEYS);
-        known.addAll(List.of("link", "from", "to", "links", "node"));
-        known.add(kind.equals(ERROR_KIND) ? "code" : "message");
-        if (kind.equals("delay")) {
-            known.addAll(List.of("latency", "jitter"));
-        }
-        entries.byKey().forEach((key, value) -> {
-            if (!known.contains(key)) {
-                throw value.error("unknown key '" + key + "' for " + kind + " of Kafka frames; "
-                        + Suggestion.of(key, known) + "known here: " + String.join(", ", known));
-            }
-        });
+    private static Fault read(FrameEffect.Action action, Entries entries, ClusterNames names) {
+        Direction direction =
+                action == FrameEffect.Action.ERROR ? Direction.REQUEST : entries.constant("message", Direction.class);
         String api = api(entries.required("api"));
         FrameEffect.FrameFilter filter = new FrameEffect.FrameFilter(
                 api,
-                entries.find("nth").map(nth -> nth.number(1, Long.MAX_VALUE)).orElse(1L),
-                entries.find("count").map(FrameEffects::count).orElse(1L),
+                entries.number("nth"),
+                entries.required("count").is("all") ? 0 : entries.number("count"),
                 entries.text("client-id", ""),
                 entries.find("partition")
                         .map(name -> partition(name, api, names))
                         .orElse(""),
                 entries.find("transactional-id")
-                        .map(id -> transactionalId(id, api, direction(kind, entries)))
+                        .map(id -> transactionalId(id, api, direction))
                         .orElse(""),
-                entries.integer("percent", 1, 100, 100));
-        if (kind.equals(ERROR_KIND)) {
-            return errorResponse(filter, entries.required("code"));
-        }
-        return kind.equals("delay")
-                ? FrameEffect.delay(filter, LinkEffects.delay(entries))
-                : new FrameEffect(FrameEffect.Action.valueOf(kind.toUpperCase(Locale.ROOT)), filter, Duration.ZERO);
+                entries.integer("percent"));
+        LinkEffect effect = switch (action) {
+            case ERROR -> errorResponse(filter, entries.required("code"));
+            case DELAY -> FrameEffect.delay(filter, LinkEffects.delay(entries));
+            default -> new FrameEffect(action, filter, Duration.ZERO);
+        };
+        return new LinkFault(effect, direction, LinkFault.links(entries, names));
     }
 
     private static LinkEffect errorResponse(FrameEffect.FrameFilter filter, YamlValue code) {
@@ -110,11 +136,6 @@ final class FrameEffects {
         } catch (IllegalArgumentException e) {
             throw code.error(String.valueOf(e.getMessage()));
         }
-    }
-
-    /** Returns 0, meaning no limit, for {@code all}. */
-    private static long count(YamlValue count) {
-        return count.text().equals("all") ? 0 : count.number(1, Long.MAX_VALUE);
     }
 
     private static String api(YamlValue name) {

@@ -8,12 +8,13 @@ import java.util.random.RandomGenerator;
 
 /** Kills nodes with SIGKILL. The heal restarts them with their data. The witness is that the processes are gone. */
 public record KillFault(Selector nodes) implements NodeFault {
-    static final FaultKind KIND = FaultKind.of(
+    static final FaultKind KIND = FaultKind.ofNodes(
                     "kill",
                     "kills nodes (SIGKILL), then restarts them",
                     "leader(orders-0)",
                     (value, names) -> new KillFault(names.nodes(value)))
-            .terminatingNodes();
+            .terminatingNodes()
+            .withSynonyms("restart", "crash", "sigkill");
 
     @Override
     public FaultKind kind() {

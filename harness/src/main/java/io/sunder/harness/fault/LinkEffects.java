@@ -1,5 +1,7 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.link.Blackhole;
 import io.sunder.harness.link.Cut;
 import io.sunder.harness.link.Delay;
@@ -12,108 +14,153 @@ import io.sunder.harness.link.SlowClose;
 import io.sunder.harness.link.SmallSegments;
 import io.sunder.harness.link.Stall;
 import io.sunder.harness.link.Throttle;
-import io.sunder.harness.yaml.Suggestion;
+import io.sunder.harness.yaml.KeySyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Parses and writes the YAML settings of link effects. The effects themselves are in the package {@code link}. */
 final class LinkEffects {
     private static final int MAX_BYTES = 1 << 30;
 
-    /** The reader and writer of one effect's settings. */
-    private record Type<E extends LinkEffect>(
-            FaultKind kind,
-            Class<E> effect,
-            Set<String> keys,
-            Function<Entries, E> reader,
-            Function<E, Map<String, Object>> writer) {
-        Type<E> excludedFromRandom(String reason) {
-            return new Type<>(kind.excludedFromRandom(reason), effect, keys, reader, writer);
-        }
+    private static final KeySyntax DIRECTION = key(
+                    "direction",
+                    ScalarSyntax.constants(Direction.class, "is not a direction"),
+                    "The affected traffic: requests go from 'from' to 'to', and responses come back.")
+            .orElse(Direction.BOTH);
 
+    /** The settings of a delay, of bytes or of frames. */
+    private static final List<KeySyntax> DELAY = List.of(
+            key("latency", ScalarSyntax.DURATION, "The added delay.").required().withSynonyms("delay", "by"),
+            key("jitter", ScalarSyntax.DURATION, "The maximum deviation from the latency.")
+                    .orElse(Duration.ZERO));
+
+    /** The {@code effect} of a network partition. */
+    static final KeySyntax PARTITION_EFFECT = key(
+                    "effect",
+                    ScalarSyntax.keywords(List.of("cut", "blackhole", "stall"), "cannot partition nodes"),
+                    "What happens to blocked traffic. With stall, it is delivered after the heal, as with TCP.")
+            .orElse("stall");
+
+    /** A kind of fault, and the writer of its effect's settings. */
+    private record Type<E extends LinkEffect>(
+            FaultKind kind, Class<E> effect, Function<E, Map<String, Object>> writer) {
         Map<String, Object> settings(LinkEffect one) {
             return writer.apply(effect.cast(one));
         }
     }
 
     private static final List<Type<?>> TYPES = List.of(
-            withoutSettings("cut", Cut.class, Cut::new, "resets connections and refuses new ones")
-                    .excludedFromRandom("random schedules isolate entire nodes instead"),
-            withoutSettings(
-                    "blackhole",
-                    Blackhole.class,
-                    Blackhole::new,
-                    "discards bytes; connections stay open until the fault ends"),
-            withoutSettings("stall", Stall.class, Stall::new, "holds bytes and delivers them when the fault ends"),
             new Type<>(
-                    LinkFault.kind(
-                            "delay",
-                            "delays bytes: latency, jitter; with api, only chosen requests or responses",
-                            "{link: 2-to-1, latency: 80ms, jitter: 40ms}"),
+                    kind("cut", "resets connections and refuses new ones", "2-to-1", List.of(), none -> new Cut())
+                            .withSynonyms("disconnect")
+                            .excludedFromRandom("random schedules isolate entire nodes instead"),
+                    Cut.class,
+                    cut -> Map.of()),
+            new Type<>(
+                    kind(
+                                    "blackhole",
+                                    "discards bytes; connections stay open until the fault ends",
+                                    "2-to-1",
+                                    List.of(),
+                                    none -> new Blackhole())
+                            .withSynonyms("timeout", "loss", "packet-loss"),
+                    Blackhole.class,
+                    blackhole -> Map.of()),
+            new Type<>(
+                    kind(
+                            "stall",
+                            "holds bytes and delivers them when the fault ends",
+                            "2-to-1",
+                            List.of(),
+                            none -> new Stall()),
+                    Stall.class,
+                    stall -> Map.of()),
+            new Type<>(
+                    FrameEffects.delay(
+                                    kind(
+                                            "delay",
+                                            "delays bytes: latency, jitter; with api, only chosen requests or responses",
+                                            "{link: 2-to-1, latency: 80ms, jitter: 40ms}",
+                                            DELAY,
+                                            LinkEffects::delay),
+                                    DELAY)
+                            .withSynonyms("latency", "lag", "slow", "jitter"),
                     Delay.class,
-                    Set.of("latency", "jitter"),
-                    LinkEffects::delay,
                     delay -> YamlMapping.of("latency", delay.latency(), "jitter", delay.jitter())),
             new Type<>(
-                    LinkFault.kind(
-                            "throttle",
-                            "limits the bandwidth: kilobytes-per-second",
-                            "{link: 2-to-1, kilobytes-per-second: 20}"),
+                    kind(
+                                    "throttle",
+                                    "limits the bandwidth: kilobytes-per-second",
+                                    "{link: 2-to-1, kilobytes-per-second: 20}",
+                                    List.of(key(
+                                                    "kilobytes-per-second",
+                                                    ScalarSyntax.integer(1, MAX_BYTES),
+                                                    "The limit for each connection.")
+                                            .required()
+                                            .withSynonyms("rate", "bandwidth")),
+                                    entries -> new Throttle(entries.number("kilobytes-per-second")))
+                            .withSynonyms("bandwidth"),
                     Throttle.class,
-                    Set.of("kilobytes-per-second"),
-                    entries -> new Throttle(
-                            entries.required("kilobytes-per-second").number(1, MAX_BYTES)),
                     throttle -> YamlMapping.of("kilobytes-per-second", throttle.kilobytesPerSecond())),
             new Type<>(
-                    LinkFault.kind(
+                    kind(
                             "slice",
                             "splits traffic into small pieces: average-bytes, variation-bytes, pause",
-                            "{link: 2-to-1, average-bytes: 64, variation-bytes: 8, pause: 2ms}"),
+                            "{link: 2-to-1, average-bytes: 64, variation-bytes: 8, pause: 2ms}",
+                            List.of(
+                                    key("average-bytes", ScalarSyntax.integer(1, MAX_BYTES), "The size of a piece.")
+                                            .required(),
+                                    key("variation-bytes", ScalarSyntax.integer(0, MAX_BYTES), "Its variation.")
+                                            .orElse(0),
+                                    key("pause", ScalarSyntax.DURATION, "The pause after each piece.")
+                                            .orElse("1ms")),
+                            LinkEffects::slice),
                     SmallSegments.class,
-                    Set.of("average-bytes", "variation-bytes", "pause"),
-                    LinkEffects::slice,
                     slice -> YamlMapping.of(
-                            "average-bytes",
-                            slice.averageBytes(),
-                            "variation-bytes",
-                            slice.variationBytes(),
-                            "pause",
-                            slice.pause())),
+                            "average-bytes", slice.averageBytes(),
+                            "variation-bytes", slice.variationBytes(),
+                            "pause", slice.pause())),
             new Type<>(
-                    LinkFault.kind("slow-close", "delays the closing of connections: delay", "{link: 2-to-1, delay: 3s}")
+                    kind(
+                                    "slow-close",
+                                    "delays the closing of connections: delay",
+                                    "{link: 2-to-1, delay: 3s}",
+                                    List.of(key("delay", ScalarSyntax.DURATION, "The delay of each close.")
+                                            .required()),
+                                    entries -> new SlowClose(entries.duration("delay")))
                             .excludedFromRandom(
                                     "it rarely has an effect, since connections seldom close during a short fault"),
                     SlowClose.class,
-                    Set.of("delay"),
-                    entries -> new SlowClose(entries.required("delay").duration()),
                     slowClose -> YamlMapping.of("delay", slowClose.delay())),
             new Type<>(
-                    LinkFault.kind(
+                    kind(
                                     "limit",
                                     "closes a connection after a number of bytes: bytes",
-                                    "{link: 2-to-1, bytes: 10000000000}")
+                                    "{link: 2-to-1, bytes: 10000000000}",
+                                    List.of(key("bytes", ScalarSyntax.integer(0, Long.MAX_VALUE), "The bytes to pass.")
+                                            .required()),
+                                    entries -> new Limit(entries.number("bytes")))
+                            .withSynonyms("limit_data")
                             .excludedFromRandom("resets already cover closed connections"),
                     Limit.class,
-                    Set.of("bytes"),
-                    entries -> new Limit(entries.required("bytes").number(0, Long.MAX_VALUE)),
                     limit -> YamlMapping.of("bytes", limit.bytes())),
             new Type<>(
-                    LinkFault.kind(
-                            "reset",
-                            "resets connections some time after bytes arrive: after",
-                            "{link: 2-to-1, after: 1s}"),
+                    kind(
+                                    "reset",
+                                    "resets connections some time after bytes arrive: after",
+                                    "{link: 2-to-1, after: 1s}",
+                                    List.of(key("after", ScalarSyntax.DURATION, "The time until the reset.")
+                                            .orElse(Duration.ZERO)),
+                                    entries -> new Reset(entries.duration("after")))
+                            .withSynonyms("reset_peer"),
                     Reset.class,
-                    Set.of("after"),
-                    entries -> new Reset(entries.duration("after", Duration.ZERO)),
                     reset -> YamlMapping.of("after", reset.after())));
 
     static final List<FaultKind> KINDS = Stream.concat(TYPES.stream().map(Type::kind), FrameEffects.KINDS.stream())
@@ -121,10 +168,22 @@ final class LinkEffects {
 
     private LinkEffects() {}
 
-    private static <E extends LinkEffect> Type<E> withoutSettings(
-            String name, Class<E> effect, Supplier<E> make, String description) {
-        return new Type<>(
-                LinkFault.kind(name, description, "2-to-1"), effect, Set.of(), entries -> make.get(), one -> Map.of());
+    /** Returns a kind of fault that applies an effect to the byte stream of links. */
+    private static FaultKind kind(
+            String name,
+            String description,
+            String example,
+            List<KeySyntax> settings,
+            Function<Entries, LinkEffect> reader) {
+        return FaultKind.of(
+                name,
+                description,
+                example,
+                LinkFault.LINKS.and(List.of(DIRECTION)).and(settings),
+                (entries, names) -> new LinkFault(
+                        reader.apply(entries),
+                        entries.constant("direction", Direction.class),
+                        LinkFault.links(entries, names)));
     }
 
     /** Returns the kind of fault that has this effect. */
@@ -149,31 +208,12 @@ final class LinkEffects {
                 .orElseThrow();
     }
 
-    /**
-     * Reads an effect on the byte stream.
-     *
-     * @param settings the fault's entries other than those that select links; unknown keys are rejected
-     */
-    static LinkEffect read(String name, YamlValue owner, Map<String, YamlValue> settings) {
-        Type<?> type = type(name);
-        settings.forEach((key, value) -> {
-            if (!type.keys().contains(key)) {
-                throw value.error("unknown key '" + key + "' for " + name + "; " + Suggestion.of(key, type.keys())
-                        + "known here: "
-                        + Stream.concat(type.keys().stream(), LinkFault.KEYS.stream())
-                                .sorted()
-                                .collect(Collectors.joining(", ")));
-            }
-        });
-        return type.reader().apply(new Entries(owner, settings));
-    }
-
     static Delay delay(Entries entries) {
         YamlValue latency = entries.required("latency");
         if (latency.duration().toMillis() < 1) {
             throw latency.error("at least 1ms was expected");
         }
-        Duration spread = entries.duration("jitter", Duration.ZERO);
+        Duration spread = entries.duration("jitter");
         if (spread.compareTo(latency.duration()) > 0) {
             throw entries.required("jitter").error("must not exceed the latency");
         }
@@ -181,26 +221,20 @@ final class LinkEffects {
     }
 
     private static SmallSegments slice(Entries entries) {
-        int average = entries.required("average-bytes").integer(1, MAX_BYTES);
-        int variation = entries.integer("variation-bytes", 0, MAX_BYTES, 0);
+        int average = entries.integer("average-bytes");
+        int variation = entries.integer("variation-bytes");
         if (variation >= average) {
             throw entries.required("variation-bytes").error("must be less than average-bytes");
         }
-        return new SmallSegments(average, variation, entries.duration("pause", Duration.ofMillis(1)));
+        return new SmallSegments(average, variation, entries.duration("pause"));
     }
 
-    /**
-     * Reads the {@code effect} of a network partition. The default, {@code stall}, behaves like packet loss under TCP:
-     * nothing arrives until the heal, and nothing is lost.
-     */
+    /** Reads the key {@link #PARTITION_EFFECT}. */
     static LinkEffect partitionEffect(Entries entries) {
-        return switch (entries.text("effect", "stall")) {
+        return switch (entries.text("effect")) {
             case "cut" -> new Cut();
             case "blackhole" -> new Blackhole();
-            case "stall" -> new Stall();
-            default ->
-                throw entries.required("effect")
-                        .notOneOf(List.of("cut", "blackhole", "stall"), "cannot partition nodes");
+            default -> new Stall();
         };
     }
 

@@ -1,5 +1,7 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.FrameEffect;
@@ -7,10 +9,11 @@ import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.target.Target.Replication;
+import io.sunder.harness.yaml.ChoiceSyntax;
+import io.sunder.harness.yaml.MappingSyntax;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.LinkNames;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +31,23 @@ import java.util.stream.Collectors;
  * @param direction the affected direction of each connection
  */
 public record LinkFault(LinkEffect effect, Direction direction, Links links) implements Fault {
-    /** The keys that select the links and the direction. */
-    static final Set<String> KEYS = Set.of("link", "from", "to", "links", "node", "direction");
+    /** The end of a link that stands for all clients. */
+    static final String CLIENTS = "client";
+
+    /** The keys that select the links. */
+    static final MappingSyntax LINKS = MappingSyntax.withShorthand(
+                    key("link", NameSyntax.LINK, "The connections that one node opens to another, such as 2-to-1."),
+                    key(
+                                    "from",
+                                    ChoiceSyntax.keywordOr(List.of(CLIENTS), NameSyntax.NODES),
+                                    "The side that opens the connections. A follower opens them to its leader.")
+                            .needing("to"),
+                    key("to", NameSyntax.NODES, "The side that accepts the connections.")
+                            .needing("from"),
+                    key("links", LinkGroup.SYNTAX, "A group of links."),
+                    key("node", NameSyntax.NODES, "Restricts 'links' to those that start or end at these nodes.")
+                            .needing("links"))
+            .exactlyOne("link", "from", "links");
 
     /** Matches outside parentheses only, because the name of a topic may contain the separator. */
     private static final Pattern LINK_SEPARATOR = Pattern.compile("(?:>|" + LinkNames.TO + ")(?![^(]*\\))");
@@ -53,50 +71,21 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
         return new LinkFault(effect, direction, new Between(Optional.empty(), to));
     }
 
-    /** Returns the kind of fault for a link effect. */
-    static FaultKind kind(String name, String description, String example) {
-        return FaultKind.of(name, description, example, (value, names) -> read(name, value, names));
-    }
-
-    private static Fault read(String kind, YamlValue value, ClusterNames names) {
-        Entries entries = new Entries(
-                value, value.isMap() || FrameEffects.isFrameKind(kind) ? value.map() : Map.of("link", value));
-        Map<String, YamlValue> settings = new HashMap<>(entries.byKey());
-        KEYS.forEach(settings::remove);
-        boolean onFrames = FrameEffects.appliesToFrames(kind, settings.keySet());
-        LinkEffect effect =
-                onFrames ? FrameEffects.read(kind, entries, names) : LinkEffects.read(kind, value, settings);
-        Direction direction = onFrames
-                ? FrameEffects.direction(kind, entries)
-                : entries.constant("direction", Direction.BOTH, "is not a direction");
-        return new LinkFault(effect, direction, links(entries, names));
-    }
-
-    private static Links links(Entries entries, ClusterNames names) {
+    /** Reads the keys of {@link #LINKS}. */
+    static Links links(Entries entries, ClusterNames names) {
         if (entries.has("links")) {
-            for (String other : List.of("link", "from", "to")) {
-                entries.find(other).ifPresent(value -> {
-                    throw value.error("cannot be combined with 'links'; only one of them may select the links");
-                });
-            }
-            return new OfGroup(
-                    LinkGroup.read(entries.required("links")),
-                    entries.find("node").map(names::nodes));
+            return new OfGroup(LinkGroup.of(entries), entries.find("node").map(names::nodes));
         }
-        entries.find("node").ifPresent(node -> {
-            throw node.error("requires 'links', which it restricts to the links of this node");
-        });
-        return entries.has("link") ? link(entries.required("link"), names) : between(entries, names);
-    }
-
-    private static Links between(Entries entries, ClusterNames names) {
+        if (entries.has("link")) {
+            return link(entries.required("link"), names);
+        }
         YamlValue from = entries.required("from");
-        boolean fromClient = !from.isList() && from.text().equals("client");
         Selector to = names.nodes(entries.required("to"));
-        return new Between(fromClient ? Optional.empty() : Optional.of(names.nodes(from)), to);
+        return new Between(from.is(CLIENTS) ? Optional.empty() : Optional.of(names.nodes(from)), to);
     }
 
-    private static Links link(YamlValue link, ClusterNames names) {
+    /** Reads a link such as {@code 2-to-1}. */
+    static Links link(YamlValue link, ClusterNames names) {
         String[] ends = LINK_SEPARATOR.split(link.text(), -1);
         if (ends.length != 2) {
             throw link.error("'" + link.text() + "' is not a link; '2-to-1' or 'client-to-1' was expected");

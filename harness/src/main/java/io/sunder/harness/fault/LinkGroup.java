@@ -1,10 +1,13 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.yaml.YamlValue;
+import io.sunder.harness.yaml.KeySyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
+import io.sunder.harness.yaml.Syntax;
 import io.sunder.harness.yaml.YamlValue.Entries;
-import java.util.List;
 
 /** The links that carry one type of traffic. A link's endpoints are node ids or {@code client}. */
 public enum LinkGroup {
@@ -19,16 +22,17 @@ public enum LinkGroup {
     /** From clients to brokers. */
     CLIENT;
 
+    static final Syntax SYNTAX = ScalarSyntax.constants(LinkGroup.class, "is not a group of links");
+
+    /** The {@code links} of a network partition. */
+    static final KeySyntax PARTITIONED =
+            key("links", SYNTAX, "The links that may be affected.").orElse(NODES);
+
     private static final String CLIENTS = "client";
 
-    /** Parses a group's name. */
-    static LinkGroup read(YamlValue name) {
-        return name.oneOf(List.of(values()), "is not a group of links");
-    }
-
-    /** Reads the {@code links} of a network partition. The default is all links between nodes. */
+    /** Reads the key {@code links}. */
     static LinkGroup of(Entries entries) {
-        return entries.find("links").map(LinkGroup::read).orElse(NODES);
+        return entries.constant("links", LinkGroup.class);
     }
 
     /** Returns whether the link belongs to this group. */

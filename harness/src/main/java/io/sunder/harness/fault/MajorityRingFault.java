@@ -1,9 +1,12 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.target.Node.Role;
+import io.sunder.harness.yaml.ListSyntax;
+import io.sunder.harness.yaml.MappingSyntax;
 import io.sunder.harness.yaml.YamlMapping;
-import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,6 +26,10 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
             "majority-ring",
             "lets each node receive from a different majority: effect, links",
             "{order: [3, 1, 2], links: fetch}",
+            MappingSyntax.withShorthand(
+                    LinkEffects.PARTITION_EFFECT,
+                    key("order", new ListSyntax(NameSyntax.NODE_ID, 0), "The nodes in ring order. By default, the seed chooses it."),
+                    LinkGroup.PARTITIONED),
             MajorityRingFault::read);
 
     private static final int MIN_NODES = 3;
@@ -31,14 +38,13 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
         order = List.copyOf(order);
     }
 
-    private static Fault read(YamlValue value, ClusterNames names) {
-        Entries entries = value.entriesOr("effect", "order", "links");
+    private static Fault read(Entries entries, ClusterNames names) {
         LinkGroup links = LinkGroup.of(entries);
-        names.requireThree(value, links);
+        names.requireThree(entries.owner(), links);
         LinkEffect effect = LinkEffects.partitionEffect(entries);
         LinkEffects.requireOneWay(effect, entries);
         List<Integer> order = entries.find("order").map(names::ids).orElse(List.of());
-        ClusterNames.requireDistinct(value, order);
+        ClusterNames.requireDistinct(entries.owner(), order);
         if (!order.isEmpty() && order.size() < MIN_NODES) {
             throw entries.required("order").error("a ring has at least " + MIN_NODES + " nodes");
         }

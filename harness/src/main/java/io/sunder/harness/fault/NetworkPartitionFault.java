@@ -1,8 +1,12 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.link.LinkEffect;
+import io.sunder.harness.yaml.KeySyntax;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
-import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import java.util.List;
 import java.util.Optional;
@@ -21,17 +25,35 @@ import java.util.random.RandomGenerator;
  */
 public record NetworkPartitionFault(
         Shape shape, Selector group, LinkEffect effect, boolean clients, Flow flow, LinkGroup links) implements Fault {
+    private static final KeySyntax DIRECTION = key(
+                    "direction",
+                    ScalarSyntax.constants(Flow.class, "is not a direction of a group"),
+                    "The blocked traffic: to the nodes, from them, or both, no matter who opened the connection.")
+            .orElse(Flow.BOTH);
     private static final FaultKind ISOLATE = FaultKind.of(
             "isolate",
             "blocks all links between a node and the other nodes",
             "{node: follower(orders-1), effect: cut, clients: true}",
-            NetworkPartitionFault::readIsolate);
+            MappingSyntax.withShorthand(
+                    key("node", NameSyntax.NODES, "The nodes to isolate.").required().withSynonyms("nodes"),
+                    LinkEffects.PARTITION_EFFECT,
+                    key("clients", ScalarSyntax.BOOLEAN, "Whether the clients are blocked too."),
+                    DIRECTION,
+                    LinkGroup.PARTITIONED),
+            NetworkPartitionFault::readIsolate)
+            .withSynonyms("partition", "network-partition", "disconnect");
 
     private static final FaultKind HALVES = FaultKind.of(
             "halves",
             "blocks all links between two groups of nodes",
             "{side: [1, 101], effect: stall, direction: out, links: controller}",
-            NetworkPartitionFault::readHalves);
+            MappingSyntax.withShorthand(
+                    key("side", NameSyntax.NODES, "The nodes on one side.").required().withSynonyms("nodes"),
+                    LinkEffects.PARTITION_EFFECT,
+                    DIRECTION,
+                    LinkGroup.PARTITIONED),
+            NetworkPartitionFault::readHalves)
+            .withSynonyms("partition", "network-partition", "split", "split-brain");
 
     static final List<FaultKind> KINDS = List.of(ISOLATE, HALVES);
 
@@ -56,8 +78,7 @@ public record NetworkPartitionFault(
         return new NetworkPartitionFault(Shape.ISOLATE, nodes, effect, clients, Flow.BOTH, LinkGroup.NODES);
     }
 
-    private static Fault readIsolate(YamlValue value, ClusterNames names) {
-        Entries entries = value.entriesOr("node", "effect", "clients", "direction", "links");
+    private static Fault readIsolate(Entries entries, ClusterNames names) {
         boolean clients = entries.flag("clients");
         if (clients && entries.has("links")) {
             throw entries.required("links")
@@ -66,14 +87,13 @@ public record NetworkPartitionFault(
         return read(Shape.ISOLATE, names.nodes(entries.required("node")), clients, entries);
     }
 
-    private static Fault readHalves(YamlValue value, ClusterNames names) {
-        Entries entries = value.entriesOr("side", "effect", "direction", "links");
+    private static Fault readHalves(Entries entries, ClusterNames names) {
         return read(Shape.HALVES, names.nodes(entries.required("side")), false, entries);
     }
 
     private static Fault read(Shape shape, Selector group, boolean clients, Entries entries) {
         LinkEffect effect = LinkEffects.partitionEffect(entries);
-        Flow flow = entries.constant("direction", Flow.BOTH, "is not a direction of a group");
+        Flow flow = entries.constant("direction", Flow.class);
         if (flow != Flow.BOTH) {
             LinkEffects.requireOneWay(effect, entries);
         }

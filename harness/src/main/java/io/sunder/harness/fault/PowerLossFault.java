@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
  * is flushed after each append, or on a controller, which must fsync whatever it acknowledges.
  */
 public record PowerLossFault(Selector nodes) implements NodeFault {
-    static final FaultKind KIND = FaultKind.of(
+    static final FaultKind KIND = FaultKind.ofNodes(
                     "power-loss",
                     "kills nodes, drops or tears the writes that were not fsynced, then restarts them",
                     "[leader(orders-0), controller]",

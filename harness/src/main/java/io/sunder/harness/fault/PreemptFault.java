@@ -1,8 +1,11 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.cluster.SimulatedMachine.Interference;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
-import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.simulator.kernel.Preemption;
 import java.time.Duration;
@@ -21,20 +24,20 @@ public record PreemptFault(Selector nodes, int percent, Duration maxHold) implem
                     "preempt",
                     "holds threads at a share of the locks and volatile accesses in the code: nodes, percent, max-hold",
                     "{nodes: [1, 2, 3], percent: 10, max-hold: 50ms}",
+                    MappingSyntax.withShorthand(
+                            key("nodes", NameSyntax.NODES, "The nodes whose threads are held.").required().withSynonyms("node"),
+                            key("percent", ScalarSyntax.integer(1, 100), "The share of locks and volatile accesses at which threads are held.").orElse(5),
+                            key("max-hold", ScalarSyntax.DURATION, "The maximum time of one hold.").orElse("50ms")),
                     PreemptFault::read)
             .onlyInSimulation();
 
-    private static final int DEFAULT_PERCENT = 5;
-    private static final Duration DEFAULT_MAX_HOLD = Duration.ofMillis(50);
-
-    private static Fault read(YamlValue value, ClusterNames names) {
-        Entries entries = value.entriesOr("nodes", "percent", "max-hold");
-        Duration maxHold = entries.duration("max-hold", DEFAULT_MAX_HOLD);
+    private static Fault read(Entries entries, ClusterNames names) {
+        Duration maxHold = entries.duration("max-hold");
         if (maxHold.isZero() || maxHold.toHours() > 0) {
             throw entries.required("max-hold").error("a time above 0s and below 1h was expected");
         }
         return new PreemptFault(
-                names.nodes(entries.required("nodes")), entries.integer("percent", 1, 100, DEFAULT_PERCENT), maxHold);
+                names.nodes(entries.required("nodes")), entries.integer("percent"), maxHold);
     }
 
     @Override

@@ -1,5 +1,11 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
+import io.sunder.harness.yaml.ChoiceSyntax;
+import io.sunder.harness.yaml.ListSyntax;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
@@ -17,6 +23,9 @@ public record ReassignFault(String partition, Goal goal) implements Fault {
             "reassign",
             "moves a partition to other brokers, then back: partition, to",
             "{partition: orders-0, to: rotate}",
+            MappingSyntax.of(
+                    key("partition", NameSyntax.PARTITION, "The partition.").required(),
+                    key("to", ChoiceSyntax.listOr(new ListSyntax(NameSyntax.BROKER_ID, 1), ScalarSyntax.constants(Move.class, "is not a list of brokers")), "The new replicas, preferred leader first, or how to choose them.").required()),
             ReassignFault::read);
 
     /** The target replicas. */
@@ -61,25 +70,17 @@ public record ReassignFault(String partition, Goal goal) implements Fault {
         }
     }
 
-    private static Fault read(YamlValue value, ClusterNames names) {
-        Entries entries = value.entries("partition", "to");
+    private static Fault read(Entries entries, ClusterNames names) {
         String partition = names.partition(entries.required("partition"));
         return new ReassignFault(partition, goal(entries.required("to"), names));
     }
 
     private static Goal goal(YamlValue to, ClusterNames names) {
         if (!to.isList()) {
-            return switch (to.text()) {
-                case "rotate" -> Move.ROTATE;
-                case "random" -> Move.RANDOM;
-                default ->
-                    throw to.error(
-                            "'" + to.text() + "' is not a replica assignment; rotate, random or a list of brokers was"
-                                    + " expected, as in [2, 3, 1]");
-            };
+            return to.constant(Move.class);
         }
         List<Integer> ids = to.list().stream().map(names::broker).toList();
-        if (ids.isEmpty() || new HashSet<>(ids).size() < ids.size()) {
+        if (new HashSet<>(ids).size() < ids.size()) {
             throw to.error("a list of distinct brokers was expected");
         }
         return new Replicas(ids);

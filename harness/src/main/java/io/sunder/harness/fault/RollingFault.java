@@ -1,8 +1,14 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.Target;
+import io.sunder.harness.yaml.ChoiceSyntax;
+import io.sunder.harness.yaml.KeySyntax;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
@@ -21,21 +27,38 @@ import java.util.random.RandomGenerator;
  * @param upgrade the new version; empty for a plain restart
  */
 public record RollingFault(Selector nodes, Duration eachWithin, Optional<Upgrade> upgrade) implements NodeFault {
+    public static final Duration EACH_WITHIN = Duration.ofSeconds(60);
+
+    private static final KeySyntax NODES = key(
+            "nodes",
+            ChoiceSyntax.keywordOr(List.of("brokers", "controllers", "all"), NameSyntax.NODES),
+            "The nodes, in the order of their restarts.");
+    private static final KeySyntax REJOIN_TIMEOUT = key(
+                    "each-within", ScalarSyntax.DURATION, "The maximum time for each node to rejoin.")
+            .orElse(EACH_WITHIN);
+
     static final FaultKind RESTART = FaultKind.of(
                     "rolling-restart",
                     "restarts nodes one by one with a controlled shutdown: brokers, controllers, all, or a list",
                     "{nodes: [3, leader(orders-0)], each-within: 30s}",
+                    MappingSyntax.withShorthand(NODES.required(), REJOIN_TIMEOUT),
                     RollingFault::restart)
+            .withSynonyms("restart")
             .excludedFromRandom("its duration depends on the nodes, and random faults are short");
 
     static final FaultKind UPGRADE = FaultKind.of(
                     "upgrade",
                     "restarts nodes one by one with another version: to, nodes, finalize",
                     "{to: 'kafka:4.4.0', nodes: [1], finalize: true, each-within: 70s}",
+                    MappingSyntax.withShorthand(
+                            key("to", ScalarSyntax.TEXT, "The new target, such as kafka:4.4.0.").required().withSynonyms("version"),
+                            NODES.orElse("all"),
+                            key("finalize", ScalarSyntax.BOOLEAN, "Whether to raise the metadata version afterwards."),
+                            REJOIN_TIMEOUT),
                     RollingFault::upgrade)
             .excludedFromRandom("the version must be specified, and an upgrade cannot be undone");
 
-    public static final Duration EACH_WITHIN = Duration.ofSeconds(60);
+    
 
     /**
      * The version to upgrade to.
@@ -45,26 +68,24 @@ public record RollingFault(Selector nodes, Duration eachWithin, Optional<Upgrade
      */
     public record Upgrade(String target, boolean finalizing) {}
 
-    private static Fault restart(YamlValue value, ClusterNames names) {
-        Entries entries = value.entriesOr("nodes", "each-within");
+    private static Fault restart(Entries entries, ClusterNames names) {
         return new RollingFault(names.restartOrder(entries.required("nodes")), eachWithin(entries), Optional.empty());
     }
 
-    private static Fault upgrade(YamlValue value, ClusterNames names) {
-        Entries entries = value.entriesOr("to", "nodes", "finalize", "each-within");
+    private static Fault upgrade(Entries entries, ClusterNames names) {
         YamlValue to = entries.required("to");
         try {
             JvmTarget.parse(to.text());
         } catch (IllegalArgumentException e) {
             throw to.error(String.valueOf(e.getMessage()));
         }
-        Selector nodes = entries.find("nodes").map(names::restartOrder).orElseGet(names::allNodes);
+        Selector nodes = names.restartOrder(entries.required("nodes"));
         boolean finalizing = entries.flag("finalize");
         return new RollingFault(nodes, eachWithin(entries), Optional.of(new Upgrade(to.text(), finalizing)));
     }
 
     private static Duration eachWithin(Entries entries) {
-        return entries.duration("each-within", EACH_WITHIN);
+        return entries.duration("each-within");
     }
 
     @Override

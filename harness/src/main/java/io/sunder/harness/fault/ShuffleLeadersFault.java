@@ -1,6 +1,10 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
@@ -31,16 +35,17 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
                     "shuffle-leaders",
                     "repeatedly elects other leaders from the ISR: topic, every",
                     "{topic: orders, every: 500ms}",
+                    MappingSyntax.of(
+                            key("topic", ScalarSyntax.TEXT, "The topic whose leaders change.").required(),
+                            key("every", ScalarSyntax.DURATION, "The pause between two rounds of elections.").orElse("500ms").withSynonyms("interval")),
                     ShuffleLeadersFault::read)
             .excludedFromRandom("the family 'elect' draws single elections, which the shrinker can remove one by one");
 
-    private static final Duration DEFAULT_PAUSE = Duration.ofMillis(500);
     private static final Duration MIN_PAUSE = Duration.ofMillis(10);
 
-    private static Fault read(YamlValue value, ClusterNames names) {
-        Entries entries = value.entries("topic", "every");
+    private static Fault read(Entries entries, ClusterNames names) {
         YamlValue topic = entries.required("topic");
-        Duration pause = entries.duration("every", DEFAULT_PAUSE);
+        Duration pause = entries.duration("every");
         if (pause.compareTo(MIN_PAUSE) < 0) {
             throw entries.required("every").error("at least " + DurationText.format(MIN_PAUSE) + " was expected");
         }

@@ -1,7 +1,10 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
-import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.simulator.disk.DiskFault;
@@ -22,20 +25,20 @@ public record SlowDiskFault(Selector nodes, Duration write, Duration fsync) impl
                     "slow-disk",
                     "makes each write and each fsync of nodes take a time: nodes, write, fsync",
                     "{nodes: leader(orders-0), write: 20ms, fsync: 1s}",
+                    MappingSyntax.withShorthand(
+                            key("nodes", NameSyntax.NODES, "The nodes whose disks are slow.").required().withSynonyms("node"),
+                            key("write", ScalarSyntax.DURATION, "The time that each write takes.").orElse("10ms"),
+                            key("fsync", ScalarSyntax.DURATION, "The time that each fsync takes.").orElse("500ms")),
                     SlowDiskFault::read)
             .onlyInSimulation();
 
-    private static final Duration DEFAULT_WRITE = Duration.ofMillis(10);
-    private static final Duration DEFAULT_FSYNC = Duration.ofMillis(500);
-
-    private static Fault read(YamlValue value, ClusterNames names) {
-        Entries entries = value.entriesOr("nodes", "write", "fsync");
+    private static Fault read(Entries entries, ClusterNames names) {
         SlowDiskFault fault = new SlowDiskFault(
                 names.nodes(entries.required("nodes")),
-                entries.duration("write", DEFAULT_WRITE),
-                entries.duration("fsync", DEFAULT_FSYNC));
+                entries.duration("write"),
+                entries.duration("fsync"));
         if (fault.write.isZero() && fault.fsync.isZero()) {
-            throw value.error("'write' or 'fsync' must be longer than 0s");
+            throw entries.owner().error("'write' or 'fsync' must be longer than 0s");
         }
         return fault;
     }

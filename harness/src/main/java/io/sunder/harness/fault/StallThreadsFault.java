@@ -1,8 +1,11 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.cluster.SimulatedMachine.Interference;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
-import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -18,24 +21,27 @@ import org.apache.commons.io.FilenameUtils;
  * @param count how many of the matching threads are drawn on each node; empty for all
  */
 public record StallThreadsFault(Selector nodes, String threads, OptionalInt count) implements NodeFault {
+    /** The number of threads that are drawn if the fault names none. */
+    private static final int DEFAULT_COUNT = 5;
+
     static final FaultKind KIND = FaultKind.of(
                     "stall-threads",
                     "stalls the threads of nodes that match a name, or random ones: nodes, threads, count",
                     "{nodes: 2, threads: 'ReplicaFetcherThread-*', count: 1}",
+                    MappingSyntax.withShorthand(
+                            key("nodes", NameSyntax.NODES, "The nodes whose threads are stalled.").required().withSynonyms("node"),
+                            key("threads", ScalarSyntax.TEXT, "A pattern with * and ? for the names of the threads.").orElse("*"),
+                            key("count", ScalarSyntax.integer(1, Integer.MAX_VALUE), "How many threads are drawn. With 'threads', the default is all that match.").orElse(DEFAULT_COUNT)),
                     StallThreadsFault::read)
             .onlyInSimulation();
 
-    /** The number of threads that are drawn if the fault names none. */
-    private static final int DEFAULT_COUNT = 5;
-
-    private static Fault read(YamlValue value, ClusterNames names) {
-        Entries entries = value.entriesOr("nodes", "threads", "count");
+    private static Fault read(Entries entries, ClusterNames names) {
         return new StallThreadsFault(
                 names.nodes(entries.required("nodes")),
-                entries.text("threads", "*"),
+                entries.text("threads"),
                 entries.has("threads") && !entries.has("count")
                         ? OptionalInt.empty()
-                        : OptionalInt.of(entries.integer("count", 1, Integer.MAX_VALUE, DEFAULT_COUNT)));
+                        : OptionalInt.of(entries.integer("count")));
     }
 
     @Override

@@ -13,12 +13,13 @@ import java.util.random.RandomGenerator;
  * The heal restarts the nodes. The witness is that each process exited without being killed.
  */
 public record StopFault(Selector nodes) implements NodeFault {
-    static final FaultKind KIND = FaultKind.of(
+    static final FaultKind KIND = FaultKind.ofNodes(
                     "stop",
                     "stops nodes with a controlled shutdown (SIGTERM), then restarts them",
                     "leader(orders-0)",
                     (value, names) -> new StopFault(names.nodes(value)))
-            .terminatingNodes();
+            .terminatingNodes()
+            .withSynonyms("restart", "shutdown", "terminate", "sigterm");
 
     /**
      * Kafka logs this line after the controller has moved all of a broker's leaderships. It only adds detail to the

@@ -1,10 +1,13 @@
 package io.sunder.harness.fault;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.fault.Administrator.ReplicaSizes;
 import io.sunder.harness.fault.Administrator.SettingsOwner;
 import io.sunder.harness.link.LinkId;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
-import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects;
 import java.util.HashMap;
@@ -28,13 +31,15 @@ public record ThrottleReplicationFault(String partition, long bytesPerSecond) im
             "throttle-replication",
             "limits the replication rate of a partition: partition, bytes-per-second",
             "{partition: orders-0, bytes-per-second: 20000}",
+            MappingSyntax.of(
+                    key("partition", NameSyntax.PARTITION, "The partition.").required(),
+                    key("bytes-per-second", ScalarSyntax.integer(1, Long.MAX_VALUE), "The limit for followers outside the ISR.").required().withSynonyms("rate")),
             ThrottleReplicationFault::read);
 
-    private static Fault read(YamlValue value, ClusterNames names) {
-        Entries entries = value.entries("partition", "bytes-per-second");
+    private static Fault read(Entries entries, ClusterNames names) {
         return new ThrottleReplicationFault(
                 names.partition(entries.required("partition")),
-                entries.required("bytes-per-second").number(1, Long.MAX_VALUE));
+                entries.number("bytes-per-second"));
     }
 
     @Override

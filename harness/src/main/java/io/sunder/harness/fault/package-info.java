@@ -1,6 +1,7 @@
 /**
  * The faults that can be injected into a cluster. Each is one class that reads and writes its YAML, injects the fault,
- * provides a witness, heals it and declares its effects. To add a fault, write its class and register it in
+ * provides a witness, heals it and declares its effects. Its {@link io.sunder.harness.fault.FaultKind} declares its keys, from which
+ * the JSON Schema is generated. To add a fault, write its class and register it in
  * {@link io.sunder.harness.fault.FaultKinds}.
  */
 @NullMarked

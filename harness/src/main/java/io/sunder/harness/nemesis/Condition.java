@@ -1,7 +1,13 @@
 package io.sunder.harness.nemesis;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.fault.ClusterNames;
+import io.sunder.harness.fault.NameSyntax;
 import io.sunder.harness.fault.Roles;
+import io.sunder.harness.yaml.KeySyntax;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
@@ -9,15 +15,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /** A condition of a run that can trigger a fault. {@code toString} describes it for messages. */
 public sealed interface Condition {
+    /** The syntax of the condition {@code lag}. */
+    MappingSyntax LAG = MappingSyntax.of(
+            key("partition", NameSyntax.PARTITION, "The partition.").required(),
+            key("over", ScalarSyntax.integer(0, Long.MAX_VALUE), "The lag in records that must be exceeded.")
+                    .required(),
+            key("replica", NameSyntax.BROKER_ID, "The follower. By default, any."));
+
     /** The keys of all conditions in a schedule. */
-    Set<String> KEYS = Set.of("acked", "isr-shrunk", "isr-restored", "leader-changed", "lag", "witnessed", "healed");
+    List<KeySyntax> KEYS = List.of(
+            key("acked", ScalarSyntax.integer(1, Long.MAX_VALUE), "This many sends are acknowledged in total.")
+                    .withSynonyms("acknowledged", "sent", "records"),
+            key("isr-shrunk", NameSyntax.OBSERVED_PARTITION, "The partition has a leader, and a replica outside its ISR."),
+            key("isr-restored", NameSyntax.OBSERVED_PARTITION, "All replicas of the partition are in sync again."),
+            key("leader-changed", NameSyntax.OBSERVED_PARTITION, "The partition has another leader."),
+            key("lag", LAG, "A follower is behind its leader."),
+            key("witnessed", ScalarSyntax.TEXT, "The fault with this id has taken effect."),
+            key("healed", ScalarSyntax.TEXT, "The fault with this id is healed."));
 
     /** Returns the condition as it is written in a schedule, as a mutable mapping with one entry. */
     Map<String, Object> yaml();
@@ -72,7 +92,7 @@ public sealed interface Condition {
             case "isr-shrunk" -> new IsrShrunk(names.observedPartition(value));
             case "isr-restored" -> new IsrRestored(names.observedPartition(value));
             case "leader-changed" -> new LeaderChanged(names.observedPartition(value));
-            case "lag" -> Lag.read(value.entries("partition", "over", "replica"), names);
+            case "lag" -> Lag.read(LAG.entries(value), names);
             case "witnessed" -> new Witnessed(value.text());
             default -> new Healed(value.text());
         };
@@ -189,9 +209,9 @@ public sealed interface Condition {
             return new Lag(
                     names.partition(entries.required("partition")),
                     entries.find("replica")
-                            .map(id -> OptionalInt.of(id.integer(1, 99)))
+                            .map(id -> OptionalInt.of(names.broker(id)))
                             .orElse(OptionalInt.empty()),
-                    entries.required("over").number(0, Long.MAX_VALUE));
+                    entries.number("over"));
         }
 
         @Override

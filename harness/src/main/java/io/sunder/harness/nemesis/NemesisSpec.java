@@ -1,13 +1,22 @@
 package io.sunder.harness.nemesis;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
+import io.sunder.harness.yaml.ChoiceSyntax;
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.NamedSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
+import io.sunder.harness.yaml.Syntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The settings of a random nemesis, which draws its faults from the run's seed.
@@ -21,6 +30,15 @@ public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
 
     /** Time at the start and at the end of a run in which no random fault starts. */
     public static final Duration MARGIN = Duration.ofSeconds(2);
+
+    /** The syntax of a scenario's {@code nemesis}. */
+    public static final MappingSyntax SYNTAX = MappingSyntax.of(
+            key("kinds", ChoiceSyntax.oneOrList(kindSyntax()), "The kinds of faults to draw.")
+                    .required()
+                    .withSynonyms("faults"),
+            key("interval", ScalarSyntax.DURATION, "The mean time between two faults.")
+                    .orElse(DEFAULT_INTERVAL)
+                    .withSynonyms("every"));
 
     public NemesisSpec {
         kinds = List.copyOf(kinds);
@@ -47,12 +65,10 @@ public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
      * @param timeLimit the duration of the run
      */
     public static NemesisSpec read(YamlValue nemesis, Duration timeLimit) {
-        Entries entries = nemesis.entries("kinds", "interval");
-        YamlValue kinds = entries.find("kinds")
-                .orElseThrow(() ->
-                        nemesis.error("the key 'kinds' is missing; known: " + String.join(", ", NemesisKind.names())));
+        Entries entries = SYNTAX.entries(nemesis);
+        YamlValue kinds = entries.required("kinds");
         List<YamlValue> names = kinds.isList() ? kinds.list() : List.of(kinds);
-        Duration interval = entries.duration("interval", DEFAULT_INTERVAL);
+        Duration interval = entries.duration("interval");
         List<NemesisKind> known = names.stream().map(NemesisSpec::kind).toList();
         try {
             NemesisSpec spec = new NemesisSpec(known, interval);
@@ -65,8 +81,14 @@ public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
         }
     }
 
+    private static Syntax kindSyntax() {
+        Map<String, String> descriptions = new LinkedHashMap<>();
+        Stream.of(NemesisKind.values()).forEach(kind -> descriptions.put(kind.label(), kind.description()));
+        return new NamedSyntax("nemesis-kind", ScalarSyntax.described(descriptions, "is not a kind of random faults"));
+    }
+
     private static NemesisKind kind(YamlValue name) {
-        return NemesisKind.of(name.text()).orElseThrow(() -> name.error(NemesisKind.unknownKindMessage(name.text())));
+        return NemesisKind.of(name.text()).orElseThrow();
     }
 
     /** Returns the YAML form that {@link #read} accepts. */

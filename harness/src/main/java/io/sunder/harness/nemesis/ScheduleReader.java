@@ -1,17 +1,25 @@
 package io.sunder.harness.nemesis;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.CommandFault;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultKinds;
 import io.sunder.harness.fault.LinkFault;
+import io.sunder.harness.yaml.ChoiceSyntax;
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.KeySyntax;
+import io.sunder.harness.yaml.ListSyntax;
+import io.sunder.harness.yaml.MappingSyntax;
 import io.sunder.harness.yaml.ParseErrors;
+import io.sunder.harness.yaml.ScalarSyntax;
+import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.Suggestion;
+import io.sunder.harness.yaml.Syntax;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
-import io.sunder.histories.history.LegacyNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,7 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -28,22 +37,62 @@ import java.util.stream.Stream;
  * {@code at}, {@code after} or {@code when}. The last two accept {@code within} and {@code not-before}.
  */
 public final class ScheduleReader {
-    private static final Set<String> SCHEDULING_KEYS =
-            Set.of("at", "after", "when", "within", "not-before", "optional");
-    private static final Set<String> DURATION_KEYS = Set.of("for", "restart-after");
+    private static final KeySyntax DELAY = key(
+                    "delay", ScalarSyntax.DURATION, "The time between the trigger and the injection.")
+            .orElse(Duration.ZERO);
+    private static final MappingSyntax AFTER = MappingSyntax.withShorthand(
+            key("fault", ScalarSyntax.TEXT, "The id of the other fault.").required(), DELAY);
+    private static final MappingSyntax WHEN = MappingSyntax.of(Condition.KEYS)
+            .exactlyOne(Condition.KEYS.stream().map(KeySyntax::name).toArray(String[]::new))
+            .and(List.of(DELAY));
+
+    private static final List<KeySyntax> SCHEDULING_KEYS = List.of(
+            key(
+                            "at",
+                            ChoiceSyntax.keywordOr(List.of("start"), ScalarSyntax.DURATION),
+                            "Injects the fault at this time after the start of the workload, or before the nodes start.")
+                    .withSynonyms("start", "time", "start-at"),
+            key("after", AFTER, "Injects the fault when another fault is healed."),
+            key("when", WHEN, "Injects the fault when a condition holds, such as {acked: 500}.")
+                    .withSynonyms("if", "on"),
+            key("within", ScalarSyntax.DURATION, "Stops waiting for the trigger at this time."),
+            key("not-before", ScalarSyntax.DURATION, "Starts waiting for the trigger at this time."),
+            key("optional", ScalarSyntax.BOOLEAN, "Whether the run can be valid although this fault has no effect."));
+
+    private static final MappingSyntax DURATION_KEYS = MappingSyntax.of(
+            key("for", ScalarSyntax.DURATION, "The time until the heal. By default, the fault lasts to the time limit.")
+                    .withSynonyms("duration", "length", "heal-after", "until"),
+            key("restart-after", ScalarSyntax.DURATION, "The same as 'for', for faults that terminate nodes.")
+                    .withSynonyms("restart", "downtime"));
 
     /** Informational keys in the recorded schedule of a run. They do not change the fault. */
-    private static final Set<String> INFORMATIONAL_KEYS = Set.of("planned", "trigger", "targets", "witness", "problem");
+    private static final List<KeySyntax> RECORDED_KEYS = Stream.of("planned", "trigger", "targets", "witness", "problem")
+            .map(name -> KeySyntax.internal(name, Syntax.ANY))
+            .toList();
+
+    private static final FaultEntrySyntax IMMEDIATE = new FaultEntrySyntax(DURATION_KEYS);
+    private static final FaultEntrySyntax SCHEDULED = new FaultEntrySyntax(MappingSyntax.of(
+                    key("id", ScalarSyntax.TEXT, "The fault's name in reports and triggers. The default is f1, f2, ...")
+                            .withSynonyms("name"))
+            .and(SCHEDULING_KEYS)
+            .and(DURATION_KEYS.keys())
+            .and(RECORDED_KEYS)
+            .exactlyOne("at", "after", "when"));
+
+    /** The syntax of a list of faults. */
+    public static final Syntax SYNTAX = new ListSyntax(SCHEDULED, 0);
 
     private final ClusterNames names;
     private final Duration timeLimit;
     private final boolean asPlanned;
+    private final ParseErrors errors = new ParseErrors();
+    private final Set<String> ids = new HashSet<>();
 
     /** The reference to the awaited fault, by the id of the waiting fault. */
     private final Map<String, YamlValue> awaited = new LinkedHashMap<>();
 
     /**
-     * Creates a reader.
+     * Creates a reader for one list of faults.
      *
      * @param names the nodes and partitions that faults may refer to
      * @param asPlanned whether to read an entry's {@code planned} form if it has one
@@ -57,153 +106,118 @@ public final class ScheduleReader {
     /**
      * Parses a single fault for immediate injection. It is written as in a scenario, but without an anchor.
      *
-     * @param text YAML such as {@code kill: leader(orders-0)} or {@code {delay: {link: 2-to-1, latency: 50ms}, for: 5s}}
+     * @param text YAML such as {@code kill: leader(orders-0)} or {@code {cut: 2-to-1, for: 5s}}
      * @throws ScenarioException if the text is not a valid fault; the message quotes the text
      */
     public static FaultSpec readOne(String id, String text, ClusterNames names) {
         YamlValue root = YamlValue.parseInline("fault", text);
-        Entries entries = new Entries(root, root.map());
-        entries.byKey().forEach((key, value) -> {
-            if (SCHEDULING_KEYS.contains(key)) {
+        root.map().forEach((key, value) -> {
+            if (SCHEDULING_KEYS.stream().map(KeySyntax::name).anyMatch(key::equals)) {
                 throw value.error("'" + key + "' is allowed only in a schedule; this fault is injected immediately");
             }
         });
-        String kind = kind(entries, DURATION_KEYS);
-        return new FaultSpec(id, Duration.ZERO, duration(entries, kind), readFault(entries, kind, names));
+        ParseErrors errors = new ParseErrors();
+        errors.check(root, IMMEDIATE, names.resolvers());
+        errors.throwAny();
+        Entries entries = IMMEDIATE.of(root).entries(root);
+        return new FaultSpec(id, Duration.ZERO, duration(entries), fault(entries, names).orElseThrow());
     }
 
-    /** Parses a list of faults. */
+    /** Parses a list of faults, or throws a {@link ScenarioException} with all its errors. */
     public List<FaultSpec> read(YamlValue list) {
         List<FaultSpec> faults = new ArrayList<>();
-        Set<String> ids = new HashSet<>();
-        ParseErrors errors = new ParseErrors();
         int number = 0;
         for (YamlValue item : list.list()) {
             String defaultId = "f" + ++number;
-            errors.read(() -> withNewId(item, defaultId, ids)).ifPresent(faults::add);
+            YamlValue entry = asPlanned && item.isMap() ? item.map().getOrDefault("planned", item) : item;
+            errors.check(entry, SCHEDULED, names.resolvers());
+            errors.read(() -> spec(SCHEDULED.of(entry).entries(entry), defaultId))
+                    .flatMap(Function.identity())
+                    .ifPresent(faults::add);
         }
+        awaited.forEach(this::checkAwaited);
+        faults.stream().filter(FaultSpec::atStart).forEach(this::checkNotAwaited);
         errors.throwAny();
-        checkAwaited(ids);
-        faults.stream().filter(FaultSpec::atStart).forEach(this::requireNotAwaited);
         return faults;
     }
 
-    private FaultSpec withNewId(YamlValue item, String defaultId, Set<String> ids) {
-        FaultSpec fault = fault(item, defaultId);
-        if (!ids.add(fault.id())) {
-            throw item.error("the fault id '" + fault.id() + "' appears twice");
+    /** Reads each part of an entry, even if another part is invalid. */
+    private Optional<FaultSpec> spec(Entries entries, String defaultId) {
+        String id = entries.text("id", defaultId);
+        if (!ids.add(id)) {
+            errors.add(entries.owner().error("the fault id '" + id + "' appears twice"));
         }
-        if (fault.atStart() && !(fault.fault() instanceof LinkFault link && link.needsNoCluster())) {
-            throw item.error(
-                    "'at: start' supports only link faults between node ids; roles and partitions do not exist yet");
+        Optional<Anchor> anchor = errors.read(() -> anchor(id, entries));
+        Optional<Duration> duration = errors.read(() -> duration(entries));
+        Optional<Fault> fault = errors.read(() -> fault(entries, names)).flatMap(Function.identity());
+        if (anchor.isEmpty() || duration.isEmpty() || fault.isEmpty()) {
+            return Optional.empty();
         }
-        if (fault.atStart() && fault.lastsToTheEnd()) {
-            throw item.error("'at: start' needs 'for': the workload starts when the fault is healed");
+        FaultSpec spec = new FaultSpec(id, anchor.get(), duration.get(), fault.get(), entries.flag("optional"));
+        if (spec.atStart() && !(spec.fault() instanceof LinkFault link && link.needsNoCluster())) {
+            throw entries.owner()
+                    .error("'at: start' supports only link faults between node ids; roles and partitions do not exist"
+                            + " yet");
         }
-        return fault;
+        if (spec.atStart() && spec.lastsToTheEnd()) {
+            throw entries.owner().error("'at: start' needs 'for': the workload starts when the fault is healed");
+        }
+        return Optional.of(spec);
     }
 
-    private void requireNotAwaited(FaultSpec early) {
+    private void checkNotAwaited(FaultSpec early) {
         for (YamlValue name : awaited.values()) {
             if (name.text().equals(early.id())) {
-                throw name.error("'" + early.id() + "' is healed before the workload starts; write 'at: 0s'");
+                errors.add(name.error("'" + early.id() + "' is healed before the workload starts; write 'at: 0s'"));
             }
         }
     }
 
-    private FaultSpec fault(YamlValue item, String defaultId) {
-        Entries entries = new Entries(item, item.map());
-        if (asPlanned && entries.has("planned")) {
-            return fault(entries.required("planned"), defaultId);
+    /** Returns empty if the entry has no known kind, which is an error of its syntax. */
+    private static Optional<Fault> fault(Entries entries, ClusterNames names) {
+        if (FaultEntrySyntax.isShortCommand(entries.owner())) {
+            return Optional.of(CommandFault.read(entries.text(CommandFault.KIND.name()), entries, names));
         }
-        Set<String> others = new HashSet<>(Set.of("id"));
-        others.addAll(SCHEDULING_KEYS);
-        others.addAll(DURATION_KEYS);
-        others.addAll(INFORMATIONAL_KEYS);
-        String kind = kind(entries, others);
-        String id = entries.text("id", defaultId);
-        Anchor anchor = anchor(id, entries);
-        Duration duration = duration(entries, kind);
-        return new FaultSpec(id, anchor, duration, readFault(entries, kind, names), entries.flag("optional"));
+        return FaultEntrySyntax.kinds(entries.owner()).stream()
+                .findFirst()
+                .map(kind -> kind.read(entries.required(kind.name()), names));
     }
 
-    private static Fault readFault(Entries entries, String kind, ClusterNames names) {
-        return FaultKinds.read(kind, isShortCommand(entries) ? entries.owner() : entries.required(kind), names);
-    }
-
-    /** Detects the short form {@code {run: COMMAND, heal: ..., witness: ...}}, whose keys are in the entry itself. */
-    private static boolean isShortCommand(Entries entries) {
-        return entries.has("run") && !entries.required("run").isMap();
-    }
-
-    private static String kind(Entries entries, Set<String> others) {
-        YamlValue item = entries.owner();
-        List<String> kinds = entries.byKey().keySet().stream()
-                .filter(key -> !others.contains(key))
-                .filter(key ->
-                        !(isShortCommand(entries) && CommandFault.KEYS.contains(LegacyNames.SCENARIO.current(key))))
-                .toList();
-        Set<String> known = new HashSet<>(others);
-        FaultKinds.ALL.forEach(kind -> known.add(kind.name()));
-        for (String key : kinds) {
-            if (kinds.size() > 1
-                    && !known.contains(key)
-                    && Suggestion.nearest(key, known).isPresent()) {
-                throw item.key(key).unknownKey(known);
-            }
-        }
-        if (kinds.size() != 1) {
-            throw item.error(
-                    kinds.isEmpty() ? "no fault kind; known: " + FaultKinds.names() : "several fault kinds: " + kinds);
-        }
-        return kinds.get(0);
-    }
-
-    private static Duration duration(Entries entries, String kind) {
+    private static Duration duration(Entries entries) {
         if (!entries.has("restart-after")) {
             // Without a duration, the fault stays active until the time limit.
-            return entries.duration("for", FaultSpec.TO_THE_END);
+            return entries.find("for").map(YamlValue::duration).orElse(FaultSpec.TO_THE_END);
         }
         YamlValue restart = entries.required("restart-after");
-        if (!FaultKinds.find(kind).map(FaultKind::terminatesNodes).orElse(true)) {
+        if (!FaultEntrySyntax.kinds(entries.owner()).stream().allMatch(FaultKind::terminatesNodes)) {
             throw restart.error("applies only to kill and other faults that terminate nodes; use 'for' instead");
         }
         if (entries.has("for")) {
-            throw entries.owner().error("'for' and 'restart-after' mean the same; one of them was expected");
+            throw restart.error("'for' and 'restart-after' mean the same; one of them was expected");
         }
         return restart.duration();
     }
 
     private Anchor anchor(String id, Entries entries) {
-        List<String> anchorKeys =
-                Stream.of("at", "after", "when").filter(entries::has).toList();
-        if (anchorKeys.isEmpty()) {
-            throw entries.owner()
-                    .error("the key 'at', 'after' or 'when' is missing: specify when to inject the fault, as in"
-                            + " 'at: 5s'");
+        if (entries.has("at")) {
+            return at(entries.required("at"), entries.find("within").or(() -> entries.find("not-before")));
         }
-        if (anchorKeys.size() > 1) {
-            throw entries.owner().error("several start conditions: " + anchorKeys + "; one was expected");
-        }
-        YamlValue anchor = entries.required(anchorKeys.get(0));
-        if (anchorKeys.get(0).equals("at")) {
-            return at(anchor, entries.find("within").or(() -> entries.find("not-before")));
-        }
+        Entries trigger =
+                entries.has("after") ? AFTER.entries(entries.required("after")) : WHEN.entries(entries.required("when"));
+        Condition condition = condition(id, trigger);
         Duration within = entries.find("within").map(this::limited).orElse(timeLimit);
         Duration notBefore = entries.find("not-before").map(this::limited).orElse(Duration.ZERO);
         if (notBefore.compareTo(within) >= 0) {
             throw entries.owner().error("'not-before' must be earlier than 'within'");
         }
-        return anchorKeys.get(0).equals("after")
-                ? after(id, anchor, notBefore, within)
-                : when(id, anchor, notBefore, within);
+        return new Anchor.On(condition, notBefore, trigger.duration("delay"), within);
     }
 
     private Anchor at(YamlValue anchor, Optional<YamlValue> waiting) {
         if (waiting.isPresent()) {
             throw waiting.get().error("applies only to 'after' and 'when', not to 'at'");
         }
-        if (!anchor.isMap() && !anchor.isList() && anchor.text().equals("start")) {
+        if (anchor.is("start")) {
             return new Anchor.Start();
         }
         if (anchor.duration().compareTo(timeLimit) >= 0) {
@@ -220,51 +234,32 @@ public final class ScheduleReader {
         return time.duration();
     }
 
-    private Anchor after(String id, YamlValue anchor, Duration notBefore, Duration within) {
-        Entries entries = anchor.entriesOr("fault", "delay");
-        return new Anchor.On(condition(id, "healed", entries.required("fault")), notBefore, delay(entries), within);
-    }
-
-    private Anchor when(String id, YamlValue when, Duration notBefore, Duration within) {
-        Set<String> known = new HashSet<>(Condition.KEYS);
-        known.add("delay");
-        Entries entries = new Entries(when, when.map(known));
-        List<String> conditionKeys = entries.byKey().keySet().stream()
-                .filter(Condition.KEYS::contains)
-                .toList();
-        if (conditionKeys.size() != 1) {
-            throw when.error("one condition was expected, of "
-                    + Condition.KEYS.stream().sorted().collect(Collectors.joining(", ")));
-        }
-        Condition condition = condition(id, conditionKeys.get(0), entries.required(conditionKeys.get(0)));
-        return new Anchor.On(condition, notBefore, delay(entries), within);
-    }
-
-    private static Duration delay(Entries entries) {
-        return entries.duration("delay", Duration.ZERO);
-    }
-
-    private Condition condition(String id, String key, YamlValue value) {
-        Condition condition = Condition.read(key, value, names);
+    /** Reads the entries of {@code after} or {@code when}, which have one key besides the delay. */
+    private Condition condition(String id, Entries trigger) {
+        String key = trigger.byKey().keySet().stream()
+                .filter(name -> !name.equals(DELAY.name()))
+                .findFirst()
+                .orElseThrow();
+        YamlValue value = trigger.required(key);
+        Condition condition = Condition.read(key.equals("fault") ? "healed" : key, value, names);
         condition.awaitedFault().ifPresent(other -> awaited.put(id, value));
         return condition;
     }
 
-    /** Checks that every awaited fault exists and that the dependencies have no cycle. */
-    private void checkAwaited(Set<String> ids) {
-        awaited.forEach((id, fault) -> {
-            if (!ids.contains(fault.text())) {
-                throw fault.error("there is no fault '" + fault.text() + "'");
+    /** Checks that the awaited fault exists, and that it does not wait for the waiting one. */
+    private void checkAwaited(String id, YamlValue fault) {
+        if (!ids.contains(fault.text())) {
+            errors.add(fault.error(
+                    "there is no fault '" + fault.text() + "'; " + Suggestion.orAll(fault.text(), new TreeSet<>(ids))));
+        }
+        Set<String> seen = new TreeSet<>(Set.of(id));
+        for (String at = id; awaited.containsKey(at); ) {
+            at = awaited.get(at).text();
+            if (!seen.add(at)) {
+                errors.add(fault.error("the fault '" + id + "' would never be injected: these faults wait for each"
+                        + " other: " + String.join(", ", seen)));
+                return;
             }
-            Set<String> seen = new HashSet<>(Set.of(id));
-            for (String at = id; awaited.containsKey(at); ) {
-                at = awaited.get(at).text();
-                if (!seen.add(at)) {
-                    throw fault.error(
-                            "the fault '" + id + "' would never be injected: these faults wait for each other: "
-                                    + String.join(", ", seen.stream().sorted().toList()));
-                }
-            }
-        });
+        }
     }
 }

@@ -1,9 +1,17 @@
 package io.sunder.harness.scenario;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
+import io.sunder.harness.yaml.ChoiceSyntax;
+import io.sunder.harness.yaml.ListSyntax;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.Suggestion;
+import io.sunder.harness.yaml.Syntax;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,24 +30,29 @@ public record ExpectedVerdict(String verdict, Set<AnomalyKind> anomalies) {
 
     private static final String INVALID = "invalid";
 
+    /** A verdict, or {@code {invalid: [lost-write, vanished-read]}}. */
+    static final Syntax SYNTAX = ChoiceSyntax.mappingOr(
+            MappingSyntax.of(key(INVALID, new ListSyntax(anomalySyntax(), 1), "Requires one of these, and no other.")
+                    .required()),
+            ScalarSyntax.keywords(List.of("valid", INVALID, "unknown"), "is not a verdict"));
+
     public ExpectedVerdict {
         anomalies = Collections.unmodifiableSet(new TreeSet<>(anomalies));
     }
 
-    /** Parses a verdict, or {@code {invalid: [lost-write, vanished-read]}}. */
+    /** Parses a value that has the {@link #SYNTAX}. */
     static ExpectedVerdict parse(YamlValue expect) {
-        if (expect.isMap()) {
-            YamlValue names = expect.entries(INVALID).required(INVALID);
-            if (names.list().isEmpty()) {
-                throw names.error("at least one anomaly was expected, such as [lost-write]");
-            }
-            return new ExpectedVerdict(
-                    INVALID, names.list().stream().map(ExpectedVerdict::anomaly).collect(Collectors.toSet()));
+        if (!expect.isMap()) {
+            return new ExpectedVerdict(expect.text(), Set.of());
         }
-        if (!Set.of("valid", INVALID, "unknown").contains(expect.text())) {
-            throw expect.error("'" + expect.text() + "' is not a verdict; valid, invalid or unknown was expected");
-        }
-        return new ExpectedVerdict(expect.text(), Set.of());
+        List<YamlValue> names = expect.entries(INVALID).required(INVALID).list();
+        return new ExpectedVerdict(
+                INVALID, names.stream().map(ExpectedVerdict::anomaly).collect(Collectors.toSet()));
+    }
+
+    private static Syntax anomalySyntax() {
+        return ScalarSyntax.oneOf(
+                () -> Stream.of(AnomalyKind.values()).map(AnomalyKind::json).toList(), ExpectedVerdict::anomaly);
     }
 
     private static AnomalyKind anomaly(YamlValue name) {

@@ -1,12 +1,19 @@
 package io.sunder.harness.scenario;
 
+import io.sunder.harness.target.KafkaDefinitions;
+import io.sunder.harness.yaml.DictionarySyntax;
+import io.sunder.harness.yaml.NamedSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.Suggestion;
+import io.sunder.harness.yaml.Syntax;
 import io.sunder.harness.yaml.YamlValue;
 import java.lang.reflect.Field;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -15,8 +22,8 @@ import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.common.config.TopicConfig;
 
 /**
- * Parses Kafka settings and validates them against Kafka's definitions before anything starts. Kafka's clients ignore
- * unknown names, so a typo would silently change the test.
+ * The syntax of Kafka settings, which are validated against Kafka's definitions before anything starts. Kafka's clients
+ * ignore unknown names, so a typo would silently change the test.
  */
 final class KafkaSettings {
     private static final Set<String> TOPIC_SETTINGS = Arrays.stream(TopicConfig.class.getFields())
@@ -24,47 +31,51 @@ final class KafkaSettings {
             .map(KafkaSettings::value)
             .collect(Collectors.toUnmodifiableSet());
 
+    /** Node properties. Their names depend on the target, so {@link TargetErrors} checks them. */
+    static final Syntax NODE =
+            new DictionarySyntax(ScalarSyntax.TEXT, () -> KafkaDefinitions.BROKER.names(), (name, value) -> {});
+
+    static final Syntax TOPIC = new DictionarySyntax(
+            ScalarSyntax.TEXT,
+            () -> TOPIC_SETTINGS,
+            (name, value) -> requireNoTypo(name, TOPIC_SETTINGS, "not a topic setting"));
+
+    /** Producer properties. The transactional id is rejected, because workloads set it. */
+    static final Syntax PRODUCER =
+            ofClient("producer", ProducerConfig::configDef, Set.of(ProducerConfig.TRANSACTIONAL_ID_CONFIG));
+
+    static final Syntax CONSUMER = ofClient("consumer", ConsumerConfig::configDef, Set.of());
+
     private KafkaSettings() {}
 
-    /** Parses producer properties. The transactional id is rejected, because workloads set it. */
-    static Map<String, String> ofProducer(YamlValue properties) {
-        if (properties.map().containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG)) {
-            throw properties.key(ProducerConfig.TRANSACTIONAL_ID_CONFIG).error("cannot be set in a scenario");
-        }
-        return ofClient(properties, ProducerConfig.configDef(), "producer");
+    private static Syntax ofClient(String client, Supplier<ConfigDef> definition, Set<String> reserved) {
+        Supplier<Collection<String>> allowed = () -> definition.get().names().stream()
+                .filter(name -> !reserved.contains(name))
+                .toList();
+        return new NamedSyntax(client, new DictionarySyntax(ScalarSyntax.TEXT, allowed, (name, value) -> {
+            if (reserved.contains(name.text())) {
+                throw name.error("cannot be set in a scenario");
+            }
+            ConfigDef known = definition.get();
+            requireNoTypo(name, known.names(), "not a setting of Kafka's " + client);
+            Optional.ofNullable(known.configKeys().get(name.text())).ifPresent(key -> requireValid(key, value));
+        }));
     }
 
-    /** Parses consumer properties. */
-    static Map<String, String> ofConsumer(YamlValue properties) {
-        return ofClient(properties, ConsumerConfig.configDef(), "consumer");
-    }
-
-    private static Map<String, String> ofClient(YamlValue properties, ConfigDef known, String client) {
-        Map<String, String> configured = properties.strings();
-        requireNoTypo(properties, configured.keySet(), known.names(), "not a setting of Kafka's " + client);
-        for (ConfigValue value : known.validate(configured)) {
-            if (configured.containsKey(value.name()) && !value.errorMessages().isEmpty()) {
-                YamlValue invalid = properties.map().get(value.name());
-                throw invalid.error(value.errorMessages().get(0));
+    private static void requireValid(ConfigDef.ConfigKey key, YamlValue value) {
+        for (ConfigValue checked : new ConfigDef().define(key).validate(Map.of(key.name, value.text()))) {
+            if (!checked.errorMessages().isEmpty()) {
+                throw value.error(checked.errorMessages().get(0));
             }
         }
-        return configured;
-    }
-
-    /** Parses a topic configuration. */
-    static Map<String, String> ofTopic(YamlValue config) {
-        Map<String, String> configured = config.strings();
-        requireNoTypo(config, configured.keySet(), TOPIC_SETTINGS, "not a topic setting");
-        return configured;
     }
 
     /** Rejects only likely typos, because plug-ins and other versions may define other names. */
-    private static void requireNoTypo(YamlValue settings, Set<String> configured, Set<String> known, String problem) {
-        for (String name : configured) {
-            Optional<String> suggestion = known.contains(name) ? Optional.empty() : Suggestion.nearest(name, known);
-            if (suggestion.isPresent()) {
-                throw settings.key(name).error(problem + "; did you mean '" + suggestion.get() + "'?");
-            }
+    private static void requireNoTypo(YamlValue name, Set<String> known, String problem) {
+        if (!known.contains(name.text())) {
+            Suggestion.nearest(name.text(), known).ifPresent(suggestion -> {
+                throw name.error(problem + "; did you mean '" + suggestion + "'?");
+            });
         }
     }
 

@@ -20,10 +20,6 @@ public final class Racks {
             return properties;
         }
         List<String> names = racks.get().list().stream().map(YamlValue::text).toList();
-        if (names.isEmpty() || names.stream().anyMatch(String::isBlank)) {
-            throw racks.get()
-                    .error("a list of racks was expected, as in [a, b, c]; they are assigned to brokers round-robin");
-        }
         Map<String, String> more = new LinkedHashMap<>();
         more.put(SELECTOR, "org.apache.kafka.common.replica.RackAwareReplicaSelector");
         for (int broker = 1; broker <= brokers; broker++) {

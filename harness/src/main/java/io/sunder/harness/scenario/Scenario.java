@@ -6,6 +6,7 @@ import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.nemesis.NemesisSpec;
 import io.sunder.harness.nemesis.RandomSchedule;
+import io.sunder.harness.target.Node;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.workloads.workload.Workload;
@@ -16,6 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.config.types.Password;
 
@@ -72,9 +75,20 @@ public record Scenario(
         }
 
         public ClusterSettings {
-            properties = Map.copyOf(properties);
+            properties = withNodeIds(properties);
             images = Map.copyOf(images);
             features = Map.copyOf(features);
+        }
+
+        /** Replaces the name of a node with its id, so that {@code NAME@broker-2} equals {@code NAME@2}. */
+        private static Map<String, String> withNodeIds(Map<String, String> properties) {
+            Map<String, String> byId = new HashMap<>();
+            new TreeMap<>(properties).forEach((key, value) -> {
+                String[] parts = key.split("@", 2);
+                OptionalInt id = parts.length == 2 ? Node.idOf(parts[1]) : OptionalInt.empty();
+                byId.put(id.isPresent() ? parts[0] + "@" + id.getAsInt() : key, value);
+            });
+            return Map.copyOf(byId);
         }
 
         /** Returns a copy with other node properties. */

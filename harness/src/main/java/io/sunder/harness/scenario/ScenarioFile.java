@@ -22,51 +22,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Parses a {@link Scenario} from YAML. The defaults are documented in {@code docs/reference/scenario-file.md}. */
+/** Parses a {@link Scenario} from YAML, and reports all errors of a file together. {@link ScenarioSyntax} has the keys. */
 public final class ScenarioFile {
-    private static final Set<String> KEYS = Set.of(
-            "name",
-            "about",
-            "target",
-            "brokers",
-            "controllers",
-            "racks",
-            "defaults",
-            "properties",
-            "images",
-            "features",
-            "topics",
-            "workload",
-            "time-limit",
-            "after-last-heal",
-            "recovery-limit",
-            "min-acknowledged",
-            "unavailable-limit",
-            "max-unavailable",
-            "trace-limit-mb",
-            "seed",
-            "claim",
-            "faults",
-            "nemesis",
-            "expect",
-            // These occur only in a run's schedule.yaml.
-            "run",
-            "not-injected");
-    private static final Set<String> CLAIM_KEYS = Set.of(
-            "acks",
-            "idempotence",
-            "isolation",
-            "unclean-leader-election",
-            "min-insync-replicas",
-            "replication-factor",
-            "cleanup-policy",
-            "retention",
-            "assignment",
-            "follower-reads",
-            "ordered-sends");
+    /** Replaces an invalid time limit, so that no fault is reported as too late. */
+    private static final Duration NO_TIME_LIMIT = Duration.ofDays(365);
+
+    private static final String RESERVED_NAMES = "latest|[0-9]{8}T[0-9]{6}\\.[0-9]{3}Z";
 
     private ScenarioFile() {}
 
@@ -107,39 +70,36 @@ public final class ScenarioFile {
      */
     static Scenario scenario(YamlValue root, UnaryOperator<ClusterSettings> overrides, boolean asPlanned) {
         ParseErrors errors = new ParseErrors();
-        Entries file = new Entries(root, errors.entries(root, KEYS));
+        Entries file = ScenarioSyntax.FILE.entries(root);
         var name = errors.read(() -> name(file.required("name")));
-        var about = errors.read(() -> file.text("about", ""));
-        var target =
-                errors.read(() -> file.find("target").map(ScenarioFile::target).orElse("kafka"));
-        var cluster = errors.read(() -> overrides.apply(cluster(file)));
-        var topics = cluster.flatMap(nodes -> errors.read(() -> TopicSpec.parse(root, file.find("topics"), nodes)));
-        var limits = errors.read(
-                () -> limits(file, cluster.map(ClusterSettings::defaults).orElse(Defaults.SUNDER)));
-        var expect = errors.read(
-                () -> file.find("expect").map(ExpectedVerdict::parse).orElse(ExpectedVerdict.VALID));
+        ClusterSettings cluster = overrides.apply(cluster(file, errors));
+        Optional<YamlValue> topicList = Optional.ofNullable(file.byKey().get("topics"));
+        var topics = errors.read(() -> TopicSpec.parse(root, topicList, cluster));
+        var expect = errors.read(() -> ExpectedVerdict.parse(file.required("expect")));
         var workload = errors.read(
                 () -> workload(file, expect.map(ExpectedVerdict::verdict).orElse("invalid")));
-        var seed = file.find("seed").flatMap(one -> errors.read(() -> one.number(Long.MIN_VALUE, Long.MAX_VALUE)));
-        var claim = file.find("claim").flatMap(one -> errors.read(() -> claim(one)));
-        var names = topics.map(all -> names(all, workload, cluster.orElseThrow()));
-        var schedule = names.flatMap(all -> limits.map(limit -> new ScheduleReader(all, limit.time(), asPlanned)));
-        var faults = file.find("faults").flatMap(list -> schedule.flatMap(one -> errors.read(() -> one.read(list))));
-        var nemesis = file.find("nemesis")
-                .flatMap(one -> limits.flatMap(limit -> errors.read(() -> NemesisSpec.read(one, limit.time()))));
+        Duration timeLimit = errors.read(() -> file.duration("time-limit")).orElse(NO_TIME_LIMIT);
+        ClusterNames names = names(TopicSpec.partitionsOf(topicList), workload, cluster);
+        var faults = Optional.ofNullable(file.byKey().get("faults"))
+                .flatMap(list -> errors.read(() -> new ScheduleReader(names, timeLimit, asPlanned).read(list)));
+        var nemesis = errors.read(() -> file.find("nemesis").map(one -> NemesisSpec.read(one, timeLimit)));
+        errors.check(root, ScenarioSyntax.FILE, names.resolvers());
+        if (!errors.isEmpty()) {
+            TargetErrors.addTo(errors, file);
+        }
         errors.throwAny();
         return new Scenario(
                 name.orElseThrow(),
-                about.orElseThrow().strip(),
-                target.orElseThrow(),
-                cluster.orElseThrow(),
+                file.text("about", "").strip(),
+                target(file.required("target")),
+                cluster,
                 topics.orElseThrow(),
                 workload.orElseThrow(),
-                limits.orElseThrow(),
-                seed.orElse(1L),
-                claim.orElse(Map.of()),
+                limits(file, cluster.defaults()),
+                file.number("seed"),
+                strings(file.find("claim")),
                 faults.orElse(List.of()),
-                nemesis,
+                nemesis.orElseThrow(),
                 expect.orElseThrow());
     }
 
@@ -150,84 +110,72 @@ public final class ScenarioFile {
     }
 
     private static ClusterNames names(
-            List<TopicSpec> topics, Optional<WorkloadSettings> workload, ClusterSettings cluster) {
+            List<String> partitions, Optional<WorkloadSettings> workload, ClusterSettings cluster) {
         // An error in the workload must not cause follow-up errors in the faults.
         List<String> internal = workload.map(one -> List.of(one.kind())).orElseGet(Workload::all).stream()
                 .flatMap(kind -> kind.coordinatorTopics().stream())
                 .toList();
-        return new ClusterNames(
-                topics.stream().flatMap(TopicSpec::partitionNames).toList(),
-                internal,
-                cluster.brokers(),
-                cluster.controllers());
+        return new ClusterNames(partitions, internal, cluster.brokers(), cluster.controllers());
+    }
+
+    /** Returns whether a scenario may have this name. */
+    public static boolean isValidName(String name) {
+        return name.matches(ScenarioSyntax.NAME_REGEX) && !name.matches(RESERVED_NAMES);
     }
 
     private static String name(YamlValue name) {
-        if (!name.text().matches("[A-Za-z0-9][A-Za-z0-9._-]{0,99}")) {
-            throw name.error("'" + name.text()
-                    + "' is not a valid directory name; letters, digits, '.', '_' and '-' were expected");
-        }
-        if (name.text().matches("latest|[0-9]{8}T[0-9]{6}\\.[0-9]{3}Z")) {
+        if (name.text().matches(RESERVED_NAMES)) {
             throw name.error("'" + name.text() + "' is reserved for run directories; give the scenario another name");
         }
         return name.text();
     }
 
     private static String target(YamlValue value) {
-        if (!value.isMap()) {
-            return value.text();
-        }
-        YamlValue bootstrap = value.entries("bootstrap", "client").required("bootstrap");
-        return "bootstrap:" + bootstrap.text();
+        return value.isMap()
+                ? "bootstrap:" + ScenarioSyntax.EXISTING_CLUSTER.entries(value).text("bootstrap")
+                : value.text();
     }
 
-    private static ClusterSettings cluster(Entries file) {
-        int brokers = file.integer("brokers", 1, 99, 3);
-        Map<String, String> properties = new HashMap<>();
-        file.find("properties").map(YamlValue::strings).ifPresent(properties::putAll);
-        // An existing cluster has no node properties, so this map holds its client login properties instead.
-        file.find("target")
-                .filter(YamlValue::isMap)
-                .map(target -> target.map().get("client"))
-                .map(YamlValue::strings)
-                .ifPresent(properties::putAll);
+    /** Replaces each invalid setting with a value that causes no follow-up errors. */
+    private static ClusterSettings cluster(Entries file, ParseErrors errors) {
+        int brokers = errors.read(() -> file.integer("brokers")).orElse(ScenarioSyntax.MAX_BROKERS);
         return new ClusterSettings(
                 brokers,
-                file.integer("controllers", 1, 9, 1),
-                Racks.addTo(properties, file.find("racks"), brokers),
-                file.find("images").map(ScenarioFile::images).orElse(Map.of()),
-                file.find("features").map(ScenarioFile::features).orElse(Map.of()),
-                file.constant("defaults", Defaults.SUNDER, "is not a set of defaults"));
+                errors.read(() -> file.integer("controllers")).orElse(ScenarioSyntax.MAX_CONTROLLERS),
+                errors.read(() -> Racks.addTo(properties(file), file.find("racks"), brokers))
+                        .orElse(Map.of()),
+                errors.read(() -> strings(file.find("images"))).orElse(Map.of()),
+                errors.read(() -> features(file)).orElse(Map.of()),
+                errors.read(() -> file.constant("defaults", Defaults.class)).orElse(Defaults.SUNDER));
     }
 
-    private static Map<String, Integer> features(YamlValue features) {
+    private static Map<String, String> properties(Entries file) {
+        Map<String, String> properties = new HashMap<>(strings(file.find("properties")));
+        // An existing cluster has no node properties, so this map holds its client login properties instead.
+        properties.putAll(strings(file.find("target")
+                .filter(YamlValue::isMap)
+                .flatMap(target -> ScenarioSyntax.EXISTING_CLUSTER.entries(target).find("client"))));
+        return properties;
+    }
+
+    private static Map<String, Integer> features(Entries file) {
         Map<String, Integer> levels = new HashMap<>();
-        features.map().forEach((name, level) -> levels.put(name, level.integer(0, Short.MAX_VALUE)));
+        strings(file.find("features")).forEach((name, level) -> levels.put(name, Integer.valueOf(level)));
         return levels;
     }
 
-    private static Map<String, String> images(YamlValue images) {
-        images.map(Set.of("kafka", "target-broker", "toxiproxy")).values().forEach(image -> {
-            if (image.text().isBlank()) {
-                throw image.error("an image name was expected, such as apache/kafka:4.4.0");
-            }
-        });
-        return images.strings();
+    private static Map<String, String> strings(Optional<YamlValue> mapping) {
+        return mapping.map(YamlValue::strings).orElse(Map.of());
     }
 
     private static Limits limits(Entries file, Defaults defaults) {
         return new Limits(
-                file.duration("time-limit", Duration.ofSeconds(45)),
+                file.duration("time-limit"),
                 file.find("after-last-heal").map(YamlValue::duration),
-                file.duration("recovery-limit", defaults.recoveryLimit()),
-                file.integer("min-acknowledged", 1, Integer.MAX_VALUE, 100),
-                file.duration("unavailable-limit", Duration.ofSeconds(1)),
+                file.find("recovery-limit").map(YamlValue::duration).orElse(defaults.recoveryLimit()),
+                file.integer("min-acknowledged"),
+                file.duration("unavailable-limit"),
                 file.find("max-unavailable").map(YamlValue::duration),
-                file.integer("trace-limit-mb", 0, Integer.MAX_VALUE, Limits.DEFAULT_TRACE_MB));
-    }
-
-    private static Map<String, String> claim(YamlValue claim) {
-        claim.map(CLAIM_KEYS);
-        return claim.strings();
+                file.integer("trace-limit-mb"));
     }
 }

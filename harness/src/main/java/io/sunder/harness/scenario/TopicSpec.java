@@ -1,7 +1,16 @@
 package io.sunder.harness.scenario;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
+import io.sunder.harness.fault.ClusterNames;
+import io.sunder.harness.fault.NameSyntax;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
+import io.sunder.harness.yaml.ListSyntax;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ParseErrors;
+import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.SecretSettings;
+import io.sunder.harness.yaml.Syntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
@@ -12,7 +21,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,6 +39,24 @@ public record TopicSpec(
         List<List<Integer>> replicas,
         Map<String, String> config,
         boolean existing) {
+    private static final Syntax NAME =
+            ScalarSyntax.matching("(?!\\.\\.?$)[A-Za-z0-9._-]{1,249}", "is not a valid topic name");
+
+    static final MappingSyntax SYNTAX = MappingSyntax.of(
+            key("name", NAME, "The topic's name.").required(),
+            key("partitions", ScalarSyntax.integer(1, 1_000), "The number of partitions.")
+                    .orElse(1),
+            key("replication-factor", ScalarSyntax.integer(1, 99), "The number of replicas of each partition.")
+                    .orElse(3)
+                    .withSynonyms("replication", "rf"),
+            key(
+                    "replicas",
+                    new ListSyntax(new ListSyntax(NameSyntax.BROKER_ID, 1), 1),
+                    "The brokers of each partition, preferred leader first: [[3, 1, 2], [1, 2, 3]]."),
+            key("config", KafkaSettings.TOPIC, "Topic settings. Note that Kafka's min.insync.replicas is 1.")
+                    .withSynonyms("properties", "settings"),
+            key("existing", ScalarSyntax.BOOLEAN, "Whether the topic is already present in an existing cluster."));
+
     private static final TopicSpec DEFAULT_TOPIC =
             new TopicSpec("orders", 2, 3, List.of(), Map.of("min.insync.replicas", "2"));
 
@@ -90,20 +116,30 @@ public record TopicSpec(
         if (list.isEmpty()) {
             return List.of(DEFAULT_TOPIC.fitting(cluster, root));
         }
+        ParseErrors errors = new ParseErrors();
         List<TopicSpec> topics = new ArrayList<>();
-        Set<String> names = new HashSet<>();
         for (YamlValue item : list.get().list()) {
-            TopicSpec topic = parse(item, cluster).fitting(cluster, item);
-            if (!names.add(topic.name())) {
-                throw item.error("the topic '" + topic.name() + "' appears twice");
-            }
-            topic.requireValidGuarantees(cluster, item);
-            topics.add(topic);
+            errors.read(() -> parse(item, cluster, errors)).ifPresent(topic -> {
+                if (topics.stream().anyMatch(other -> other.name.equals(topic.name))) {
+                    errors.add(item.error("the topic '" + topic.name + "' appears twice"));
+                }
+                topics.add(topic);
+            });
         }
-        if (topics.isEmpty()) {
-            throw list.get().error("at least one topic was expected");
-        }
+        errors.throwAny();
         return topics;
+    }
+
+    /** Returns the partitions of the {@code topics}, even if other keys are invalid; empty if they are unknown. */
+    static List<String> partitionsOf(Optional<YamlValue> list) {
+        return new ParseErrors()
+                .read(() -> list.map(YamlValue::list)
+                        .map(items -> items.stream().map(SYNTAX::entries).map(topic -> new TopicSpec(
+                                topic.text("name"), topic.integer("partitions"), 1, List.of(), Map.of())))
+                        .orElse(Stream.of(DEFAULT_TOPIC))
+                        .flatMap(TopicSpec::partitionNames)
+                        .toList())
+                .orElse(List.of());
     }
 
     /** Returns the mapping that {@link #parse} reads back as an equal topic. */
@@ -123,19 +159,18 @@ public record TopicSpec(
                 YamlMapping.unless(Map.of(), new TreeMap<>(config)));
     }
 
-    private static TopicSpec parse(YamlValue item, ClusterSettings cluster) {
-        Entries topic = item.entries("name", "partitions", "replication-factor", "replicas", "config", "existing");
-        String name = topic.required("name").text();
-        if (!name.matches("[A-Za-z0-9._-]{1,249}") || name.equals(".") || name.equals("..")) {
-            throw topic.required("name").error("'" + name + "' is not a valid topic name");
-        }
+    private static TopicSpec parse(YamlValue item, ClusterSettings cluster, ParseErrors errors) {
+        Entries topic = SYNTAX.entries(item);
         TopicSpec spec = new TopicSpec(
-                name,
-                topic.integer("partitions", 1, 1_000, 1),
-                topic.integer("replication-factor", 1, 99, 3),
+                topic.text("name"),
+                topic.integer("partitions"),
+                topic.integer("replication-factor"),
                 List.of(),
-                topic.find("config").map(KafkaSettings::ofTopic).orElse(Map.of()),
+                errors.read(() -> topic.find("config").map(YamlValue::strings).orElse(Map.of()))
+                        .orElse(Map.of()),
                 topic.flag("existing"));
+        errors.read(() -> spec.fitting(cluster, item));
+        errors.read(() -> spec.withValidGuarantees(cluster, item));
         return topic.has("replicas") ? spec.placed(topic.required("replicas"), cluster) : spec;
     }
 
@@ -144,7 +179,7 @@ public record TopicSpec(
         List<List<Integer>> placed = new ArrayList<>();
         for (YamlValue partition : value.list()) {
             List<Integer> ids = partition.list().stream()
-                    .map(id -> id.integer(1, cluster.brokers()))
+                    .map(id -> ClusterNames.broker(id, cluster.brokers()))
                     .toList();
             if (new HashSet<>(ids).size() != replicationFactor || ids.size() != replicationFactor) {
                 throw partition.error("the replication factor is " + replicationFactor
@@ -167,7 +202,7 @@ public record TopicSpec(
     }
 
     /** Rejects a malformed value in a setting that determines the contract. */
-    private void requireValidGuarantees(ClusterSettings cluster, YamlValue at) {
+    private TopicSpec withValidGuarantees(ClusterSettings cluster, YamlValue at) {
         Map<String, String> effective = new HashMap<>();
         INHERITED.forEach((property, topicSetting) -> {
             String value = cluster.properties().get(property);
@@ -178,6 +213,7 @@ public record TopicSpec(
         effective.putAll(config);
         try {
             TopicGuarantees.of(replicationFactor, effective);
+            return this;
         } catch (IllegalArgumentException e) {
             throw at.error(e.getMessage());
         }

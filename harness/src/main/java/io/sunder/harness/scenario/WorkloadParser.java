@@ -1,7 +1,14 @@
 package io.sunder.harness.scenario;
 
+import static io.sunder.harness.yaml.KeySyntax.key;
+
+import io.sunder.harness.yaml.ConditionalSyntax;
 import io.sunder.harness.yaml.DurationText;
-import io.sunder.harness.yaml.Suggestion;
+import io.sunder.harness.yaml.KeySyntax;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.NamedSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
+import io.sunder.harness.yaml.Syntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
@@ -9,25 +16,58 @@ import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 
 /** Parses and writes the {@code workload} of a scenario. Each {@link Workload} defines its own settings. */
 final class WorkloadParser {
     private static final String NAME = "name";
 
+    /** The syntax of a workload. Its name selects the other keys. */
+    static final Syntax SYNTAX = syntax();
+
     private WorkloadParser() {}
 
-    /** Parses a workload. {@code expected} is the scenario's expected verdict. */
+    private static Syntax syntax() {
+        // If the name is unknown, the settings of every workload are accepted, to avoid follow-up errors.
+        Syntax named = mapping(Workload.all());
+        for (Workload workload : Workload.all()) {
+            Syntax own = new NamedSyntax("workload-" + workload.name(), mapping(List.of(workload)));
+            named = new ConditionalSyntax(NAME, Optional.of(workload.name()), own, named);
+        }
+        return new ConditionalSyntax(
+                NAME, Optional.empty(), named, mapping(Workload.all().subList(0, 1)));
+    }
+
+    private static MappingSyntax mapping(List<Workload> workloads) {
+        Map<String, String> descriptions = new LinkedHashMap<>();
+        Workload.all().forEach(workload -> descriptions.put(workload.name(), workload.description()));
+        Syntax name = new NamedSyntax("workload-name", ScalarSyntax.described(descriptions, "is not a workload"));
+        Map<String, KeySyntax> keys = new LinkedHashMap<>();
+        keys.put(
+                NAME,
+                key(NAME, name, "The kind of workload.")
+                        .orElse(Workload.all().get(0).name())
+                        .withSynonyms("type", "kind"));
+        workloads.stream()
+                .flatMap(workload -> workload.settings().stream())
+                .distinct()
+                .forEach(setting -> keys.merge(
+                        setting.key(),
+                        SettingSyntax.of(setting),
+                        (one, other) -> key(one.name(), Syntax.ANY, one.description())));
+        return MappingSyntax.of(List.copyOf(keys.values()));
+    }
+
+    /** Parses a value that has the {@link #SYNTAX}. {@code expected} is the scenario's expected verdict. */
     static WorkloadSettings parse(YamlValue value, String expected) {
-        YamlValue name = value.map().get(NAME);
-        WorkloadSettings settings =
-                WorkloadSettings.of(name == null ? Workload.all().get(0) : workload(name));
-        Set<String> known = new HashSet<>(Set.of(NAME));
-        settings.kind().settings().forEach(setting -> known.add(setting.key()));
-        Map<String, YamlValue> entries = value.map(known);
+        Map<String, YamlValue> entries = value.map();
+        WorkloadSettings settings = WorkloadSettings.of(Workload.all().stream()
+                .filter(workload -> !entries.containsKey(NAME) || entries.get(NAME).is(workload.name()))
+                .findFirst()
+                .orElseThrow());
         for (Setting<?> setting : settings.kind().settings()) {
             if (entries.containsKey(setting.key())) {
                 settings = with(settings, setting, entries.get(setting.key()));
@@ -47,16 +87,6 @@ final class WorkloadParser {
         return settings;
     }
 
-    private static Workload workload(YamlValue name) {
-        return Workload.all().stream()
-                .filter(workload -> workload.name().equals(name.text()))
-                .findFirst()
-                .orElseThrow(() -> name.error("unknown workload '" + name.text() + "'; "
-                        + Suggestion.orAll(
-                                name.text(),
-                                Workload.all().stream().map(Workload::name).toList())));
-    }
-
     private static <T> WorkloadSettings with(WorkloadSettings settings, Setting<T> setting, YamlValue value) {
         return settings.with(setting, setting.read(new Source(value)));
     }
@@ -69,9 +99,6 @@ final class WorkloadParser {
 
         @Override
         public String text() {
-            if (value.text().isBlank()) {
-                throw value.error("must not be empty");
-            }
             return value.text();
         }
 
@@ -82,34 +109,22 @@ final class WorkloadParser {
 
         @Override
         public String keyword(String kind, List<String> known) {
-            return keywordOf(value, kind, known);
-        }
-
-        private static String keywordOf(YamlValue value, String kind, List<String> known) {
-            if (!known.contains(value.text())) {
-                throw value.notOneOf(known, "is not a valid " + kind);
-            }
             return value.text();
         }
 
         @Override
-        public List<String> keywords(String kind, List<String> known, String example) {
-            if (value.list().isEmpty()) {
-                throw value.error("a list was expected, " + example);
-            }
-            return value.list().stream()
-                    .map(item -> keywordOf(item, kind, known))
-                    .toList();
+        public List<String> keywords(String kind, List<String> known) {
+            return value.list().stream().map(YamlValue::text).toList();
         }
 
         @Override
         public Map<String, String> producerProperties() {
-            return KafkaSettings.ofProducer(value);
+            return value.strings();
         }
 
         @Override
         public Map<String, String> consumerProperties() {
-            return KafkaSettings.ofConsumer(value);
+            return value.strings();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.sunder.harness.target;
 
+import io.sunder.harness.yaml.ParseErrors;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
@@ -12,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -31,8 +32,6 @@ public record NodeRecipe(
         Optional<String> image,
         List<String> commandInImage,
         ReadyCondition ready) {
-    static final Set<String> KEYS = Set.of("ports", "files", "command", "env", "image", "ready");
-
     private static final int PROBE_TIMEOUT_MS = 1000;
 
     /** A readiness condition, checked in addition to a broker's response to Metadata. */
@@ -48,36 +47,33 @@ public record NodeRecipe(
 
     /** Reads the section of a target file that describes the node. */
     static NodeRecipe read(Entries section, Placeholders placeholders, NodeLayout layout) {
-        List<String> command = section.required("command").list().stream()
-                .map(placeholders::fill)
-                .toList();
-        if (command.isEmpty()) {
-            throw section.required("command").error("a program was expected");
-        }
-        Optional<Entries> image = section.find("image").map(value -> value.entriesOr("name", "program"));
-        List<String> inImage = new ArrayList<>(command);
+        ParseErrors errors = new ParseErrors();
+        Function<YamlValue, String> fill =
+                template -> errors.read(() -> placeholders.fill(template)).orElse("");
+        Optional<List<String>> command = errors.read(
+                () -> section.required("command").list().stream().map(fill).toList());
+        Optional<Map<String, String>> files = errors.read(() -> filled(section.find("files"), fill));
+        Optional<Map<String, String>> environment = errors.read(() -> filled(section.find("env"), fill));
+        Optional<Entries> image = errors.read(() -> section.find("image"))
+                .flatMap(Function.identity())
+                .map(TargetFileSyntax.IMAGE::entries);
+        Optional<String> imageName = image.map(entries -> fill.apply(entries.required("name")));
+        Optional<ReadyCondition> ready = errors.read(() -> readyCondition(section.find("ready"), placeholders, layout));
+        errors.throwAny();
+        List<String> inImage = new ArrayList<>(command.orElseThrow());
         image.flatMap(entries -> entries.find("program")).ifPresent(program -> inImage.set(0, program.text()));
-        Map<String, String> files = filled(section.find("files"), placeholders);
-        for (String name : files.keySet()) {
-            if (!name.matches("\\.?\\w[\\w.-]*")
-                    || Set.of("data", "hosts", "server.log").contains(name)) {
-                throw section.required("files")
-                        .key(name)
-                        .error("a plain name other than data, hosts and server.log was expected");
-            }
-        }
         return new NodeRecipe(
-                files,
-                command,
-                filled(section.find("env"), placeholders),
-                image.map(entries -> placeholders.fill(entries.required("name"))),
+                files.orElseThrow(),
+                command.orElseThrow(),
+                environment.orElseThrow(),
+                imageName,
                 inImage,
-                readyCondition(section.find("ready"), placeholders, layout));
+                ready.orElseThrow());
     }
 
-    private static Map<String, String> filled(Optional<YamlValue> mapping, Placeholders placeholders) {
+    private static Map<String, String> filled(Optional<YamlValue> mapping, Function<YamlValue, String> fill) {
         Map<String, String> filled = new TreeMap<>();
-        mapping.ifPresent(all -> all.map().forEach((name, text) -> filled.put(name, placeholders.fill(text))));
+        mapping.ifPresent(all -> all.map().forEach((name, text) -> filled.put(name, fill.apply(text))));
         return filled;
     }
 
@@ -87,13 +83,10 @@ public record NodeRecipe(
             return log -> checkListening(new InetSocketAddress(
                     layout.address(), layout.listeners().get(0).port()));
         }
-        if (setting.isEmpty() || (!setting.get().isMap() && setting.get().text().equals("kafka"))) {
+        if (setting.isEmpty() || !setting.get().isMap()) {
             return log -> Optional.empty();
         }
-        if (!setting.get().isMap() || setting.get().map().size() != 1) {
-            throw setting.get().error("kafka, {http: URL} or {log: TEXT} was expected");
-        }
-        Entries ready = setting.get().entries("http", "log");
+        Entries ready = TargetFileSyntax.READY.entries(setting.get());
         if (ready.has("log")) {
             String text = placeholders.fill(ready.required("log"));
             return log -> log.get().contains(text) ? Optional.empty() : Optional.of("has not printed '" + text + "'");

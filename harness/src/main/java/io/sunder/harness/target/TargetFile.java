@@ -4,8 +4,8 @@ import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.harness.target.Target.NotReady;
 import io.sunder.harness.target.Target.RecoveryCriterion;
 import io.sunder.harness.target.Topology.Port;
+import io.sunder.harness.yaml.ParseErrors;
 import io.sunder.harness.yaml.ScenarioException;
-import io.sunder.harness.yaml.Suggestion;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.IoReason;
@@ -29,7 +29,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
@@ -41,23 +40,6 @@ public final class TargetFile implements Target {
     /** The target files bundled with Sunder. Each name is a valid target. */
     public static final List<String> BUNDLED = List.of("kfake", "tansu", "tansu-s3", "redpanda", "automq");
 
-    /** Faults that need no knowledge of the program, or that the cluster itself rejects if they are unsupported. */
-    private static final List<String> DEFAULT_FAULTS = List.of(
-            "links",
-            "kill",
-            "stop",
-            "pause",
-            "wipe",
-            "disk-full",
-            "rolling-restart",
-            "elect",
-            "reassign",
-            "config",
-            "throttle-replication");
-
-    private static final List<String> LOG_FORMAT_FAULTS = List.of("lose-unflushed", "corrupt");
-    private static final Pattern NAME = Pattern.compile(
-            "(?!(id|number|host|address|dir|data|here|brokers|cluster|properties|env|property)$)[a-z][a-z0-9_]*");
     private static final int MAX_PORTS = 12;
     public static final int MAX_SERVICES = 9;
     private static final int REQUEST_TIMEOUT_MS = 1000;
@@ -79,34 +61,37 @@ public final class TargetFile implements Target {
     TargetFile(String source, String text) {
         this.source = source;
         this.text = text;
-        file = section(
-                YamlValue.parse(source, "target", text),
-                "name",
-                "ids",
-                "recovered-when",
-                "replication",
-                "faults",
-                "services",
-                "controller",
-                "max-brokers",
-                "one-process",
-                "diskless");
-        name = file.required("name").text();
-        controller = file.find("controller").map(value -> section(value));
-        file.find("services")
-                .ifPresent(all -> named(all, MAX_SERVICES)
-                        .forEach((service, value) -> services.put(service, section(value, "port"))));
-        firstId = file.find("ids").filter(ids -> ids.isMap() || !ids.text().equals("discovered")).stream()
-                .mapToInt(ids -> ids.entries("from").required("from").integer(0, 1_000_000))
-                .findFirst();
-        recoveryCriterion = file.constant("recovered-when", RecoveryCriterion.SERVES, "is not a recovery criterion");
-        replication = file.constant("replication", Replication.PULL, "is not a kind of replication");
+        YamlValue root = YamlValue.parse(source, "target", text);
+        ParseErrors errors = new ParseErrors();
+        errors.check(root, TargetFileSyntax.FILE, Map.of());
+        file = TargetFileSyntax.FILE.entries(root);
+        controller = unchecked("controller").flatMap(one -> errors.read(() -> TargetFileSyntax.CONTROLLER.entries(one)));
+        unchecked("services")
+                .flatMap(all -> errors.read(() -> limited(all, MAX_SERVICES)))
+                .orElse(Map.of())
+                .forEach((service, value) -> errors.read(() -> TargetFileSyntax.SERVICE.entries(value))
+                        .ifPresent(section -> services.put(service, section)));
+        firstId = errors.read(this::readFirstId).orElse(OptionalInt.empty());
+        errors.read(this::samples);
+        errors.throwAny();
+        name = file.text("name");
+        recoveryCriterion = file.constant("recovered-when", RecoveryCriterion.class);
+        replication = file.constant("replication", Replication.class);
         diskless = file.flag("diskless");
-        maxBrokers = file.integer("max-brokers", 1, 99, 99);
+        maxBrokers = file.integer("max-brokers");
         faults = file.find("faults")
-                .map(all -> all.list().stream().map(TargetFile::fault).toList())
-                .orElse(DEFAULT_FAULTS);
-        samples();
+                .map(all -> all.list().stream().map(YamlValue::text).toList())
+                .orElse(TargetFileSyntax.DEFAULT_FAULTS);
+    }
+
+    /** Returns a section even if it has errors, because other sections refer to its placeholders. */
+    private Optional<YamlValue> unchecked(String key) {
+        return Optional.ofNullable(file.byKey().get(key));
+    }
+
+    private OptionalInt readFirstId() {
+        YamlValue ids = file.required("ids");
+        return ids.isMap() ? OptionalInt.of(TargetFileSyntax.FIRST_ID.entries(ids).integer("from")) : OptionalInt.empty();
     }
 
     /** Loads a bundled file by name, or a path that ends in {@code .yaml}; empty for anything else. */
@@ -126,35 +111,13 @@ public final class TargetFile implements Target {
         }
     }
 
-    private static Entries section(YamlValue value, String... moreKeys) {
-        return value.entries(
-                Stream.concat(NodeRecipe.KEYS.stream(), Stream.of(moreKeys)).toArray(String[]::new));
-    }
-
-    /** Returns the entries of a mapping whose keys become placeholders. */
-    private static Map<String, YamlValue> named(YamlValue mapping, int max) {
+    /** Returns the entries of a mapping that must have between one and {@code max}. */
+    private static Map<String, YamlValue> limited(YamlValue mapping, int max) {
         Map<String, YamlValue> entries = mapping.map();
-        for (String key : entries.keySet()) {
-            if (!NAME.matcher(key).matches()) {
-                throw mapping.key(key)
-                        .error("a name of lower-case letters, digits and '_' that is not already a placeholder"
-                                + " was expected");
-            }
-        }
         if (entries.isEmpty() || entries.size() > max) {
             throw mapping.error("1 to " + max + " entries were expected");
         }
         return entries;
-    }
-
-    private static String fault(YamlValue scalar) {
-        List<String> known = Stream.concat(DEFAULT_FAULTS.stream(), LOG_FORMAT_FAULTS.stream())
-                .toList();
-        if (!known.contains(scalar.text())) {
-            throw scalar.error("'" + scalar.text() + "' is not a fault that a target file supports; "
-                    + Suggestion.orAll(scalar.text(), known));
-        }
-        return scalar.text();
     }
 
     private Entries sectionOf(Node node) {
@@ -180,13 +143,11 @@ public final class TargetFile implements Target {
     private List<Port> ports(Node node) {
         Entries section = sectionOf(node);
         if (node.role() == Node.Role.SERVICE && !section.has("ports")) {
-            OptionalInt fixed = section.find("port").stream()
-                    .mapToInt(port -> port.integer(1, 65_535))
-                    .findFirst();
+            OptionalInt fixed = section.has("port") ? OptionalInt.of(section.integer("port")) : OptionalInt.empty();
             return List.of(new Port("port", Purpose.INTERNAL, 0, fixed));
         }
         List<Port> ports = new ArrayList<>();
-        named(section.required("ports"), MAX_PORTS).forEach((port, scalar) -> {
+        limited(section.required("ports"), MAX_PORTS).forEach((port, scalar) -> {
             Purpose purpose = purpose(node, scalar);
             boolean first = ports.stream().noneMatch(other -> other.purpose() == purpose);
             if (!first && (purpose == Purpose.CLIENT || purpose == Purpose.DIRECT)) {
@@ -202,14 +163,10 @@ public final class TargetFile implements Target {
     }
 
     private static Purpose purpose(Node node, YamlValue scalar) {
-        Purpose peer = node.role() == Node.Role.CONTROLLER ? Purpose.CONTROLLER : Purpose.INTERNAL;
-        Map<String, Purpose> known = new TreeMap<>(Map.of("own", Purpose.OWN, "peer", peer));
-        if (node.isBroker()) {
-            known.putAll(Map.of("client", Purpose.CLIENT, "direct", Purpose.DIRECT));
+        if (scalar.is("peer")) {
+            return node.role() == Node.Role.CONTROLLER ? Purpose.CONTROLLER : Purpose.INTERNAL;
         }
-        return Optional.ofNullable(known.get(scalar.text()))
-                .orElseThrow(() -> scalar.error("'" + scalar.text() + "' is not a port kind of a "
-                        + node.role().label() + "; " + Suggestion.orAll(scalar.text(), known.keySet())));
+        return scalar.constant(Purpose.class);
     }
 
     /**
@@ -277,7 +234,12 @@ public final class TargetFile implements Target {
             layouts.add(new NodeLayout(node, "/node/data", "127.0.0.1", listeners, List.of(), 1));
         });
         Map<Node, NodeRecipe> recipes = new LinkedHashMap<>();
-        layouts.forEach(layout -> recipes.put(layout.node(), recipe(layout, layouts, Map.of(), "")));
+        ParseErrors errors = new ParseErrors();
+        for (NodeLayout layout : layouts) {
+            errors.read(() -> recipe(layout, layouts, Map.of(), ""))
+                    .ifPresent(recipe -> recipes.put(layout.node(), recipe));
+        }
+        errors.throwAny();
         return recipes;
     }
 

@@ -14,6 +14,11 @@ public final class ApiNames {
 
     private ApiNames() {}
 
+    /** Returns the names of all APIs, in the order of their keys. */
+    public static List<String> all() {
+        return Arrays.stream(ApiKeys.values()).map(api -> api.name).toList();
+    }
+
     /** Returns the canonical spelling of a case-insensitive API name; empty if there is no such API. */
     public static Optional<String> find(String name) {
         return api(name).map(api -> api.name);

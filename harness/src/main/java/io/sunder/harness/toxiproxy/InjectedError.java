@@ -3,6 +3,7 @@ package io.sunder.harness.toxiproxy;
 import io.sunder.harness.toxiproxy.ProtocolState.RequestHead;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -27,6 +28,14 @@ import org.apache.kafka.common.requests.ResponseHeader;
 public record InjectedError(Errors error) {
     /** During authentication a broker accepts no other request, so no placeholder can be sent. */
     private static final Set<ApiKeys> AUTHENTICATION = Set.of(ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
+
+    /** Returns the names of all errors, in the order of their codes. */
+    public static List<String> names() {
+        return Arrays.stream(Errors.values())
+                .filter(error -> error != Errors.NONE)
+                .map(Errors::name)
+                .toList();
+    }
 
     /**
      * Parses a case-insensitive error name such as {@code NOT_LEADER_OR_FOLLOWER}.

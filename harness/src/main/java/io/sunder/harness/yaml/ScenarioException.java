@@ -10,11 +10,15 @@ public final class ScenarioException extends SunderException {
     private static final long serialVersionUID = 1L;
 
     private final int line;
+    private final int column;
+    private final String path;
+
+    /** The errors that this one combines; empty if it is a single error. */
+    private final ScenarioException[] parts;
 
     /** Creates an exception for one error at a 1-based line and column. Line 0 means that the position is unknown. */
     public ScenarioException(String source, int line, int column, String problem) {
-        super(line == 0 ? source + ": " + problem : source + ":" + line + ":" + column + ": " + problem);
-        this.line = line;
+        this(source, line, column, "", problem);
     }
 
     /** Creates an exception for one error without a position. {@code source} names the file or the scenario. */
@@ -22,12 +26,36 @@ public final class ScenarioException extends SunderException {
         this(source, 0, 0, problem);
     }
 
-    /** Combines several errors, one per line, indented to align after the {@code sunder: } prefix of the first. */
+    /** Creates an exception for the value at a path such as {@code scenario.faults[0].at}. */
+    ScenarioException(String source, int line, int column, String path, String problem) {
+        super(source + (line == 0 ? "" : ":" + line + ":" + column) + ": " + (path.isEmpty() ? "" : path + ": ")
+                + problem);
+        this.line = line;
+        this.column = column;
+        this.path = path;
+        this.parts = new ScenarioException[0];
+    }
+
+    /** Combines single errors, one per line, indented to align after the {@code sunder: } prefix of the first. */
     ScenarioException(List<ScenarioException> all) {
         super(all.stream()
-                .sorted(Comparator.comparingInt(one -> one.line))
+                .sorted(Comparator.<ScenarioException>comparingInt(one -> one.line)
+                        .thenComparingInt(one -> one.column))
                 .map(ScenarioException::getMessage)
+                .distinct()
                 .collect(Collectors.joining("\n        ")));
-        this.line = all.stream().mapToInt(one -> one.line).min().orElse(0);
+        this.line = 0;
+        this.column = 0;
+        this.path = "";
+        this.parts = all.toArray(ScenarioException[]::new);
+    }
+
+    String path() {
+        return path;
+    }
+
+    /** Returns the single errors that this exception reports. */
+    List<ScenarioException> parts() {
+        return parts.length == 0 ? List.of(this) : List.of(parts);
     }
 }

@@ -2,6 +2,7 @@ package io.sunder.harness.yaml;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
@@ -9,6 +10,7 @@ import org.apache.commons.text.similarity.LevenshteinDistance;
 public final class Suggestion {
     private static final int LETTERS_PER_EDIT = 4;
     private static final int MAX_EDITS = 3;
+    private static final int MAX_SHORT_WORD = 5;
 
     private Suggestion() {}
 
@@ -30,7 +32,26 @@ public final class Suggestion {
         LevenshteinDistance edits = new LevenshteinDistance(Math.min(MAX_EDITS, 1 + typed.length() / LETTERS_PER_EDIT));
         return known.stream()
                 .filter(name -> edits.apply(typed, name) >= 0)
+                .filter(name -> edits.apply(typed, name) <= 1 || !isOtherWord(typed, name))
                 .min(Comparator.<String>comparingInt(name -> edits.apply(typed, name))
                         .thenComparing(Comparator.naturalOrder()));
+    }
+
+    /** Two edits turn a short word into an unrelated one, such as {@code type} into {@code wipe}. */
+    private static boolean isOtherWord(String typed, String name) {
+        return typed.length() <= MAX_SHORT_WORD && !typed.regionMatches(true, 0, name, 0, 1);
+    }
+
+    /** Returns text such as {@code 'a', 'b' or 'c'}. */
+    public static String quoted(List<String> names, String conjunction) {
+        return listed(names.stream().map(name -> "'" + name + "'").toList(), conjunction);
+    }
+
+    /** Returns text such as {@code a, b or c}. */
+    static String listed(List<String> names, String conjunction) {
+        int last = names.size() - 1;
+        return last == 0
+                ? names.get(0)
+                : String.join(", ", names.subList(0, last)) + " " + conjunction + " " + names.get(last);
     }
 }

@@ -29,7 +29,7 @@ public final class YamlMapping {
         return value.equals(defaultValue) ? Optional.empty() : Optional.of(value);
     }
 
-    private static Object plain(Object value) {
+    static Object plain(Object value) {
         if (value instanceof Duration duration) {
             return DurationText.format(duration);
         }

@@ -4,15 +4,15 @@ import io.sunder.histories.history.LegacyNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -20,6 +20,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
 
 /** A YAML value with its position in the file, for error messages. */
 public final class YamlValue {
@@ -82,7 +83,7 @@ public final class YamlValue {
     public ScenarioException error(String problem) {
         int line = node.getStartMark().map(mark -> mark.getLine() + 1).orElse(0);
         int column = node.getStartMark().map(mark -> mark.getColumn() + 1).orElse(0);
-        return new ScenarioException(source, line, column, path + ": " + problem);
+        return new ScenarioException(source, line, column, path, problem);
     }
 
     public boolean isMap() {
@@ -91,6 +92,11 @@ public final class YamlValue {
 
     public boolean isList() {
         return node instanceof SequenceNode;
+    }
+
+    /** Returns whether this is a plain value with the given text. */
+    public boolean is(String text) {
+        return node instanceof ScalarNode scalar && scalar.getValue().equals(text);
     }
 
     /** Returns the entries of a mapping in file order. */
@@ -109,19 +115,8 @@ public final class YamlValue {
         return entries;
     }
 
-    /** Returns the entries of a mapping under their current names, and rejects unknown keys. */
-    public Map<String, YamlValue> map(Set<String> known) {
-        Map<String, YamlValue> entries = mapWithCurrentKeys();
-        for (String name : map().keySet()) {
-            if (!known.contains(LegacyNames.SCENARIO.current(name))) {
-                throw key(name).unknownKey(known);
-            }
-        }
-        return entries;
-    }
-
     /** Returns the entries of a mapping, with keys of earlier versions replaced by their current names. */
-    public Map<String, YamlValue> mapWithCurrentKeys() {
+    Map<String, YamlValue> mapWithCurrentKeys() {
         Map<String, YamlValue> entries = new LinkedHashMap<>();
         map().forEach((name, value) -> {
             String current = LegacyNames.SCENARIO.current(name);
@@ -140,12 +135,6 @@ public final class YamlValue {
                         .filter(key -> key.text().equals(name))
                         .findFirst()
                         .orElseThrow();
-    }
-
-    /** Returns the error for this value as an unknown key. */
-    public ScenarioException unknownKey(Set<String> known) {
-        return error("unknown key '" + text() + "'; "
-                + Suggestion.orAll(text(), known.stream().sorted().toList()));
     }
 
     public List<YamlValue> list() {
@@ -202,42 +191,29 @@ public final class YamlValue {
         return strings;
     }
 
-    /** Returns the entries of a mapping for lookup by key, and rejects unknown keys. */
+    /** Returns the entries of a mapping for lookup by key, and rejects unknown keys. The values are not checked. */
     public Entries entries(String... known) {
-        return new Entries(this, map(Set.of(known)));
+        MappingSyntax syntax = MappingSyntax.of(
+                Stream.of(known).map(name -> KeySyntax.key(name, Syntax.ANY, "")).toList());
+        return syntax.entries(syntax.require(this));
     }
 
-    /** Like {@link #entries}, but a value that is not a mapping is shorthand for the single key {@code defaultKey}. */
-    public Entries entriesOr(String defaultKey, String... others) {
-        Set<String> known = new HashSet<>(Set.of(others));
-        known.add(defaultKey);
-        return new Entries(this, isMap() ? map(known) : Map.of(defaultKey, this));
+    /** Returns the constant whose {@link #keyword} equals this value. */
+    public <E extends Enum<E>> E constant(Class<E> type) {
+        List<E> constants = List.of(type.getEnumConstants());
+        return constants.stream()
+                .filter(constant -> is(keyword(constant)))
+                .findFirst()
+                .orElseThrow(() ->
+                        notOneOf(constants.stream().map(YamlValue::keyword).toList(), "is not allowed"));
     }
 
-    /**
-     * Returns the choice whose {@link #keyword} equals this value.
-     *
-     * @param isNot the error text for any other value, such as {@code is not a direction}
-     */
-    public <E extends Enum<E>> E oneOf(List<E> choices, String isNot) {
-        return oneOf(choices, isNot, LegacyNames.SCENARIO);
-    }
-
-    /** Like {@link #oneOf(List, String)}, with the old names of the choices taken from {@code aliases}. */
-    public <E extends Enum<E>> E oneOf(List<E> choices, String isNot, LegacyNames aliases) {
-        List<String> keywords = choices.stream().map(YamlValue::keyword).toList();
-        int index = keywords.indexOf(keywords.contains(text()) ? text() : aliases.current(text()));
-        if (index >= 0) {
-            return choices.get(index);
-        }
-        throw notOneOf(keywords, isNot);
-    }
-
-    /** Returns the error for a value that is none of the keywords. The message lists them. */
+    /** Returns the error for a value that is none of the keywords. The message suggests one, or else lists them. */
     public ScenarioException notOneOf(List<String> keywords, String isNot) {
-        int last = keywords.size() - 1;
-        return error("'" + text() + "' " + isNot + "; " + String.join(", ", keywords.subList(0, last)) + " or "
-                + keywords.get(last) + " was expected");
+        // Any two texts of one or two characters are similar.
+        String suggestion = text().length() > 2 ? Suggestion.of(text(), keywords).strip() : "";
+        return error("'" + text() + "' " + isNot + "; "
+                + (suggestion.isEmpty() ? Suggestion.listed(keywords, "or") + " was expected" : suggestion));
     }
 
     /** Returns the YAML keyword of a constant: {@code slow-close} for {@code SLOW_CLOSE}. */
@@ -245,23 +221,42 @@ public final class YamlValue {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The entries of one mapping, by key. */
-    public record Entries(YamlValue owner, Map<String, YamlValue> byKey) {
+    /**
+     * The entries of one mapping. A lookup applies the key's default, and throws a {@link ScenarioException} if the value
+     * violates the key's syntax. Looking up a key that the syntax lacks is a bug.
+     *
+     * @param byKey the values as they are written, without defaults and unchecked
+     */
+    public record Entries(YamlValue owner, MappingSyntax syntax, Map<String, YamlValue> byKey) {
         public Entries {
             byKey = Collections.unmodifiableMap(new LinkedHashMap<>(byKey));
         }
 
+        /** Returns whether the key is written. */
         public boolean has(String key) {
-            return byKey.containsKey(key);
+            return byKey.containsKey(declared(key).name());
         }
 
+        /** Returns the value of a key, or its default. */
         public Optional<YamlValue> find(String key) {
-            return Optional.ofNullable(byKey.get(key));
+            KeySyntax declared = declared(key);
+            return Optional.ofNullable(byKey.get(key))
+                    .map(declared.syntax()::require)
+                    .or(() -> declared.defaultValue().map(text -> owner.implicit(key, text)));
         }
 
-        /** Returns the text of an optional key. */
-        public String text(String key, String defaultValue) {
-            return has(key) ? required(key).text() : defaultValue;
+        /** Returns the value of a key that is required or has a default. */
+        public YamlValue required(String key) {
+            return find(key).orElseThrow(() -> owner.error("the key '" + key + "' is missing"));
+        }
+
+        public String text(String key) {
+            return required(key).text();
+        }
+
+        /** Returns the text of an optional key without a default. */
+        public String text(String key, String ifAbsent) {
+            return find(key).map(YamlValue::text).orElse(ifAbsent);
         }
 
         /** Returns the boolean value of an optional key, which defaults to false. */
@@ -269,25 +264,30 @@ public final class YamlValue {
             return has(key) && required(key).bool();
         }
 
-        /** Returns the constant that an optional key names; see {@link YamlValue#oneOf(List, String)}. */
-        public <E extends Enum<E>> E constant(String key, E defaultValue, String isNot) {
-            List<E> choices = List.of(defaultValue.getDeclaringClass().getEnumConstants());
-            return has(key) ? required(key).oneOf(choices, isNot) : defaultValue;
+        public <E extends Enum<E>> E constant(String key, Class<E> type) {
+            return required(key).constant(type);
         }
 
-        /** Returns the integer value of an optional key. */
-        public int integer(String key, int min, int max, int defaultValue) {
-            return has(key) ? required(key).integer(min, max) : defaultValue;
+        public int integer(String key) {
+            return Math.toIntExact(number(key));
         }
 
-        /** Returns the duration value of an optional key. */
-        public Duration duration(String key, Duration defaultValue) {
-            return has(key) ? required(key).duration() : defaultValue;
+        public long number(String key) {
+            return required(key).number(Long.MIN_VALUE, Long.MAX_VALUE);
         }
 
-        /** Returns the value of a required key. */
-        public YamlValue required(String key) {
-            return find(key).orElseThrow(() -> owner.error("the key '" + key + "' is missing"));
+        public Duration duration(String key) {
+            return required(key).duration();
         }
+
+        private KeySyntax declared(String key) {
+            return syntax.find(key).orElseThrow(() -> new IllegalArgumentException("the syntax has no key " + key));
+        }
+    }
+
+    /** Returns a default value of one of this mapping's keys. Its errors are reported at the mapping. */
+    private YamlValue implicit(String key, String text) {
+        Node scalar = new ScalarNode(Tag.STR, true, text, ScalarStyle.PLAIN, node.getStartMark(), node.getEndMark());
+        return new YamlValue(source, path + "." + key, scalar);
     }
 }

@@ -87,7 +87,7 @@ class TargetFileClusterTest {
             {k: client}            | ["${adress}"]     | my.yaml:3:11: target.command[0]: unknown placeholder 'adress'; did you mean 'address'?
             {k: client}            | ["${peers: $rpc}"] | unknown placeholder 'rpc'
             {k: client}            | ["${id"]          | has no closing
-            {k: client}            | []                | a program was expected
+            {k: client}            | []                | at least one item was expected
             {k: peer}              | [x]               | a port for clients was expected
             {k: clients}           | [x]               | did you mean 'client'?
             {k: client, l: client} | [x]               | a broker can have only one such port
@@ -97,6 +97,18 @@ class TargetFileClusterTest {
         assertThatThrownBy(() -> spec("ports: " + ports + "\ncommand: " + command))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void allErrorsAreReportedTogether() {
+        assertThatThrownBy(() -> spec("""
+                        ports: {k: client}
+                        cmd: ["${adress}", "${s3.port}", "${prot}"]
+                        replication: pul
+                        services: {s3: {command: [x], environment: {A: b}}}
+                        """))
+                .satisfies(error -> assertThat(error.getMessage().lines()).hasSize(5))
+                .hasMessageContainingAll("mean 'command'", "mean 'address'", "'prot'", "mean 'pull'", "mean 'env'");
     }
 
     @Test

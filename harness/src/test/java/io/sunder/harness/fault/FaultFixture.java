@@ -19,8 +19,9 @@ public final class FaultFixture {
                 .entrySet()
                 .iterator()
                 .next();
-        return FaultKinds.read(
-                kind.getKey(), kind.getValue(), new ClusterNames(List.of("orders-0", "orders-1"), 3, controllers));
+        return FaultKinds.find(kind.getKey())
+                .orElseThrow()
+                .read(kind.getValue(), new ClusterNames(List.of("orders-0", "orders-1"), 3, controllers));
     }
 
     FaultContext on(LinkMesh mesh) {

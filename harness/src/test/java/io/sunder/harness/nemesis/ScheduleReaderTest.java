@@ -50,7 +50,7 @@ class ScheduleReaderTest {
                 "kill: leader(payments-0) | no topic of this scenario has a partition 'payments-0'",
                 "{kill: 1, at: 5s} | 'at' is allowed only in a schedule",
                 "{kill: 1, pause: 2} | several fault kinds: [kill, pause]",
-                "{for: 5s} | no fault kind; known: ",
+                "{for: 5s} | no fault kind; 'sunder list faults' ",
                 "{pause: 1, restart-after: 5s} | applies only to kill",
                 "maim: 1 | fault.maim: unknown fault kind 'maim'",
                 "{kill: 1 | not YAML: ",

@@ -135,7 +135,7 @@ class ScenarioFileTest {
             "name: x\\nfaults: [{at: 1s, kill: boss}]"                     | 'boss' is not a node
             "name: x\\nfaults: [{at: 1s, cut: 2-1}]"                       | '2-1' is not a link
             "name: x\\nfaults: [{at: 1s, delay: 2>1}]"                     | the key 'latency' is missing
-            "name: x\\nfaults: [{at: 1s, cut: {link: 2>1, latency: 3s}}]"  | unknown key 'latency' for cut
+            "name: x\\nfaults: [{at: 1s, cut: {link: 2>1, latency: 3s}}]"  | unknown key 'latency'; known: link, from, to, links, node, direction
             "name: x\\nfaults: [{at: 1s, cut: {link: 2>1, direction: up}}]"| 'up' is not a direction
             "name: x\\nfaults: [{at: 1s, pause: 1, restart-after: 3s}]"    | applies only to kill
             "name: x\\nfaults: [{at: 1s, wipe: 101}]"                       | only brokers can lose their data
@@ -145,30 +145,30 @@ class ScenarioFileTest {
             "name: x\\nfaults: [{at: 1s, hold: {link: 2>1, api: Fetch}}]"  | the key 'message' is missing
             "name: x\\nfaults: [{at: 1s, hold: 2>1}]"                     | a mapping (key: value) was expected
             "name: x\\nfaults: [{at: 1s, drop: {link: 2>1, api: Fetch, message: both}}]" | 'both' is not a message type; request or response was expected
-            "name: x\\nfaults: [{at: 1s, close: {link: 2>1, api: Fetch, message: request, latency: 1s}}]" | unknown key 'latency' for close of Kafka frames
+            "name: x\\nfaults: [{at: 1s, close: {link: 2>1, api: Fetch, message: request, latency: 1s}}]" | close.latency: unknown key 'latency'
             "name: x\\nfaults: [{at: 1s, hold: {link: 2>1, api: Metadata, message: request, partition: orders-0}}]" | partitions can be matched only in Fetch and Produce frames, not in Metadata
             "name: x\\nfaults: [{at: 1s, hold: {link: 2>1, api: Fetch, message: request, partition: nope-0}}]" | no topic of this scenario has a partition 'nope-0'
             "name: x\\nfaults: [{at: 1s, hold: {link: 2>1, api: Fetch, message: request, nth: 0}}]" | 0 is out of range
             "name: x\\nfaults: [{at: 1s, delay: {link: 2>1, api: Fetch, message: request}}]" | the key 'latency' is missing
             "name: x\\nimages: {zoo: a}"                                   | unknown key 'zoo'; known: kafka, target-broker, toxiproxy
-            "name: x\\nimages: {kafka: ''}"                                | s.yaml:2:17: scenario.images.kafka: an image name was expected
+            "name: x\\nimages: {kafka: ''}"                                | s.yaml:2:17: scenario.images.kafka: '' is not the name of an image
             "name: x\\nclaim: {ack: all}"                                  | unknown key 'ack'
-            "name: x\\nworkload: {name: queue}"                            | unknown workload 'queue'
+            "name: x\\nworkload: {name: queue}"                            | 'queue' is not a workload
             "name: x\\ntopics: [{name: 'a b'}]"                            | 'a b' is not a valid topic name
             "name: x\\ntime-limit: 5s\\nfaults: [{at: 5s, kill: 1}]"       | s.yaml:3:15: scenario.faults[0].at: the fault would be injected after the end of the run: the time limit is 5s
-            "name: x\\nfaults: [{at: 1s, delay: {link: 2>1, latancy: 3s}}]" | unknown key 'latancy' for delay; did you mean 'latency'? known here: direction, from, jitter, latency, link, links, node, to
-            "name: x\\nfaults: [{at: 1s, cut: {from: clients, to: 1}}]"    | minority or majority, or client, was expected
+            "name: x\\nfaults: [{at: 1s, delay: {link: 2>1, latancy: 3s}}]" | unknown key 'latancy'; did you mean 'latency'?
+            "name: x\\nfaults: [{at: 1s, cut: {from: clients, to: 1}}]"    | did you mean 'client'?
             "name: x\\ntopics: [{name: a}, {name: a}]"                     | the topic 'a' appears twice
             "name: x\\ntopics: [{name: a}, {name: b, config: {retention.ms: soon}}]" | retention.ms must be an integer, but is 'soon'
-            "name: x\\nfaults: [{at: 1s, after: f2, kill: 1}]"              | s.yaml:2:10: scenario.faults[0]: several start conditions: [at, after]; one was expected
+            "name: x\\nfaults: [{at: 1s, after: f2, kill: 1}]"              | s.yaml:2:10: scenario.faults[0]: 'at' and 'after' cannot be combined
             "name: x\\nfaults: [{at: 1s, within: 2s, kill: 1}]"             | s.yaml:2:27: scenario.faults[0].within: applies only to 'after' and 'when'
             "name: x\\nfaults: [{at: 1s, not-before: 1s, kill: 1}]"         | s.yaml:2:31: scenario.faults[0].not-before: applies only to 'after' and 'when'
             "name: x\\nfaults: [{when: {acked: 5}, not-before: 9s, within: 9s, kill: 1}]" | 'not-before' must be earlier than 'within'
             "name: x\\nfaults: [{at: 1s, optional: perhaps, kill: 1}]"     | s.yaml:2:29: scenario.faults[0].optional
-            "name: x\\nnemesis: {interval: 5s}"                            | s.yaml:2:10: scenario.nemesis: the key 'kinds' is missing; known: kill, stop, pause, disk, partition, link, controller, elect, topology, reassign, throttle-replication
+            "name: x\\nnemesis: {interval: 5s}"                            | s.yaml:2:10: scenario.nemesis: the key 'kinds' is missing
             "name: x\\nnemesis: {kinds: [kill, boom]}"                     | s.yaml:2:25: scenario.nemesis.kinds[1]: 'boom' is not a kind of random faults
             "name: x\\ntime-limit: 3s\\nnemesis: {kinds: kill}"           | s.yaml:3:10: scenario.nemesis: random faults need a time limit of more than 4s, not 3s
-            "name: x\\nnemesis: {kinds: []}"                               | a random nemesis needs at least one kind of fault
+            "name: x\\nnemesis: {kinds: []}"                               | nemesis.kinds: at least one item was expected
             "name: x\\nnemesis: {kinds: kill, interval: 50ms}"             | a random nemesis's interval must be at least 100 ms
             "name: x\\nfaults: [{after: f9, kill: 1}]"                      | s.yaml:2:18: scenario.faults[0].after: there is no fault 'f9'
             "name: x\\nfaults: [{after: f1, kill: 1}]"                      | these faults wait for each other: f1
@@ -177,32 +177,32 @@ class ScenarioFileTest {
             "name: x\\nfaults: [{when: {isr-shrunk: nope-0}, kill: 1}]"     | s.yaml:2:30: scenario.faults[0].when.isr-shrunk: no topic of this scenario has a partition 'nope-0'
             "name: x\\nfaults: [{when: {acked: 0}, kill: 1}]"               | 0 is out of range
             "name: x\\nfaults: [{when: {aked: 5}, kill: 1}]"                | unknown key 'aked'
-            "name: x\\nfaults: [{when: {}, kill: 1}]"                       | one condition was expected, of acked, healed, isr-restored, isr-shrunk, lag, leader-changed
+            "name: x\\nfaults: [{when: {}, kill: 1}]"                       | 'lag', 'witnessed' or 'healed' is missing
             "name: x\\nfaults: [{when: {acked: 5}, within: 50s, kill: 1}]"  | is after the end of the run: the time limit is 45s
             "name: x\\nfaults: [{at: 1s, isolate: {node: 1, direction: up}}]" | 'up' is not a direction of a group; in, out or both was expected
             "name: x\\nfaults: [{at: 1s, isolate: {node: 1, direction: in, effect: cut}}]" | s.yaml:2:61: scenario.faults[0].isolate.effect: cut blocks both directions
             "name: x\\nfaults: [{at: 1s, isolate: {node: 1, links: fetch, clients: true}}]" | cannot be combined with 'clients'
             "name: x\\nfaults: [{at: 1s, bridge: {node: 1, sides: [[2], [2, 3]]}}]" | a node appears twice: [2, 2, 3]
-            "name: x\\nfaults: [{at: 1s, bridge: {node: 1, sides: [[2]]}}]" | two lists of node ids were expected, not 1
+            "name: x\\nfaults: [{at: 1s, bridge: {node: 1, sides: [[2]]}}]" | at least 2 items were expected
             "name: x\\nfaults: [{at: 1s, majority-ring: {order: [1, 9, 2]}}]" | there is no node 9
             "name: x\\nfaults: [{at: 1s, majority-ring: {order: [1, 2]}}]" | a ring has at least 3 nodes
             "name: x\\nfaults: [{at: 1s, majority-ring: {order: [1, any, 2]}}]" | the id of a node was expected
-            "name: x\\nfaults: [{at: 1s, cut: {links: fetches}}]"           | 'fetches' is not a group of links; nodes, fetch, controller, quorum or client was expected
-            "name: x\\nfaults: [{at: 1s, cut: {links: fetch, from: 1}}]"    | cannot be combined with 'links'
+            "name: x\\nfaults: [{at: 1s, cut: {links: fetches}}]"           | 'fetches' is not a group of links; did you mean 'fetch'?
+            "name: x\\nfaults: [{at: 1s, cut: {links: fetch, from: 1}}]"    | 'from' and 'links' cannot be combined
             "name: x\\nfaults: [{at: 1s, cut: {node: 1}}]"                  | requires 'links'
-            "name: x\\nfaults: [{at: 1s, bridge: [1, 2]}]"                  | exactly one node bridges the two halves
+            "name: x\\nfaults: [{at: 1s, bridge: [1, 2]}]"                  | was expected, not a list
             "name: x\\nfaults: [{at: 1s, bridge: {links: quorum}}]"         | needs 3 nodes, and 1 have links of 'quorum'
             "name: x\\nfaults: [{at: 1s, majority-ring: cut}]"              | cut blocks both directions
             "name: x\\nfaults: [{at: 1s, majority-ring: {links: client}}]"  | this fault partitions nodes, so it cannot be limited to client links
             "name: x\\nfaults: [{at: 1s, kill: last-in-isr(nope-0)}]"       | no topic of this scenario has a partition 'nope-0'
             "name: x\\nfaults: [{at: 1s, elect: {partition: orders-0}}]"    | the key 'leader' or 'type' is missing
             "name: x\\nfaults: [{at: 1s, elect: {partition: orders-0, type: clean}}]" | 'clean' is not a type of election
-            "name: x\\nfaults: [{at: 1s, elect: {partition: orders-0, type: unclean, leader: 1}}]" | one of 'type' and 'leader' was expected
-            "name: x\\nfaults: [{at: 1s, reassign: {partition: orders-0, to: any}}]" | 'any' is not a replica assignment; rotate, random or a list of brokers
+            "name: x\\nfaults: [{at: 1s, elect: {partition: orders-0, type: unclean, leader: 1}}]" | 'leader' and 'type' cannot be combined
+            "name: x\\nfaults: [{at: 1s, reassign: {partition: orders-0, to: any}}]" | 'any' is not a list of brokers; rotate or random
             "name: x\\nfaults: [{at: 1s, reassign: {partition: orders-0, to: [1, 1]}}]" | a list of distinct brokers
-            "name: x\\nfaults: [{at: 1s, reassign: {partition: orders-0, to: [1, 4]}}]" | 4 is out of range
+            "name: x\\nfaults: [{at: 1s, reassign: {partition: orders-0, to: [1, 4]}}]" | there is no broker '4'
             "name: x\\nfaults: [{at: 1s, throttle-replication: {partition: orders-0, bytes-per-second: 0}}]" | 0 is out of range
-            "name: x\\nfaults: [{at: 1s, config: {set: {a: 1}}}]"           | one of the keys 'topic' and 'brokers' was expected
+            "name: x\\nfaults: [{at: 1s, config: {set: {a: 1}}}]"           | the key 'topic' or 'brokers' is missing
             "name: x\\nfaults: [{at: 1s, config: {topic: nope, set: {a: 1}}}]" | there is no topic 'nope'
             "name: x\\nfaults: [{at: 1s, config: {brokers: controller, set: {a: 1}}}]" | only brokers have settings that can be changed
             "name: x\\nfaults: [{at: 1s, config: {brokers: all, set: {min.insync.replicas: 1}}}]" | set it for a topic instead
@@ -284,6 +284,7 @@ class ScenarioFileTest {
             kill: [broker-1, controller-101]                | kill: [1, 101]
             pause: not(broker-2)                            | pause: not(2)
             bridge: {node: broker-1, sides: [[broker-2], [3]]} | bridge: {node: 1, sides: [[2], [3]]}
+            reassign: {partition: orders-0, to: [broker-2]} | reassign: {partition: orders-0, to: [2]}
             cut: 2-to-1                                     | cut: 2>1
             cut: broker-2-to-controller-101                 | cut: 2>101
             cut: client-to-leader(orders-0)                 | cut: {from: client, to: leader(orders-0)}
@@ -292,6 +293,18 @@ class ScenarioFileTest {
             """)
     void acceptsTheNamesThatSunderPrints(String printed, String plain) {
         assertEquals(fault(plain), fault(printed));
+    }
+
+    @Test
+    void acceptsTheNameOfABrokerOutsideFaultsToo() {
+        String text = """
+                name: x
+                properties: {num.io.threads@%2: 4}
+                topics: [{name: a, replicas: [[%3, %1, %2]]}]
+                faults: [{when: {lag: {partition: a-0, over: 5, replica: %2}}, kill: 1}]
+                """;
+
+        assertEquals(parse(text.replace("%", "")), parse(text.replace("%", "broker-")));
     }
 
     @Test

@@ -59,7 +59,7 @@ class WorkloadParserTest {
             }
 
             @Override
-            public List<String> keywords(String kind, List<String> known, String example) {
+            public List<String> keywords(String kind, List<String> known) {
                 return known;
             }
 
@@ -89,13 +89,13 @@ class WorkloadParserTest {
             {name: log, transactors: 2}                          | unknown key 'transactors'
             {name: group, sends: 2}                              | unknown key 'sends'
             {name: txn, sends: 0}                                | 0 is out of range
-            {name: queue}                                        | known: log, txn, group, share, follower-read
+            {name: queue}                                        | log, txn, group, share or follower-read was expected
             {record-keys: -1}                                    | -1 is out of range
             {misbehave: commit-ahead}                            | unknown key 'misbehave'
             {name: group, misbehave: process-twice}              | commit-ahead or forget-commit was expected
             {name: txn, misbehave: forget-commit}                | process-twice or skip-processing was expected
             {name: txn, misbehave: process-twice}                | 'expect: invalid' was expected
-            {producer-acks: []}                                  | a list was expected, as in [all, 1]
+            {producer-acks: []}                                  | at least one item was expected
             {producer-acks: [2]}                                 | '2' is not a valid acks; 0, 1 or all was expected
             {producer: {ackss: all}}                             | not a setting of Kafka's producer; did you mean 'acks'?
             {producer: {acks: 7}}                                | Invalid value 7 for configuration acks

@@ -35,8 +35,8 @@ public record Setting<T>(
         /** Returns one of the known keywords. {@code kind} names them in error messages. */
         String keyword(String kind, List<String> known);
 
-        /** Returns a non-empty list of known keywords. {@code example} is shown in error messages. */
-        List<String> keywords(String kind, List<String> known, String example);
+        /** Returns a non-empty list of known keywords. */
+        List<String> keywords(String kind, List<String> known);
 
         /** Returns Kafka producer properties. */
         Map<String, String> producerProperties();
@@ -87,13 +87,13 @@ public record Setting<T>(
 
     /** Returns a setting that is a list of keywords, empty by default. */
     static <W> Setting<List<W>> keywords(
-            String key, String kind, List<W> known, Function<W, String> named, String example, String description) {
+            String key, String kind, List<W> known, Function<W, String> named, String description) {
         Map<String, W> byName = byName(known, named);
         return new Setting<>(
                 key,
                 List.of(),
                 description,
-                source -> source.keywords(kind, List.copyOf(byName.keySet()), example).stream()
+                source -> source.keywords(kind, List.copyOf(byName.keySet())).stream()
                         .map(byName::get)
                         .toList(),
                 chosen -> chosen.isEmpty()

@@ -52,7 +52,6 @@ public abstract class Workload {
             "acks",
             List.of(Acks.values()),
             Acks::json,
-            "as in [all, 1]; the values are assigned to producers round-robin",
             "a list of `acks` values, assigned to producers round-robin");
 
     public static final Setting<Integer> RECORD_KEYS = Setting.numberOrNone(

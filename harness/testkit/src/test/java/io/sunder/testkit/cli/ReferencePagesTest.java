@@ -10,7 +10,9 @@ import io.sunder.harness.fault.FaultKinds;
 import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.scenario.ScenarioSyntax;
 import io.sunder.harness.signature.Fact;
+import io.sunder.harness.target.TargetFileSyntax;
 import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.yaml.DurationText;
@@ -51,6 +53,12 @@ class ReferencePagesTest {
                                         code(kind.name()),
                                         kind.description(),
                                         code(kind.name() + ": " + kind.example())))));
+    }
+
+    @Test
+    void jsonSchemasAreUpToDate() throws IOException {
+        assertPage(DOCS.resolve("reference/sunder-scenario.schema.json"), ScenarioSyntax.jsonSchema());
+        assertPage(DOCS.resolve("reference/sunder-target.schema.json"), TargetFileSyntax.jsonSchema());
     }
 
     @Test

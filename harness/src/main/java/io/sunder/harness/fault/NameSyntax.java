@@ -1,0 +1,90 @@
+package io.sunder.harness.fault;
+
+import io.sunder.harness.fault.Selector.ClusterRole;
+import io.sunder.harness.fault.Selector.CoordinatorRole;
+import io.sunder.harness.fault.Selector.PartitionRole;
+import io.sunder.harness.yaml.ChoiceSyntax;
+import io.sunder.harness.yaml.NamedSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
+import io.sunder.harness.yaml.Syntax;
+import io.sunder.harness.yaml.YamlValue;
+import io.sunder.histories.history.LinkNames;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The syntax of the names in faults and triggers. Whether a name exists depends on the scenario, so {@link
+ * ClusterNames#resolvers} checks it.
+ */
+public final class NameSyntax {
+    private static final String ID = "(?:broker-|controller-)?[0-9]+";
+    private static final String PARTITION_NAME = "[A-Za-z0-9._-]+-[0-9]+";
+    private static final String SELECTOR = "(?:not\\()*(?:" + ID
+            + "|(?:" + keywords(Stream.of(PartitionRole.values()).map(YamlValue::keyword)) + ")\\(" + PARTITION_NAME
+            + "\\)|(?:" + keywords(Stream.of(CoordinatorRole.values()).map(CoordinatorRole::keyword))
+            + "|service)\\([^()]+\\)|" + keywords(Stream.of(ClusterRole.values()).map(YamlValue::keyword)) + ")\\)*";
+
+    /** One node, by its id, its name or its role. */
+    static final NamedSyntax NODE = new NamedSyntax("node", idOr(SELECTOR, "a node").examples(examples()));
+
+    /** One node or a list of nodes. */
+    static final Syntax NODES = new NamedSyntax("nodes", ChoiceSyntax.oneOrList(NODE));
+
+    /** A node that is given by its id or its name, and not by a role. */
+    static final NamedSyntax NODE_ID = new NamedSyntax("node-id", idOr(ID, "the id of a node"));
+
+    /** A broker that is given by its id or its name. */
+    public static final NamedSyntax BROKER_ID =
+            new NamedSyntax("broker-id", idOr("(?:broker-)?[0-9]+", "the id of a broker"));
+
+    /** The connections that one node, or the clients, open to another node. */
+    static final NamedSyntax LINK = new NamedSyntax(
+            "link",
+            ScalarSyntax.matching(
+                            "(?:client|" + SELECTOR + ") *(?:" + LinkNames.TO + "|>) *(?:" + SELECTOR
+                                    + "|[a-z][a-z0-9_]*)",
+                            YamlValue::text)
+                    .examples("2-to-1", "client-to-1", "follower(orders-0)-to-leader(orders-0)"));
+
+    /** A partition of the scenario's topics. */
+    public static final NamedSyntax PARTITION = new NamedSyntax(
+            "partition", ScalarSyntax.matching(PARTITION_NAME, YamlValue::text).examples("orders-0"));
+
+    /** A partition of the scenario's topics, or of an internal topic that the workload uses. */
+    public static final NamedSyntax OBSERVED_PARTITION = new NamedSyntax(
+            "observed-partition",
+            ScalarSyntax.matching(PARTITION_NAME, YamlValue::text)
+                    .examples("orders-0", "__consumer_offsets-0", "__transaction_state-0"));
+
+    private NameSyntax() {}
+
+    /** A pattern applies only to strings, so the schema also accepts a plain id. */
+    private static ScalarSyntax idOr(String regex, String expected) {
+        return new ScalarSyntax(
+                value -> {
+                    if (value.isMap() || value.isList()) {
+                        throw value.error(expected + " such as 2 or broker-2 was expected, not a "
+                                + (value.isMap() ? "mapping" : "list"));
+                    }
+                },
+                schema -> schema.put("pattern", "^(?:" + regex + ")$")
+                        .put("minimum", 1)
+                        .putArray("type")
+                        .add("integer")
+                        .add("string"));
+    }
+
+    private static String keywords(Stream<String> keywords) {
+        return keywords.collect(Collectors.joining("|"));
+    }
+
+    private static String[] examples() {
+        return Stream.of(
+                        Stream.of(PartitionRole.values()).map(role -> YamlValue.keyword(role) + "(orders-0)"),
+                        Stream.of(ClusterRole.values()).map(YamlValue::keyword),
+                        Stream.of("broker-1", "coordinator(sunder)", "txn-coordinator(sunder-transactor-1)"))
+                .flatMap(Function.identity())
+                .toArray(String[]::new);
+    }
+}
