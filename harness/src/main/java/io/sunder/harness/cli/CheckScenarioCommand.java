@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
         name = "scenario",
         description = {
             "Reports errors in scenario files, with line and column, without running them.",
+            "It warns of link faults that would miss the partition that they name.",
             "It also lists the commands, programs, images and servers that each scenario uses."
         },
         footer = {
@@ -66,6 +67,7 @@ final class CheckScenarioCommand implements Callable<Integer> {
             throw new ScenarioException(source, String.valueOf(e.getMessage()));
         }
         settings.requireRunnable();
+        ScenarioOverrides.printWarnings(settings.scenario());
         return RecordedSchedule.isRecorded(source, text)
                 ? ScheduleFile.privileges(RecordedSchedule.read(source, text))
                 : Privileges.of(settings.scenario());

@@ -10,10 +10,13 @@ import io.sunder.harness.run.TrustPolicy;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioWarnings;
 import io.sunder.harness.target.BuiltInBroker;
+import io.sunder.harness.target.Target;
 import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.histories.verdict.Printable;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.nio.file.Path;
@@ -152,10 +155,23 @@ final class ScenarioOverrides {
     /** Applies all options other than the cluster options. */
     Scenario applyTo(Scenario scenario) {
         Scenario changed = changed(scenario);
+        printWarnings(changed);
         return adapt
                 ? UsageException.wrapInvalid(
                         () -> new TargetFit(changed).adapted(change -> System.err.println("adapted   " + change)))
                 : changed;
+    }
+
+    /** Prints the {@link ScenarioWarnings}. They go to standard error, so that no option for quiet output hides them. */
+    static void printWarnings(Scenario scenario) {
+        Target tested;
+        try {
+            tested = Target.parse(scenario.target());
+        } catch (IllegalArgumentException e) {
+            return; // reported together with the other settings of the cluster
+        }
+        ScenarioWarnings.of(scenario, tested)
+                .forEach(warning -> System.err.println(Printable.line("sunder: warning: " + warning)));
     }
 
     private Scenario changed(Scenario scenario) {

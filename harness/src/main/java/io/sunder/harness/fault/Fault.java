@@ -56,6 +56,14 @@ public interface Fault {
         return Optional.empty();
     }
 
+    /**
+     * Returns the partitions whose records this fault on links is meant to affect, because it selects the links by their
+     * roles. Its witness must then come from a link that carries one of them.
+     */
+    default List<String> aimedPartitions() {
+        return List.of();
+    }
+
     /** Returns the closest equivalent on client links, for targets without proxied links between nodes. */
     default Optional<Fault> onClientLinks() {
         return Optional.empty();

@@ -66,7 +66,12 @@ public final class FaultContext {
             return Optional.empty();
         }
         Fault concrete = resolved.resolve(this, random.get());
-        return concrete.inject(this, random.get()).map(injection -> new Prepared(concrete, injection));
+        Optional<Injection> injection = concrete.inject(this, random.get());
+        List<String> partitions = fault.aimedPartitions();
+        if (!partitions.isEmpty() && injection.orElse(null) instanceof LinkInjection onLinks) {
+            onLinks.aimAt(new PartitionTraffic(partitions, roles, cluster.target().replication()));
+        }
+        return injection.map(one -> new Prepared(concrete, one));
     }
 
     BrokerCluster cluster() {

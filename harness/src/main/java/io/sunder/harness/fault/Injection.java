@@ -28,6 +28,11 @@ public interface Injection {
     /** Returns a description of the evidence that the fault took effect, or empty if there is none yet. */
     Optional<String> witness();
 
+    /** Returns why there is no witness, if more is known than that nothing happened. */
+    default Optional<String> whyNoWitness() {
+        return Optional.empty();
+    }
+
     /** Returns whether a fault that continues in the background has finished. The scheduler then heals it. */
     default boolean isDone() {
         return false;

@@ -24,6 +24,7 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * Applies an effect to the links between given nodes, or to a group of links.
@@ -48,6 +49,9 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
                     key("node", NameSyntax.NODES, "Restricts 'links' to those that start or end at these nodes.")
                             .needing("links"))
             .exactlyOne("link", "from", "links");
+
+    private static final Set<String> RECORD_APIS = Set.of(
+            ApiKeys.PRODUCE.name, ApiKeys.FETCH.name, ApiKeys.LIST_OFFSETS.name, ApiKeys.OFFSET_FOR_LEADER_EPOCH.name);
 
     /** Matches outside parentheses only, because the name of a topic may contain the separator. */
     private static final Pattern LINK_SEPARATOR = Pattern.compile("(?:>|" + LinkNames.TO + ")(?![^(]*\\))");
@@ -96,7 +100,7 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
                         : ends[1],
                 link);
         return new Between(
-                ends[0].trim().equals("client") ? Optional.empty() : Optional.of(names.node(ends[0], link)), to);
+                ends[0].trim().equals(CLIENTS) ? Optional.empty() : Optional.of(names.node(ends[0], link)), to);
     }
 
     @Override
@@ -108,7 +112,7 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     public Object yaml() {
         Map<String, Object> value = new LinkedHashMap<>();
         if (links instanceof Between between) {
-            value.put("from", between.from().map(Selector::yaml).orElse("client"));
+            value.put("from", between.from().map(Selector::yaml).orElse(CLIENTS));
             value.put("to", between.to().yaml());
         } else if (links instanceof OfGroup ofGroup) {
             value.put("links", YamlValue.keyword(ofGroup.group()));
@@ -132,6 +136,26 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     @Override
     public Optional<Selector> unreachableNodes() {
         return links instanceof Between between ? between.from() : Optional.empty();
+    }
+
+    /** A filter for a partition needs no further evidence, because only frames of that partition are counted. */
+    @Override
+    public List<String> aimedPartitions() {
+        return affectsRecords() && partitionFilter().isEmpty() ? PartitionTraffic.aimedAtBy(selectors()) : List.of();
+    }
+
+    /** Returns whether the fault can affect the requests with which records are written, read or replicated. */
+    boolean affectsRecords() {
+        return (!(links instanceof OfGroup ofGroup) || ofGroup.group().endsAtBrokers())
+                && (!(effect instanceof FrameEffect frames)
+                        || RECORD_APIS.contains(frames.filter().api()));
+    }
+
+    /** Returns the partition to whose frames the fault is limited. */
+    Optional<String> partitionFilter() {
+        return effect instanceof FrameEffect frames
+                ? Optional.of(frames.filter().partition()).filter(name -> !name.isEmpty())
+                : Optional.empty();
     }
 
     @Override
@@ -188,12 +212,11 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     /** Returns whether the fault refers to no role and no partition, which exist only in a running cluster. */
     public boolean needsNoCluster() {
         return selectors().stream().allMatch(Selector.ById.class::isInstance)
-                && !(effect instanceof FrameEffect frames
-                        && !frames.filter().partition().isEmpty());
+                && partitionFilter().isEmpty();
     }
 
     private static Predicate<LinkId> on(Between links) {
-        Set<String> sources = links.from().map(LinkFault::names).orElse(Set.of("client"));
+        Set<String> sources = links.from().map(LinkFault::names).orElse(Set.of(CLIENTS));
         Set<String> sinks = names(links.to());
         return link -> sources.contains(link.from()) && sinks.contains(link.to());
     }

@@ -35,6 +35,11 @@ public enum LinkGroup {
         return entries.constant("links", LinkGroup.class);
     }
 
+    /** Returns whether every link of this group leads to a broker. */
+    boolean endsAtBrokers() {
+        return this == FETCH || this == CLIENT;
+    }
+
     /** Returns whether the link belongs to this group. */
     boolean contains(LinkId link) {
         return switch (this) {

@@ -32,6 +32,14 @@ final class LinkInjection implements Injection {
     private final Map<String, String> services;
     private final List<AppliedEffect> applied = new ArrayList<>();
 
+    /** The traffic that the fault must affect; empty if any traffic is a witness. */
+    private Optional<PartitionTraffic> aim = Optional.empty();
+
+    /** The links that carried that traffic at some time before the heal. */
+    private final Set<LinkId> hit = new TreeSet<>();
+
+    private boolean healed;
+
     private LinkInjection(BrokerCluster cluster, LinkMesh mesh, Map<LinkId, Direction> links, LinkEffect effect) {
         this.mesh = mesh;
         this.links = links;
@@ -81,6 +89,18 @@ final class LinkInjection implements Injection {
     private static Optional<Injection> of(
             BrokerCluster cluster, LinkMesh mesh, Map<LinkId, Direction> links, LinkEffect effect) {
         return links.isEmpty() ? Optional.empty() : Optional.of(new LinkInjection(cluster, mesh, links, effect));
+    }
+
+    /** Accepts a witness only from a link that carries this traffic, now or while the fault is active. */
+    void aimAt(PartitionTraffic traffic) {
+        aim = Optional.of(traffic);
+        observeRoles();
+    }
+
+    private void observeRoles() {
+        if (!healed) {
+            aim.ifPresent(traffic -> links.keySet().stream().filter(traffic::uses).forEach(hit::add));
+        }
     }
 
     /** Returns the affected links and the affected direction of each. */
@@ -138,15 +158,29 @@ final class LinkInjection implements Injection {
 
     @Override
     public Optional<String> witness() {
+        observeRoles();
         String proofs = applied.stream()
+                .filter(one -> aim.isEmpty() || hit.contains(one.link().withoutPort()))
                 .flatMap(one -> one.witness().stream()
                         .map(proof -> links.size() == 1 ? proof : LinkNames.printed(name(one.link())) + ": " + proof))
                 .collect(Collectors.joining("; "));
         return proofs.isEmpty() ? Optional.empty() : Optional.of(proofs);
     }
 
+    /** Returns whether any link has a witness, whichever partitions it carries. */
+    boolean hasAffectedTraffic() {
+        return applied.stream().anyMatch(one -> one.witness().isPresent());
+    }
+
+    @Override
+    public Optional<String> whyNoWitness() {
+        return aim.filter(traffic -> hit.isEmpty() || (witness().isEmpty() && hasAffectedTraffic()))
+                .map(PartitionTraffic::describeMiss);
+    }
+
     @Override
     public void heal() {
+        healed = true;
         Injection.healEach(applied, AppliedEffect::heal);
     }
 }

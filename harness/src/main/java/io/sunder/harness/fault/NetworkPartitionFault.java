@@ -145,6 +145,11 @@ public record NetworkPartitionFault(
     }
 
     @Override
+    public List<String> aimedPartitions() {
+        return links.endsAtBrokers() ? PartitionTraffic.aimedAtBy(selectors()) : List.of();
+    }
+
+    @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         Set<String> inside = LinkFault.names(group);
         return LinkInjection.networkPartition(

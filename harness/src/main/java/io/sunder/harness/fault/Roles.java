@@ -28,6 +28,11 @@ public interface Roles {
     /** Returns a partition's in-sync replicas. */
     List<Integer> isr(String partition);
 
+    /** Returns whether clients may read from a follower. Otherwise, they exchange records only with the leader. */
+    default boolean followersServeClients() {
+        return false;
+    }
+
     /** Returns the active controller, or empty if none is known. */
     OptionalInt controller();
 

@@ -68,6 +68,7 @@ final class ScheduledFault {
     private Duration started = Duration.ZERO;
     private @Nullable Duration ended;
     private @Nullable String witness;
+    private Optional<String> whyNoWitness = Optional.empty();
     /** The next unused event index before the first attempt to heal. */
     private OptionalLong healInvokedEvent = OptionalLong.empty();
     /** Why the fault did not take effect as planned. This is an error unless the fault is optional. */
@@ -197,6 +198,7 @@ final class ScheduledFault {
         // Some effects, such as a delay, can be counted in full only after the heal.
         guarded(() -> pollWitness(injection));
         guarded(() -> injection.problem().ifPresent(this::setProblem));
+        guarded(() -> whyNoWitness = injection.whyNoWitness());
         synchronized (this) {
             healInvokedEvent = invokedEvent;
             error = healError.orElse(error);
@@ -350,6 +352,7 @@ final class ScheduledFault {
     private synchronized void recordEnd() {
         Map<String, Object> details = new LinkedHashMap<>();
         Optional.ofNullable(witness).ifPresent(text -> details.put("witness", text));
+        whyNoWitness.filter(text -> witness == null).ifPresent(text -> details.put("note", text));
         Optional.ofNullable(problem)
                 .filter(text -> !text.equals(error))
                 .ifPresent(text -> details.put(spec.optional() ? "note" : "error", text));

@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.fault.Roles;
 import io.sunder.harness.fault.Selector.CoordinatorRole;
 import io.sunder.harness.run.ClusterView.PartitionView;
+import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.target.Node;
 import java.time.Duration;
@@ -26,6 +27,7 @@ final class ObservedRoles implements Roles {
     private final ClusterAdmin admin;
     private final List<String> partitions;
     private final List<Node> nodes;
+    private final boolean followersServeClients;
 
     ObservedRoles(BrokerCluster cluster, Scenario scenario, Observer observer, ClusterAdmin admin) {
         this.brokers = Brokers.of(cluster);
@@ -34,6 +36,12 @@ final class ObservedRoles implements Roles {
         this.observer = observer;
         this.admin = admin;
         this.nodes = cluster.nodes();
+        this.followersServeClients = Racks.allowFollowerReads(scenario);
+    }
+
+    @Override
+    public boolean followersServeClients() {
+        return followersServeClients;
     }
 
     @Override

@@ -1,11 +1,13 @@
 package io.sunder.harness.scenario;
 
 import io.sunder.harness.yaml.YamlValue;
+import io.sunder.workloads.workload.Workload;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 
 /** Converts racks to node properties: {@code racks: [a, b, c]} puts broker 1 in rack a, and so on. */
 public final class Racks {
@@ -27,6 +29,12 @@ public final class Racks {
         }
         more.putAll(properties);
         return more;
+    }
+
+    /** Returns whether the brokers select replicas by rack, or the consumers expect an existing cluster to do so. */
+    public static boolean allowFollowerReads(Scenario scenario) {
+        return scenario.cluster().properties().keySet().stream().anyMatch(name -> name.startsWith(SELECTOR))
+                || scenario.workload().get(Workload.CONSUMER).containsKey(ConsumerConfig.CLIENT_RACK_CONFIG);
     }
 
     /** Returns the rack of each broker, starting with broker 1. A broker without a rack has an empty string. */

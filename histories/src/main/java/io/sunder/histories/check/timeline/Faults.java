@@ -7,6 +7,7 @@ import io.sunder.histories.history.LegacyNames;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -128,6 +129,7 @@ public final class Faults {
     private final Map<String, RecordedFault> active = new LinkedHashMap<>();
     private final List<String> unmatchedEndErrors = new ArrayList<>();
     private final Set<Long> failedInCluster = new HashSet<>();
+    private final Map<Long, String> notesByBeginEvent = new HashMap<>();
     private final Map<String, Integer> unpaired = new LinkedHashMap<>();
     private final List<String> recoveryProblems = new ArrayList<>();
     private final List<String> stopped = new ArrayList<>();
@@ -231,6 +233,7 @@ public final class Faults {
         if (value.path("error-source").asString("").equals("cluster")) {
             failedInCluster.add(started.beginIndex());
         }
+        optionalText(value.path("note")).ifPresent(note -> notesByBeginEvent.put(started.beginIndex(), note));
         ended.add(new RecordedFault(
                 id,
                 started.kind(),
@@ -249,6 +252,11 @@ public final class Faults {
         if (disruptsClients(started)) {
             lastDisruptionEvent = event.index();
         }
+    }
+
+    /** Returns the {@code note} of a fault's end event, which says why the fault had no effect. */
+    public Optional<String> note(RecordedFault fault) {
+        return Optional.ofNullable(notesByBeginEvent.get(fault.beginIndex()));
     }
 
     /** Returns whether a fault could not be healed because the cluster failed an administrative request. */
