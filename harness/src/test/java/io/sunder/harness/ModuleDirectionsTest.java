@@ -107,7 +107,7 @@ class ModuleDirectionsTest {
                 .whereLayer("nemesis")
                 .mayOnlyAccessLayers("yaml", "link", "fault")
                 .whereLayer("scenario")
-                .mayOnlyAccessLayers("yaml", "target", "fault", "nemesis")
+                .mayOnlyAccessLayers("yaml", "target", "cluster", "fault", "nemesis")
                 .whereLayer("evidence")
                 .mayOnlyAccessLayers("yaml", "target", "cluster")
                 .whereLayer("signature")

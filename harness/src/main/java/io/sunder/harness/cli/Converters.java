@@ -73,7 +73,7 @@ public final class Converters {
     private static Duration duration(String text) {
         return DurationText.parse(text)
                 .orElseThrow(() ->
-                        new IllegalArgumentException("'" + text + "' is not a duration such as 500ms, 45s or 2m"));
+                        new IllegalArgumentException("'" + text + "' is not a duration such as 500ms, 45s or 1m30s"));
     }
 
     private static NemesisKind nemesis(String text) {

@@ -85,7 +85,7 @@ public final class ScenarioFile {
         var nemesis = errors.read(() -> file.find("nemesis").map(one -> NemesisSpec.read(one, timeLimit)));
         errors.check(root, ScenarioSyntax.FILE, names.resolvers());
         if (!errors.isEmpty()) {
-            TargetErrors.addTo(errors, file);
+            TargetErrors.addTo(errors, file, cluster);
         }
         errors.throwAny();
         return new Scenario(

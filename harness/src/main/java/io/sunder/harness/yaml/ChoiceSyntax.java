@@ -38,7 +38,8 @@ public record ChoiceSyntax(Predicate<YamlValue> isFirst, Syntax first, Syntax se
     @Override
     public ObjectNode jsonSchema(JsonSchemaWriter writer) {
         ObjectNode json = writer.any();
-        json.putArray("anyOf").add(first.jsonSchema(writer)).add(second.jsonSchema(writer));
+        // The second is the usual form. If neither matches, editors report the error of the one that is listed first.
+        json.putArray("anyOf").add(second.jsonSchema(writer)).add(first.jsonSchema(writer));
         return json;
     }
 

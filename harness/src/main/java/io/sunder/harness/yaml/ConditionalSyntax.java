@@ -27,6 +27,13 @@ public record ConditionalSyntax(String key, Optional<String> value, Syntax then,
         ObjectNode condition = json.putObject("if").put("type", "object");
         condition.putArray("required").add(key);
         value.ifPresent(text -> condition.putObject("properties").putObject(key).put("const", text));
+        if (value.isEmpty()) {
+            // Editors propose only the keys of the branch that applies, and the other branch may lack this one.
+            then.keys().stream()
+                    .filter(one -> one.name().equals(key))
+                    .findFirst()
+                    .ifPresent(one -> json.putObject("properties").set(key, one.jsonSchema(writer)));
+        }
         json.set("then", then.jsonSchema(writer));
         return json.set("else", otherwise.jsonSchema(writer));
     }

@@ -58,7 +58,7 @@ class ArgumentsTest {
             run --rate -1                         | --rate must be at least 0, not -1
             run --seed x                          | 'x' is not an integer
             run --seed 99999999999999999999       | '99999999999999999999' is out of range
-            run --time-limit 5                    | '5' is not a duration such as 500ms, 45s or 2m
+            run --time-limit 5                    | '5' is not a duration such as 500ms, 45s or 1m30s
             run --time-limit 2s                   | too short for any of the scenario's faults
             run --target foo                      | unknown target 'foo'; expected kafka, kafka:VERSION
             run --target kafka --kafka-home /x    | cannot be combined with --kafka-home

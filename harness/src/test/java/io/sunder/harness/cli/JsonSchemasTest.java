@@ -194,6 +194,17 @@ class JsonSchemasTest {
     }
 
     @Test
+    void aScenarioThatIsValidButMisdirectedGetsAWarning() throws IOException {
+        Files.writeString(
+                directory.resolve("a.yaml"),
+                "name: a\nfaults: [{at: 1s, stall: leader(orders-1)-to-follower(orders-1)}]");
+        String meant = "'stall: {from: follower(orders-1), to: leader(orders-1), direction: response}'";
+
+        Invocation.of(directory, "check scenario ~a.yaml").expect(ExitCode.VALID, "sunder: warning: ", meant);
+        Invocation.of(directory, "run ~a.yaml --print").expect(ExitCode.VALID, "sunder: warning: ", meant);
+    }
+
+    @Test
     void initKeepsAnExistingFile() throws IOException {
         Path file = Files.writeString(directory.resolve("mine.yaml"), "name: mine");
 

@@ -71,7 +71,7 @@ class ScenarioErrorsTest {
                 brokers: 3
                 controllers: one
                 duration: 20s
-                properties: {replica.lag.time.max: 3000}
+                properties: {replica.lag.time.max: 3000, log.dirs: x}
                 topics: [{name: a, replication-factor: 4, config: {retention.mss: 1}}]
                 workload: {rate: fast, producer: {ack: all, linger.ms: soon}}
                 faults:
@@ -85,6 +85,7 @@ class ScenarioErrorsTest {
                         "controllers",
                         "duration",
                         "properties.replica.lag.time.max",
+                        "properties.log.dirs",
                         "topics[0]",
                         "topics[0].config.retention.mss",
                         "workload.rate",

@@ -1,5 +1,6 @@
 package io.sunder.histories.check;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -79,6 +80,19 @@ class UnknownVerdictsTest extends HistoryCases {
         assertEquals(
                 List.of(Kind.TOO_FEW_EFFECTIVE_FAULTS),
                 kinds(traffic + "nemesis: cut f1 begin 1>2 ?\nnemesis: cut f1 end 1>2 ?"));
+    }
+
+    @Test
+    void aFaultWithoutAWitnessIsReportedWithItsNote() throws IOException {
+        Path file = HistoryText.write(directory, "1: send a 10 @ 0\nnemesis: cut f1 begin 1>2\nnemesis: cut f1 end 1>2");
+        Files.writeString(
+                file, Files.readString(file).replace("\"phase\":\"end\"", "\"phase\":\"end\",\"note\":\"it missed a\""));
+
+        assertThat(HistoryCheck.examine(file).verdict().unknown())
+                .filteredOn(reason -> reason.kind() == Kind.FAULT_WITHOUT_EFFECT)
+                .singleElement()
+                .asString()
+                .contains("has no observed effect: it missed a");
     }
 
     @Test
