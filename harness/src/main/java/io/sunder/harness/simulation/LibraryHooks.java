@@ -89,6 +89,15 @@ public final class LibraryHooks {
             in = {"org/apache/kafka/common/network/", "org/apache/kafka/clients/"})
     public static void skipSensor() {}
 
+    /** These meters are in static maps, so only a JVM's first simulation would create them and schedule their ticks. */
+    @Hook({
+        "kafka/server/DelayedProduceMetrics$.recordExpiration(Lorg/apache/kafka/common/TopicPartition;)V",
+        "kafka/server/DelayedRemoteListOffsetsMetrics$.recordExpiration(Lorg/apache/kafka/common/TopicPartition;)V",
+        "org/apache/kafka/server/purgatory/DelayedProduce.recordExpiration(Lorg/apache/kafka/common/TopicPartition;)V",
+        "org/apache/kafka/server/purgatory/DelayedRemoteListOffsets.recordExpiration(Lorg/apache/kafka/common/TopicPartition;)V"
+    })
+    public static void skipExpirationMeter() {}
+
     @Hook({"com/yammer/metrics/core/Histogram.update(J)V", "com/yammer/metrics/core/Histogram.update(I)V"})
     public static void skipHistogram() {}
 

@@ -7,6 +7,7 @@ import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.HistorySource;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import io.sunder.harness.simulation.ReplayComparison;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
@@ -158,6 +160,26 @@ class LibraryScenariosIT {
         assertThat(run.verdict().unknown()).isEmpty();
     }
 
+    /** This release keeps a static meter for each partition in which a produce request has expired. */
+    @Test
+    void anExpiredRequestLeavesNoStateForTheNextSimulation() throws InterruptedException {
+        Scenario scenario = ScenarioFile.parse("expiry", """
+                name: expiry
+                target: kafka:3.9.0
+                properties: {replica.lag.time.max.ms: 30000}
+                topics: [{name: expiring, partitions: 2, replication-factor: 2, replicas: [[1, 2], [1, 3]]}]
+                workload: {name: log, producers: 1, consumers: 1, rate: 20}
+                time-limit: 15s
+                faults:
+                  - {at: 1s, stall: {from: 2, to: 1}, for: 3s}
+                  - {at: 5s, stall: {from: 3, to: 1}, for: 3s}
+                """);
+        Path first = simulate(scenario).directory().path();
+        Path second = simulate(scenario).directory().path();
+
+        assertThat(ReplayComparison.of(first, second).differences()).isEmpty();
+    }
+
     private static Scenario library(String name) {
         return ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow());
     }
@@ -178,7 +200,7 @@ class LibraryScenariosIT {
     private ScenarioRun.Result simulate(Scenario scenario) throws InterruptedException {
         RunSettings settings = new RunSettings(
                 scenario,
-                ScenarioLibrary.text(scenario.name()).orElseThrow(),
+                ScenarioWriter.text(scenario),
                 store,
                 new LinkEngine.Auto(),
                 RunSettings.DEFAULT_READY_TIMEOUT,
