@@ -43,6 +43,14 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
         return YamlValue.parse(source, text).map().containsKey("run");
     }
 
+    /** Returns the ids of the faults that only a simulation can inject. */
+    public List<String> simulationOnlyFaults() {
+        return planned.faults().stream()
+                .filter(spec -> spec.fault().kind().needsSimulation())
+                .map(FaultSpec::id)
+                .toList();
+    }
+
     /** Returns a copy without some faults. A fault that was planned to wait for one of them gets its recorded time. */
     public RecordedSchedule without(Collection<String> faultIds) {
         Map<String, FaultSpec> recorded =

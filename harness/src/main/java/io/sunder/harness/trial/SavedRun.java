@@ -1,6 +1,5 @@
 package io.sunder.harness.trial;
 
-import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.run.Privileges;
 import io.sunder.harness.run.ReportFile;
 import io.sunder.harness.run.RunDirectory;
@@ -122,10 +121,7 @@ public record SavedRun(
 
     /** Returns the ids of the faults that the runtime cannot inject. */
     public List<String> omittedFaults() {
-        return schedule.planned().faults().stream()
-                .filter(spec -> runtime() != RuntimeKind.SIMULATION && spec.fault().kind().needsSimulation())
-                .map(FaultSpec::id)
-                .toList();
+        return runtime() == RuntimeKind.SIMULATION ? List.of() : schedule.simulationOnlyFaults();
     }
 
     /**
