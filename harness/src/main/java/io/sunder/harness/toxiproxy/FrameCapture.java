@@ -22,9 +22,9 @@ public final class FrameCapture {
      * What to capture.
      *
      * @param proxies the names of the proxies whose new connections are captured
-     * @param apiKeys the APIs whose requests and responses are captured
+     * @param apis the keys of the APIs whose requests and responses are captured
      */
-    public record Selection(Set<String> proxies, Set<Short> apiKeys) {
+    public record Selection(Set<String> proxies, Set<Short> apis) {
         static final Selection NOTHING = new Selection(Set.of(), Set.of());
     }
 
@@ -57,7 +57,7 @@ public final class FrameCapture {
     }
 
     boolean selectsApi(short apiKey) {
-        return selection.apiKeys().contains(apiKey);
+        return selection.apis().contains(apiKey);
     }
 
     synchronized long nextConnection() {

@@ -1,0 +1,387 @@
+package io.sunder.harness.trace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sunder.harness.link.AppliedEffect;
+import io.sunder.harness.link.Blackhole;
+import io.sunder.harness.link.Direction;
+import io.sunder.harness.link.FrameEffect;
+import io.sunder.harness.link.FrameEffect.FrameFilter;
+import io.sunder.harness.link.LinkEndpoint;
+import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.link.Stall;
+import io.sunder.harness.toxiproxy.ToxiproxyServer;
+import io.sunder.histories.trace.EntryText;
+import io.sunder.histories.trace.TraceEntry;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TraceSummary;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.RequestUtils;
+import org.apache.kafka.common.requests.ResponseHeader;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Records the frames between raw sockets on both sides of real links. */
+class TraceRecorderTest {
+    private static final LinkId FOLLOWER = LinkId.parse("2>1");
+    private static final LinkId CLIENT = LinkId.parse("client>1");
+    private static final Uuid ORDERS = new Uuid(7, 8);
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+    private static final int SESSION = 55;
+    private static final long NO_LIMIT = 1 << 20;
+    private static final String PRODUCE = "client>1 Produce request: acks all; orders-0 1 record";
+
+    @TempDir
+    Path directory;
+
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+    private final AtomicLong events = new AtomicLong();
+    private final List<TraceEntry> entries = new ArrayList<>();
+    private LinkMesh mesh;
+    private ServerSocket broker;
+    private TraceRecorder recorder;
+    private TraceRecorder.Recording recording;
+    private TraceSummary summary;
+    private int correlationId;
+
+    /** Both ends of a connection through a link. */
+    private record Wire(Socket client, Socket server) {
+        void request(byte[] frame) throws IOException {
+            pass(frame, client, server);
+        }
+
+        void respond(byte[] frame) throws IOException {
+            pass(frame, server, client);
+        }
+
+        private static void pass(byte[] frame, Socket from, Socket to) throws IOException {
+            from.getOutputStream().write(frame);
+            assertThat(to.getInputStream().readNBytes(frame.length)).isEqualTo(frame);
+        }
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable resource : resources) {
+            resource.close();
+        }
+    }
+
+    private <T extends AutoCloseable> T closing(T resource) {
+        resources.push(resource);
+        return resource;
+    }
+
+    private void start(LinkMesh links) throws IOException {
+        mesh = closing(links);
+        broker = closing(new ServerSocket(0, 8, LOOPBACK));
+        InetSocketAddress upstream = new InetSocketAddress(LOOPBACK, broker.getLocalPort());
+        InetSocketAddress any = new InetSocketAddress(LOOPBACK, 0);
+        mesh.add(List.of(new LinkEndpoint(FOLLOWER, any, upstream), new LinkEndpoint(CLIENT, any, upstream)));
+        recorder = closing(new TraceRecorder(System::nanoTime));
+        recorder.start(mesh, Optional.empty(), TraceRecorder.Mode.BACKGROUND);
+        recorder.registerTopicIds(Map.of("orders", ORDERS.toString()));
+    }
+
+    private void begin(long limitBytes) {
+        recording = recorder.begin(directory.resolve("trace.jsonl"), limitBytes, System.nanoTime(), events::get);
+    }
+
+    private Wire record(LinkId link) throws IOException {
+        start(LinkMesh.embedded());
+        begin(NO_LIMIT);
+        return connect(link);
+    }
+
+    private Wire connect(LinkId link) throws IOException {
+        Socket client = closing(new Socket(LOOPBACK, mesh.endpoint(link).listen().getPort()));
+        Socket server = closing(broker.accept());
+        for (Socket socket : List.of(client, server)) {
+            socket.setSoTimeout(30_000);
+            socket.setTcpNoDelay(true);
+        }
+        return new Wire(client, server);
+    }
+
+    private List<String> finish() {
+        recording.close();
+        summary = TraceFile.at(directory.resolve("trace.jsonl")).read(entries::add);
+        return entries.stream().map(TraceRecorderTest::describe).toList();
+    }
+
+    private static String describe(TraceEntry entry) {
+        String text = EntryText.of(entry, Optional.empty());
+        if (entry instanceof TraceMessage message) {
+            boolean forwarded = message.handling() == TraceMessage.Handling.FORWARDED;
+            return message.from() + ">" + message.to() + " " + text + (forwarded ? "" : " " + message.handling());
+        }
+        return text;
+    }
+
+    private static byte[] framed(ByteBuffer content) {
+        return ByteBuffer.allocate(Integer.BYTES + content.remaining())
+                .putInt(content.remaining())
+                .put(content)
+                .array();
+    }
+
+    private byte[] request(ApiMessage data, int version) {
+        var header = new RequestHeader(ApiKeys.forId(data.apiKey()), (short) version, "test", ++correlationId);
+        return framed(RequestUtils.serialize(header.data(), header.headerVersion(), data, (short) version));
+    }
+
+    private byte[] response(ApiMessage data, int version) {
+        var header = new ResponseHeader(correlationId, ApiKeys.forId(data.apiKey()).responseHeaderVersion((short) version));
+        return framed(RequestUtils.serialize(header.data(), header.headerVersion(), data, (short) version));
+    }
+
+    private static MemoryRecords records(long offset) {
+        var value = new SimpleRecord("private-value".getBytes(StandardCharsets.UTF_8));
+        return MemoryRecords.withRecords(offset, Compression.NONE, 4, value);
+    }
+
+    private byte[] produce() {
+        var topic = new ProduceRequestData.TopicProduceData().setName("orders");
+        topic.partitionData().add(new ProduceRequestData.PartitionProduceData().setRecords(records(0)));
+        ProduceRequestData data = new ProduceRequestData().setAcks((short) -1);
+        data.topicData().add(topic);
+        return request(data, 9);
+    }
+
+    /** Returns a request of the fetch session that has the given offsets, by partition. */
+    private static FetchRequestData fetch(int sessionEpoch, Map<Integer, Integer> offsets) {
+        var topic = new FetchRequestData.FetchTopic().setTopicId(ORDERS);
+        offsets.keySet().stream().sorted().forEach(partition -> topic.partitions()
+                .add(new FetchRequestData.FetchPartition().setPartition(partition).setFetchOffset(offsets.get(partition))));
+        return new FetchRequestData()
+                .setSessionId(sessionEpoch == 0 ? 0 : SESSION)
+                .setSessionEpoch(sessionEpoch)
+                .setTopics(offsets.isEmpty() ? List.of() : List.of(topic));
+    }
+
+    private static FetchResponseData nothing() {
+        return new FetchResponseData().setSessionId(SESSION);
+    }
+
+    private static FetchResponseData fetched(long offset) {
+        var part = new FetchResponseData.PartitionData().setHighWatermark(offset).setRecords(records(offset));
+        return nothing()
+                .setResponses(List.of(new FetchResponseData.FetchableTopicResponse()
+                        .setTopicId(ORDERS)
+                        .setPartitions(List.of(part))));
+    }
+
+    private void exchange(Wire wire, FetchRequestData request, FetchResponseData response) throws IOException {
+        wire.request(request(request, 17));
+        wire.respond(response(response, 17));
+    }
+
+    @Test
+    void resolvesAFetchSessionThatIsOlderThanTheTrace() throws IOException {
+        start(LinkMesh.embedded());
+        Wire wire = connect(FOLLOWER);
+        exchange(wire, fetch(0, Map.of(0, 10, 1, 20, 2, 30)), nothing());
+        begin(NO_LIMIT);
+        var forgotten = new FetchRequestData.ForgottenTopic().setTopicId(ORDERS).setPartitions(List.of(2));
+        events.set(9);
+
+        exchange(wire, fetch(1, Map.of(1, 21)).setForgottenTopicsData(List.of(forgotten)), fetched(10));
+
+        assertThat(finish())
+                .containsExactly(
+                        "2>1 Fetch request: orders-0 offset 10; orders-1 offset 21",
+                        "1>2 Fetch response: orders-0 offset 10 of epoch 4, high watermark 10");
+        assertThat(((TraceMessage) entries.get(1)).request()).isEqualTo(entries.get(0).sequence());
+        assertThat(entries).allMatch(entry -> entry.eventsBefore() == 9);
+    }
+
+    @Test
+    void foldsRepeatedEmptyFetchesButKeepsTheOneThatReturnsRecords() throws IOException {
+        Wire wire = record(FOLLOWER);
+        exchange(wire, fetch(0, Map.of(0, 10)), nothing());
+        for (int epoch = 1; epoch <= 20; epoch++) {
+            exchange(wire, fetch(epoch, Map.of()), nothing());
+        }
+        exchange(wire, fetch(21, Map.of()), fetched(10));
+
+        List<String> lines = finish();
+        assertThat(summary.folded()).isPositive().isEqualTo(44 - summary.messages());
+        assertThat(entries.stream().mapToInt(entry -> ((TraceMessage) entry).folded()).sum())
+                .isEqualTo(summary.folded() / 2);
+        assertThat(lines.get(lines.size() - 2)).startsWith("2>1 Fetch request: orders-0 offset 10");
+        assertThat(lines).last().asString().contains("offset 10 of epoch 4");
+    }
+
+    @Test
+    void recordsWhenAHeldFrameIsDelivered() throws IOException {
+        Wire wire = record(CLIENT);
+        AppliedEffect stall = mesh.apply(CLIENT, new Stall(), Direction.REQUEST);
+        byte[] frame = produce();
+        wire.client().getOutputStream().write(frame);
+        await().until(() -> stall.witness().isPresent());
+        stall.heal();
+        assertThat(wire.server().getInputStream().readNBytes(frame.length)).isEqualTo(frame);
+        wire.request(produce());
+
+        assertThat(finish()).containsExactly(PRODUCE + " HELD", "message 0 is delivered", PRODUCE);
+    }
+
+    @Test
+    void marksTheFramesThatABlackholeDiscards() throws IOException {
+        Wire wire = record(CLIENT);
+        wire.request(produce());
+        AppliedEffect blackhole = mesh.apply(CLIENT, new Blackhole(), Direction.REQUEST);
+        wire.client().getOutputStream().write(produce());
+        await().until(() -> blackhole.witness().isPresent());
+        blackhole.heal();
+
+        assertThat(finish()).containsExactly(PRODUCE, PRODUCE + " DROPPED");
+    }
+
+    @Test
+    void marksOnlyTheSecondOfTwoFramesInOneSegmentAsDropped() throws IOException {
+        Wire wire = record(CLIENT);
+        var second = new FrameEffect(FrameEffect.Action.DROP, new FrameFilter("Produce", 2, 1, "", ""), Duration.ZERO);
+        AppliedEffect drop = mesh.apply(CLIENT, second, Direction.REQUEST);
+        byte[] first = produce();
+        wire.client().getOutputStream().write(ByteBuffer.allocate(2 * first.length).put(first).put(produce()).array());
+        await().until(() -> drop.witness().isPresent());
+        drop.heal();
+
+        assertThat(finish()).containsExactly(PRODUCE, PRODUCE + " DROPPED");
+    }
+
+    @Test
+    void doesNotAttributeAnInjectedErrorToTheBroker() throws IOException {
+        Wire wire = record(CLIENT);
+        var filter = new FrameFilter("Produce", 1, 1, "", "");
+        var unused = mesh.apply(CLIENT, FrameEffect.errorResponse(filter, "NOT_ENOUGH_REPLICAS"), Direction.REQUEST);
+        wire.client().getOutputStream().write(produce());
+        skipFrame(wire.server());
+        wire.server().getOutputStream().write(response(new ApiVersionsResponseData(), 0));
+        skipFrame(wire.client());
+        wire.request(produce());
+
+        assertThat(finish())
+                .containsExactly(
+                        PRODUCE + " INTERCEPTED",
+                        "1>client Produce response: orders-0 NOT_ENOUGH_REPLICAS INJECTED",
+                        PRODUCE);
+    }
+
+    private static void skipFrame(Socket socket) throws IOException {
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        in.skipNBytes(in.readInt());
+    }
+
+    @Test
+    void countsAMalformedFrameAndForwardsItUnchanged() throws IOException {
+        Wire wire = record(CLIENT);
+        byte[] whole = produce();
+        wire.request(framed(ByteBuffer.wrap(whole, Integer.BYTES, whole.length - 40)));
+        for (byte each : produce()) {
+            wire.client().getOutputStream().write(each);
+        }
+        skipFrame(wire.server());
+
+        assertThat(finish()).hasSize(2).endsWith(PRODUCE).first().asString().contains("cannot be parsed");
+        assertThat(summary.describe()).isEqualTo("1 messages, 1 not parsed");
+    }
+
+    @Test
+    void recordsNeitherValuesNorCredentials() throws IOException {
+        Wire wire = record(CLIENT);
+        byte[] password = "private-password".getBytes(StandardCharsets.UTF_8);
+        wire.request(request(new SaslAuthenticateRequestData().setAuthBytes(password), 2));
+        wire.request(produce());
+
+        assertThat(finish()).containsExactly(PRODUCE);
+        assertThat(Files.readString(directory.resolve("trace.jsonl"))).doesNotContain("private");
+    }
+
+    @Test
+    void saysThatTlsPreventsATrace() throws IOException {
+        record(CLIENT).request(new byte[] {0x16, 3, 1, 0, 4, 1, 0, 0, 0});
+
+        finish();
+        assertThat(summary.describe()).isEqualTo("no trace: the traffic is encrypted with TLS");
+    }
+
+    @Test
+    void endsAtItsSizeLimitAndCountsTheRest() throws IOException {
+        start(LinkMesh.embedded());
+        begin(1);
+        Wire wire = connect(CLIENT);
+        for (int i = 0; i < 400; i++) {
+            wire.request(produce());
+        }
+
+        finish();
+        assertThat(summary.status()).isEqualTo(TraceSummary.Status.TRUNCATED);
+        assertThat(summary.reason()).contains("trace-limit-mb");
+        assertThat(summary.omitted()).isPositive().isEqualTo(400 - entries.size());
+        assertThat(entries.get(entries.size() - 1).sequence()).isEqualTo(entries.size() - 1);
+    }
+
+    @Test
+    void trafficPassesIfTheTraceCannotBeCreated() throws IOException {
+        Files.createDirectory(directory.resolve("trace.jsonl"));
+
+        record(CLIENT).request(produce());
+
+        recording.close();
+    }
+
+    @Test
+    void mergesEnginesThatAreReadThroughTheirApisInCausalOrder() throws IOException {
+        ToxiproxyServer ofFollower = closing(ToxiproxyServer.start(new InetSocketAddress(LOOPBACK, 0), 1));
+        ToxiproxyServer ofClients = closing(ToxiproxyServer.start(new InetSocketAddress(LOOPBACK, 0), 1));
+        start(LinkMesh.connect(Map.of("2", ofFollower.address(), "client", ofClients.address()), Map.of()));
+        begin(NO_LIMIT);
+        Wire follower = connect(FOLLOWER);
+        Wire client = connect(CLIENT);
+        List<String> expected = new ArrayList<>();
+        for (int offset = 0; offset < 50; offset++) {
+            events.incrementAndGet();
+            client.request(produce());
+            follower.request(request(fetch(0, Map.of(0, offset)), 17));
+            expected.addAll(List.of(PRODUCE, "2>1 Fetch request: orders-0 offset " + offset));
+        }
+
+        assertThat(finish()).isEqualTo(expected);
+        assertThat(entries).allMatch(entry -> entry.eventsBefore() <= entry.sequence() / 2 + 1);
+    }
+}
