@@ -1,8 +1,12 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.convert.HistoryExport;
 import io.sunder.histories.convert.HistoryExport.ExportFormat;
 import io.sunder.histories.history.HistorySource;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceSummary;
+import io.sunder.histories.verdict.Printable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -12,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Converts a history to JSON Lines, EDN or CSV.",
+            "Converts a history to JSON Lines, EDN or CSV, or exports its protocol trace.",
             "The formats are jsonl (decompressed), edn (Jepsen's format) and csv (one line per record that was sent or read).",
             ""
         },
@@ -21,8 +25,9 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  sunder export latest --format csv -o records.csv",
             "  sunder export history.jsonl --format edn | less",
+            "  sunder export latest --trace -o trace.jsonl",
             "",
-            "Every format can be imported again. docs/reference/import-export.md lists the columns of csv."
+            "Every format of a history can be imported again. docs/reference/import-export.md lists the columns of csv."
         })
 final class ExportCommand implements Runnable {
     @Parameters(paramLabel = "HISTORY", description = "A history file, or a run such as latest; - is standard input.")
@@ -34,9 +39,11 @@ final class ExportCommand implements Runnable {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            required = true,
-            description = "One of ${COMPLETION-CANDIDATES}.")
+            description = "One of ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private ExportFormat format = ExportFormat.JSONL;
+
+    @Option(names = "--trace", description = "Export the protocol trace instead of the history, as JSON Lines.")
+    private boolean trace;
 
     @Mixin
     private SharedOptions.Output output = new SharedOptions.Output();
@@ -44,10 +51,29 @@ final class ExportCommand implements Runnable {
     @Override
     public void run() {
         HistorySource source = StoreOption.source(store.history(history));
+        if (trace) {
+            exportTrace(source);
+            return;
+        }
         OutputFile.write(
                 output.file,
                 out -> HistoryExport.export(source, format, out)
                         .ifPresent(
                                 reason -> System.err.println("sunder: warning: the history is truncated: " + reason)));
+    }
+
+    private void exportTrace(HistorySource source) {
+        if (format != ExportFormat.JSONL) {
+            throw new UsageException("a trace can be exported only as jsonl, not as " + format);
+        }
+        TraceFile file = TraceFile.of(source);
+        TraceSummary summary = file.summary();
+        if (summary.status() == TraceSummary.Status.ABSENT) {
+            throw new UsageException(source.where() + " has " + Printable.line(summary.describe()));
+        }
+        OutputFile.write(output.file, file::export);
+        if (summary.status() == TraceSummary.Status.TRUNCATED) {
+            System.err.println("sunder: warning: the trace is truncated: " + Printable.line(summary.describe()));
+        }
     }
 }

@@ -100,7 +100,8 @@ final class SliceCommand implements Callable<Integer> {
         return event.<FindingChoice>map(FindingChoice.Around::new).orElseGet(() -> ofKind(anomaly.orElseThrow()));
     }
 
-    private FindingChoice ofKind(String text) {
+    /** Parses the argument of {@code --anomaly}. */
+    static FindingChoice ofKind(String text) {
         String[] parts = text.split(":", 2);
         AnomalyKind kind = UsageException.wrapInvalid(() -> Converters.anomaly(parts[0]));
         try {

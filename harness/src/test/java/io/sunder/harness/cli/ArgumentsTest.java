@@ -85,8 +85,7 @@ class ArgumentsTest {
             check /nowhere.jsonl                  | /nowhere.jsonl: there is no such file
             explain /nowhere.jsonl --event 1      | /nowhere.jsonl: there is no such file
             explain x.jsonl --offset 3            | --offset needs --partition
-            explain x.jsonl                       | select the record with exactly one of
-            explain x.jsonl --event 1 --value 2   | select the record with exactly one of
+            explain x.jsonl --event 1 --value 2   | give at most one of
             explain x.jsonl --event -1            | an event's index must not be negative
             slice /nowhere.jsonl --around 1       | /nowhere.jsonl: there is no such file
             slice x.jsonl                         | select the finding with exactly one of
@@ -179,6 +178,8 @@ class ArgumentsTest {
 
         assertEquals(ExitCode.VALID, explained.exitCode(), explained.output());
         assertTrue(explained.output().contains("orders-0 offset 1: value 317"), explained.output());
+        assertEquals(explained, sunder("explain", lost));
+        assertEquals(explained, sunder("explain", lost, "orders-0", "--anomaly", "lost-write"));
         assertEquals(ExitCode.VALID, sliced.exitCode(), sliced.output());
         assertTrue(sliced.output().contains("shows lost-write of orders-0 at offset 1"), sliced.output());
         assertEquals(ExitCode.INVALID, checked.exitCode(), checked.output());

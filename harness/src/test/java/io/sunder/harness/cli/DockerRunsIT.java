@@ -12,7 +12,9 @@ import com.github.dockerjava.api.model.Ports;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.docker.DockerDaemon;
 import io.sunder.harness.docker.Leftovers;
+import io.sunder.harness.run.RecordedTraces;
 import io.sunder.harness.target.BrokerProbe;
+import io.sunder.histories.trace.TraceFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -69,6 +71,24 @@ class DockerRunsIT {
             assertTrue(ended.output().contains("final     read complete"), ended.output());
             assertEquals(Set.of(), containersOf(sunder), ended.output());
         }
+    }
+
+    @Test
+    void theEnginesOfAllContainersGiveOneTraceAndToxiproxyGivesNone() throws IOException, InterruptedException {
+        String replicated = ONE_NODE.formatted("8s").replace("brokers: 1", "brokers: 3").replace("factor: 1", "factor: 3");
+        Files.writeString(folder.resolve("small.yaml"), replicated);
+        for (String engine : List.of("embedded", "container")) {
+            List<String> arguments = List.of(
+                    "run", "small.yaml", "--runtime", "docker", "--ready-timeout", "3m", "--toxiproxy", engine, "--store");
+            try (SunderProcess sunder = SunderProcess.start(folder, with(arguments, engine))) {
+                Ended ended = sunder.await(Duration.ofMinutes(5));
+                assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
+            }
+        }
+
+        RecordedTraces.assertComplete(folder.resolve("embedded/latest"));
+        String summary = TraceFile.of(folder.resolve("container/latest/history.jsonl.zst")).summary().describe();
+        assertTrue(summary.startsWith("no trace: the links use a real Toxiproxy"), summary);
     }
 
     @Test

@@ -39,6 +39,20 @@ class HistoryCommandsTest {
 
     private record Ended(int exitCode, String out, String err) {}
 
+    @Test
+    void exportsATornTraceWithASummaryAndAWarning() throws IOException {
+        String gap = """
+                {"type":"gap","sequence":0,"time-nanos":5,"events-before":0,"kind":"frame","from":"1","to":"2","detail":""}
+                """;
+        file("a.trace.jsonl", "{\"format\":\"sunder-trace/1\"}\n" + gap + "{\"ty");
+
+        Ended ended = sunder("export", file("a.jsonl", VALID), "--trace");
+
+        assertEquals(ExitCode.VALID, ended.exitCode, ended.err);
+        assertTrue(ended.out.contains(gap + "{\"summary\":{\"status\":\"truncated\""), ended.out);
+        assertTrue(ended.err.contains("the recording was interrupted"), ended.err);
+    }
+
     private static Ended sunder(byte[] input, String... arguments) {
         ByteArrayOutputStream outBytes = new ByteArrayOutputStream();
         ByteArrayOutputStream errBytes = new ByteArrayOutputStream();
@@ -128,7 +142,8 @@ class HistoryCommandsTest {
         "import -o b, nothing to import",
         "import - - -o b, standard input can be read only once",
         "import /dev/null -o b, expected a history in EDN or JSON Lines",
-        "export a, Missing required option",
+        "export a --trace, no trace: there is no trace file",
+        "export a --trace --format csv, only as jsonl",
         "export a --format xml, xml",
         "export nowhere.jsonl --format csv, there is no such file",
     })

@@ -6,8 +6,10 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.explain.RecordFinder.Subject;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.SunderException;
+import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Extent;
+import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
@@ -17,16 +19,22 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
- * Explains what happened to one record of a history. This takes two passes over the file, or three if the query names
+ * Explains one record or anomaly of a history. This takes two passes over the file, or three if the query names
  * an event. It needs the memory of a check, plus a bounded timeline.
  */
 public final class Explainer {
+    /** The default number of messages to show before an anomaly. */
+    public static final int DEFAULT_MESSAGES = 12;
+
+    private static final int MAX_EVENTS_WITH_MESSAGES = 3;
+
     private Explainer() {}
 
     /**
@@ -37,17 +45,113 @@ public final class Explainer {
      * @throws io.sunder.histories.history.HistoryException if the file is missing, unreadable or malformed
      */
     public static Explanation explain(Path file, Query query) {
+        return explain(file, query, DEFAULT_MESSAGES);
+    }
+
+    /** Explains a record or an anomaly, with about this many messages of the protocol trace before the anomaly. */
+    public static Explanation explain(Path file, Query query, int messages) {
+        Explanation explanation = withoutMessages(file, query);
+        TraceFile trace = TraceFile.of(file);
+        MessageList list = MessageSelector.select(trace, focus(explanation, query, messages));
+        if (query instanceof Query.OfMessage of
+                && list.rows().stream().noneMatch(row -> row.sequence() == of.sequence())) {
+            throw new NoSuchRecordException(
+                    "there is no message " + of.sequence() + " (" + list.trace().describe() + ")");
+        }
+        return explanation.withMessages(trace.path().map(present -> list));
+    }
+
+    /** Shows the requested message, or else the first faulty step, or else the events of the first finding. */
+    private static MessageSelector.Focus focus(Explanation explanation, Query query, int messages) {
+        List<Finding> findings = explanation.findings();
+        Optional<Finding> finding = findings.stream()
+                .filter(found -> found.example().step().isPresent())
+                .findFirst()
+                .filter(found -> !(query instanceof Query.OfAnomaly))
+                .or(() -> findings.stream().findFirst());
+        Optional<FaultyStep> step = finding.flatMap(found -> found.example().step());
+        OptionalLong sequence = query instanceof Query.OfMessage of
+                ? OptionalLong.of(of.sequence())
+                : step.stream().mapToLong(FaultyStep::sequence).findFirst();
+        List<Long> events = finding.filter(found -> sequence.isEmpty())
+                .map(found -> found.example().events())
+                .orElse(List.of());
+        boolean ofNode = finding.filter(found -> found.kind().concernsNode()).isPresent();
+        return new MessageSelector.Focus(
+                Optional.of(explanation.partition()).filter(name -> !name.isEmpty() && !ofNode),
+                sequence,
+                step.map(FaultyStep::messages).orElse(List.of()),
+                events.subList(Math.max(0, events.size() - MAX_EVENTS_WITH_MESSAGES), events.size()),
+                explanation.offsets(),
+                messages);
+    }
+
+    private static Explanation withoutMessages(Path file, Query query) {
         HistoryIndex historyIndex = HistoryIndex.of(file);
+        if (query instanceof Query.OfAnomaly of) {
+            return ofFinding(file, historyIndex, ChosenFinding.of(file, historyIndex, of));
+        } else if (query instanceof Query.OfMessage of) {
+            return ofMessage(file, historyIndex, of);
+        }
         Optional<Explanation> withoutRecord =
                 query instanceof Query.OfEvent of ? withoutRecord(file, historyIndex, of.index()) : Optional.empty();
-        if (withoutRecord.isPresent()) {
-            return withoutRecord.get();
-        }
-        Subject subject = subject(file, historyIndex, query);
+        return withoutRecord.orElseGet(
+                () -> ofSubject(file, historyIndex, subject(file, historyIndex, query), List.of()));
+    }
+
+    private static Explanation ofSubject(Path file, HistoryIndex historyIndex, Subject subject, List<Finding> first) {
         Set<RecordValue> values = new LinkedHashSet<>(values(historyIndex, subject));
         CheckedHistory checked =
                 HistoryCheck.examine(file, historyIndex, finding -> concerns(finding, subject, values));
-        return trace(file, checked, subject);
+        Set<Finding> findings = new LinkedHashSet<>(first);
+        findings.addAll(checked.matches());
+        return trace(file, checked, subject, List.copyOf(findings));
+    }
+
+    /** Explains the record of a finding. For a finding without one, lists the faults before it. */
+    private static Explanation ofFinding(Path file, HistoryIndex historyIndex, ChosenFinding chosen) {
+        AnomalyExample example = chosen.finding().example();
+        return subjectOf(historyIndex, example)
+                .map(subject -> ofSubject(file, historyIndex, subject, List.of(chosen.finding())))
+                .orElseGet(() -> ofCluster(
+                        file,
+                        historyIndex,
+                        chosen.verdict(),
+                        example.events().stream().reduce(-1L, Math::max),
+                        List.of(chosen.finding())));
+    }
+
+    private static Optional<Subject> subjectOf(HistoryIndex historyIndex, AnomalyExample example) {
+        RecordFinder finder = new RecordFinder(historyIndex);
+        try {
+            return example.offset().isPresent() && example.value().isEmpty()
+                    ? Optional.of(finder.at(example.partition(), example.offset().getAsLong()))
+                    : example.value().map(value -> finder.value(value.text(), Optional.of(example.partition())));
+        } catch (NoSuchRecordException notOfARecord) {
+            return Optional.empty(); // an end offset or a high watermark can lie beyond the last record
+        }
+    }
+
+    private static Explanation ofMessage(Path file, HistoryIndex historyIndex, Query.OfMessage query) {
+        CheckedHistory checked = HistoryCheck.examine(
+                file,
+                historyIndex,
+                finding -> finding.example().step().stream()
+                        .anyMatch(step -> step.messages().contains(query.sequence())));
+        Verdict verdict = checked.verdict();
+        String partition = query.partition()
+                .or(() -> checked.matches().stream()
+                        .map(found -> found.example().partition())
+                        .findFirst())
+                .orElse("");
+        return Explanation.withoutRecord(verdict, partition, List.of(), checked.matches());
+    }
+
+    private static Explanation ofCluster(
+            Path file, HistoryIndex historyIndex, Verdict verdict, long lastEvent, List<Finding> findings) {
+        ClusterTrace trace = new ClusterTrace(lastEvent);
+        HistoryReader.read(file, historyIndex.partitionIds(), historyIndex.values(), trace);
+        return Explanation.withoutRecord(verdict, findings.get(0).example().partition(), trace.timeline(), findings);
     }
 
     /** Explains the findings about nodes and progress that refer to an event, if there are any. */
@@ -61,20 +165,9 @@ public final class Explainer {
                                 && example.offset().isEmpty())
                         .map(example -> new Finding(found.kind(), found.anomalyClass(), example)))
                 .toList();
-        return findings.stream().findFirst().map(first -> {
-            ClusterTrace trace = new ClusterTrace(event);
-            HistoryReader.read(file, historyIndex.partitionIds(), historyIndex.values(), trace);
-            return new Explanation(
-                    verdict.history(),
-                    verdict.events(),
-                    verdict.outcome(),
-                    first.example().partition(),
-                    List.of(),
-                    List.of(),
-                    trace.timeline(),
-                    findings,
-                    List.of());
-        });
+        return findings.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ofCluster(file, historyIndex, verdict, event, findings));
     }
 
     private static Subject subject(Path file, HistoryIndex historyIndex, Query query) {
@@ -142,7 +235,7 @@ public final class Explainer {
         return atOffset || example.value().filter(values::contains).isPresent();
     }
 
-    private static Explanation trace(Path file, CheckedHistory checked, Subject subject) {
+    private static Explanation trace(Path file, CheckedHistory checked, Subject subject, List<Finding> findings) {
         HistoryIndex historyIndex = checked.history();
         Trace trace = new Trace(subject, historyIndex.values(), historyIndex.finalRead(subject.partition()));
         HistoryReader.read(file, historyIndex.partitionIds(), historyIndex.values(), trace);
@@ -154,8 +247,9 @@ public final class Explainer {
                 LongStream.of(subject.sortedOffsets()).boxed().toList(),
                 values(historyIndex, subject),
                 RecordTimeline.merged(trace, historyIndex, subject),
-                checked.matches(),
-                extents(checked.verdict(), subject));
+                findings,
+                extents(checked.verdict(), subject),
+                Optional.empty());
     }
 
     private static List<String> extents(Verdict verdict, Subject subject) {
@@ -182,8 +276,14 @@ public final class Explainer {
                 .toList();
     }
 
-    /** Selects the record to explain. */
+    /** Selects what to explain. */
     public sealed interface Query {
+        /** Selects a finding, by default the first violation, and its record if it has one. */
+        record OfAnomaly(Optional<FindingChoice> choice, Optional<String> partition) implements Query {}
+
+        /** Selects an entry of the protocol trace, and the findings that refer to it. */
+        record OfMessage(long sequence, Optional<String> partition) implements Query {}
+
         /** Selects the records that were acknowledged or read at an offset of a partition. */
         record AtOffset(String partition, long offset) implements Query {
             public AtOffset {

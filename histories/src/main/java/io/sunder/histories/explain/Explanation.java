@@ -5,10 +5,12 @@ import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.Findings.RecordValue;
 import io.sunder.histories.verdict.Printable;
+import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictJson;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -26,6 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param timeline the timeline, in order
  * @param findings the findings about the record
  * @param extents the extents that contain the record and their causes, as lines of text
+ * @param messages the messages of the protocol trace around the record or the first finding; empty if the history
+ *     has no trace file
  */
 public record Explanation(
         String history,
@@ -36,7 +40,8 @@ public record Explanation(
         List<RecordValue> values,
         List<TimelineEntry> timeline,
         List<Finding> findings,
-        List<String> extents) {
+        List<String> extents,
+        Optional<MessageList> messages) {
 
     public Explanation {
         offsets = List.copyOf(offsets);
@@ -46,19 +51,40 @@ public record Explanation(
         extents = List.copyOf(extents);
     }
 
+    static Explanation withoutRecord(
+            Verdict verdict, String partition, List<TimelineEntry> timeline, List<Finding> findings) {
+        return new Explanation(
+                verdict.history(),
+                verdict.events(),
+                verdict.outcome(),
+                partition,
+                List.of(),
+                List.of(),
+                timeline,
+                findings,
+                List.of(),
+                Optional.empty());
+    }
+
+    /** Returns a copy with messages. */
+    Explanation withMessages(Optional<MessageList> list) {
+        return new Explanation(history, events, outcome, partition, offsets, values, timeline, findings, extents, list);
+    }
+
     /** Returns the record, its timeline and its findings as lines for a terminal, each terminated by {@code \n}. */
     public String toText() {
         StringBuilder text = new StringBuilder();
         line(text, headline());
         text.append(String.format(Locale.ROOT, "  %s, %,d events, verdict %s%n%n", history, events, outcome.json()));
-        text.append("    event        time\n");
+        text.append(timeline.isEmpty() ? "" : "    event        time\n");
         for (TimelineEntry entry : timeline) {
             text.append(String.format(Locale.ROOT, " %8d %9.3f s  ", entry.event(), entry.time() / 1e9));
             line(text, entry.text());
         }
+        messages.ifPresent(list -> text.append(timeline.isEmpty() ? "" : "\n").append(list.toText()));
         text.append("\nFindings\n");
         if (findings.isEmpty()) {
-            text.append("  no anomalies for this record\n");
+            text.append("  no anomalies for this " + (values.isEmpty() ? "message" : "record") + "\n");
         }
         findings.forEach(finding -> finding(text, finding));
         extents.forEach(line -> line(text, "  " + line));
@@ -66,8 +92,9 @@ public record Explanation(
     }
 
     private String headline() {
-        if (values.isEmpty() && offsets.isEmpty() && !findings.isEmpty()) {
-            return partition + ": " + findings.get(0).kind().json();
+        if (values.isEmpty() && offsets.isEmpty()) {
+            return (partition.isEmpty() ? "" : partition + ": ")
+                    + (findings.isEmpty() ? "messages" : findings.get(0).kind().json());
         }
         String where = offsets.isEmpty()
                 ? " at an unknown offset"
@@ -120,6 +147,7 @@ public record Explanation(
         ArrayNode found = node.putArray("findings");
         findings.forEach(finding -> finding(found.addObject(), finding));
         extents.forEach(line -> node.withArrayProperty("extents").add(line.strip()));
+        messages.ifPresent(list -> list.addTo(node));
         return node.toString();
     }
 

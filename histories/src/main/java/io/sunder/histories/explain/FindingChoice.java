@@ -4,7 +4,7 @@ import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings.Finding;
 
-/** Selects the finding that a slice must reproduce. */
+/** Selects the finding to explain, or that a slice must reproduce. */
 public sealed interface FindingChoice {
     /** Returns whether a finding is a candidate. */
     boolean matches(Finding finding);

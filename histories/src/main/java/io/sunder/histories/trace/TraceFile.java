@@ -2,11 +2,15 @@ package io.sunder.histories.trace;
 
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistorySource;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.ObjectWriter;
 
 /**
  * The trace that belongs to a history, which may not exist. The trace of {@code history.jsonl.zst} is {@value #NAME} in
@@ -17,6 +21,7 @@ public final class TraceFile {
     /** The name of the trace in the directory of a run. */
     public static final String NAME = "trace.jsonl.zst";
 
+    private static final String RECORDED_HISTORY = "history.jsonl.zst";
     private static final TraceSummary MISSING = TraceSummary.absent("there is no trace file next to the history");
 
     private final Optional<Path> path;
@@ -27,6 +32,10 @@ public final class TraceFile {
 
     /** Returns the trace of a history file. */
     public static TraceFile of(Path history) {
+        Path recorded = history.resolveSibling(RECORDED_HISTORY);
+        if (history.endsWith("history.jsonl") && Files.exists(recorded)) {
+            return none(); // a hunt leaves the slice of another run next to the history of an episode
+        }
         String stem = String.valueOf(history.getFileName()).replaceFirst("(\\.jsonl)?(\\.zst|\\.gz)?$", "");
         String name = stem.equals("history") ? "trace.jsonl" : stem + ".trace.jsonl";
         return new TraceFile(Stream.of(".zst", "", ".gz")
@@ -68,5 +77,23 @@ public final class TraceFile {
     public TraceSummary summary() {
         return path.flatMap(file -> new TraceReader(file, Optional.empty()).read())
                 .orElseGet(() -> read(entry -> {}));
+    }
+
+    /** Writes the trace as uncompressed JSON Lines, with a summary even if the recording was interrupted. */
+    public void export(Writer out) throws IOException {
+        ObjectWriter entries = TraceJson.MAPPER.writerFor(TraceEntry.class);
+        out.write(TraceJson.MAPPER.writeValueAsString(new TraceJson.Header(TraceJson.FORMAT)) + "\n");
+        try {
+            TraceSummary summary = read(entry -> {
+                try {
+                    out.write(entries.writeValueAsString(entry) + "\n");
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+            out.write(TraceJson.MAPPER.writeValueAsString(new TraceJson.Trailer(summary)) + "\n");
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
     }
 }

@@ -54,6 +54,14 @@ class TraceFileTest {
     }
 
     @Test
+    void aSliceNextToTheRecordedHistoryHasNoTrace() throws IOException {
+        sample().write(directory.resolve(TraceFile.NAME));
+        Files.createFile(directory.resolve("history.jsonl.zst"));
+
+        assertThat(TraceFile.of(directory.resolve("history.jsonl")).path()).isEmpty();
+    }
+
+    @Test
     void aTornTraceIsAPrefix() throws IOException {
         Path file = directory.resolve("trace.jsonl");
         sample().write(file);
