@@ -15,6 +15,7 @@ import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Extent;
@@ -57,9 +58,9 @@ public final class RunReport {
 
     /** In order of execution: page.js defines what the others use, and run.js starts them. */
     private static final List<String> SCRIPTS =
-            List.of("page.js", "timeline.js", "lanes.js", "charts.js", "record.js", "logs.js", "run.js");
+            List.of("page.js", "timeline.js", "lanes.js", "charts.js", "record.js", "logs.js", "diagram-rows.js", "diagram-drawing.js", "diagram.js", "followers.js", "run.js");
 
-    private static final List<String> STYLES = List.of("run.css");
+    private static final List<String> STYLES = List.of("run.css", "diagram.css");
 
     private final Verdict verdict;
     private final HistoryIndex index;
@@ -71,6 +72,7 @@ public final class RunReport {
     private final List<ReportFault> faults;
     private final ReportRecords records;
     private final ReportSeries series;
+    private final ReportTrace trace;
     private final List<ViolationGroup> signatures;
     private final Optional<SimulationSummary> simulation;
     private final List<String> omissions = new ArrayList<>();
@@ -105,6 +107,7 @@ public final class RunReport {
         records = new ReportRecords(checked, findings);
         series = new ReportSeries(index, partitions, records);
         HistoryReader.read(history, index.partitionIds(), index.values(), series);
+        trace = ReportTrace.of(verdict, partitions, index.times().lastTime());
         omissions.addAll(records.omissions());
         if (partitions.size() < all.size()) {
             omissions.add("Leaders, offsets and lag are shown for " + partitions.size() + " of " + all.size()
@@ -183,6 +186,7 @@ public final class RunReport {
         model.put("inRun", run.isPresent() && Files.isSameFile(run.get(), directory));
         model.put("commands", commands());
         model.put("files", files(history, directory));
+        model.put("trace", trace.read(TraceFile.of(history)));
         model.put("data", data(outages));
         model.put("thinned", omissions);
         model.put("runStyle", HtmlTemplates.chartLibrary("dist/uPlot.min.css") + concatenate(STYLES));
@@ -347,6 +351,7 @@ public final class RunReport {
         Map<String, Object> data = series.json();
         index.header().flatMap(HistoryHeader::started).ifPresent(start -> data.put("started", start.toEpochMilli()));
         data.put("faults", faults);
+        data.putAll(trace.json());
         data.put("outages", outages);
         verdict.headline().flatMap(Headline::step).ifPresent(step -> data.put("cause", ms(step.timeNanos())));
         data.put("findings", findings.stream().map(FindingsView::new).toList());
