@@ -334,4 +334,26 @@ class SimulationFindingsTest extends HistoryCases {
         expectOutcome(Outcome.VALID, history.formatted("0"));
         expectOutcome(Outcome.INVALID, history.formatted("1"));
     }
+
+    /** Broker 1 never fetches from broker 2, so it keeps offset 1 and replaces the record that broker 2 has there. */
+    @Test
+    void aCommitBeforeAnElectionIsObservedDoesNotShowThatTheNewLeaderHadFollowed() {
+        expectOutcome(Outcome.VALID, """
+                header acks=1 min-insync-replicas=1 replication-factor=2
+                observer: a 1 epoch=0 isr=1,2 reported-by=[1,2]
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                observer: a 1 epoch=0 isr=1,2 reported-by=[1,2]
+                observer: a 2 epoch=1 isr=1,2 reported-by=[1,2]
+                1: send a 12 @ 1
+                observer: a 2 epoch=1 isr=1,2 reported-by=[1,2]
+                1: send a 13 @ 2
+                2: assign-beginning a
+                2: read a 0=10 1=11 2=13
+                observer: a 1 epoch=2 isr=1,2 reported-by=[1,2]
+                3: end a=3
+                4: assign-beginning a
+                4: read a 0=10 1=11 2=13
+                """);
+    }
 }

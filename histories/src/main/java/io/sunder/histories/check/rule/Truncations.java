@@ -117,8 +117,10 @@ final class Truncations {
         Election election = timeline.elections().get(position);
         Election earlier = timeline.elections().get(earlierPosition);
         boolean discards = isLossy(earlierPosition) || earlier.changesLeader();
-        boolean followed =
-                election.to() == earlier.to() || deposed.fetchedBy(election.to(), earlier) < election.observedEvent();
+        // An election is observed late, so a commit before that may already be the new leader's own.
+        boolean followed = election.to() == earlier.to()
+                || deposed.fetchedBy(election.to(), earlier) < election.earliestEvent()
+                || timeline.rejoinedAfter(election.to(), earlier.observedEvent() - 1) < election.observedEvent();
         return discards && (election.afterMissedEpochs() || !followed);
     }
 
