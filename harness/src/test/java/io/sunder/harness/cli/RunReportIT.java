@@ -25,7 +25,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.openqa.selenium.Keys;
-import org.openqa.selenium.WebElement;
 import org.openqa.selenium.interactions.Actions;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -88,17 +87,9 @@ class RunReportIT {
     }
 
     @Test
-    void theHeadlineGivesTheCauseAndThenTheConsequence() {
-        List<String> lines =
-                browser.all("h1, #consequence").stream().map(WebElement::getText).toList();
-        assertThat(lines.get(lines.size() - 1))
-                .matches("\\d+ acknowledged records? of orders-0 (is|are) missing: offsets? " + firstLost + ".*");
-        assertThat(JsonMapper.shared().readTree(run.resolve("verdict.json")).path("headline").asString())
-                .isEqualToIgnoringCase(String.join("; afterwards, ", lines));
-    }
-
-    @Test
     void namesTheBrokerThatTruncated() {
+        assertThat(browser.text("h1"))
+                .matches("\\d+ acknowledged records? of orders-0 (is|are) missing: offsets? " + firstLost + ".*");
         assertThat(browser.text("#what"))
                 .containsPattern(TRUNCATED.formatted(firstLost))
                 .contains("broker 3 became leader of orders-0 in epoch 2");

@@ -157,8 +157,17 @@ class ReferencePagesTest {
                 "defects",
                 table("Defect | Source | Description | Anomaly | Command to reproduce", rows));
         String claim = "finds "
-                + defects.stream().filter(one -> one.scenarioText().isPresent()).count() + " historical bugs";
+                + defects.stream().filter(one -> one.scenarioText().isPresent()).count() + " of the "
+                + defects.size() + " planted defects";
         assertTrue(Files.readString(Path.of("../../README.md")).contains(claim), "README.md should say: " + claim);
+    }
+
+    @Test
+    void theScenarioOfTheReadmeIsValidAndShort() throws IOException {
+        String yaml = Files.readString(Path.of("../../README.md")).split("```yaml\n", 2)[1].split("```", 2)[0];
+
+        assertEquals(2, ScenarioFile.parse("README.md", yaml).faults().size());
+        assertTrue(yaml.lines().count() <= 10, yaml);
     }
 
     @Test
