@@ -3,6 +3,7 @@ package io.sunder.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sunder.harness.report.Console;
 import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.ReportFile;
 import io.sunder.harness.run.RunDirectory;
@@ -23,8 +24,10 @@ import io.sunder.histories.history.Compression;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.simulator.kernel.StepTrace;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -120,6 +123,21 @@ class SimulatedReplayTest {
 
         assertThat(ReplayCommand.exitCode(exact, 1)).isEqualTo(ExitCode.INVALID);
         assertThat(exact.json(original, 1)).contains("\"exact\":true");
+    }
+
+    @Test
+    void theOutputEndsWithTheResultOfTheExitCode() throws IOException, InterruptedException {
+        assertThat(output(replayAs(simulatedRun("aaaa", "history", "1", "first", "second"), Status.INVALID)))
+                .containsSubsequence("INVALID  1 of 1 replay was exact", "not yet tried", "next ", " explain ");
+        assertThat(output(replayAs(simulatedRun("bbbb", "other", "1", "first", "different"), Status.INVALID)))
+                .containsSubsequence("UNKNOWN  0 of 1 replay", "replayed  DIVERGED");
+    }
+
+    private String output(Reproduction reproduction) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Console console = new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8), false, false, 80);
+        ReplayOutput.print(open(), reproduction, ReplayCommand.exitCode(reproduction, 1), console);
+        return bytes.toString(StandardCharsets.UTF_8);
     }
 
     @Test
