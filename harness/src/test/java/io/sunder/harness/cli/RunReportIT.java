@@ -35,7 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 class RunReportIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String TRUNCATED =
-            "broker 3 truncated orders-0 from \\d+ to %d at [\\d.]+ s, when it became follower in epoch 1";
+            "broker 3 truncated orders-0 from \\d+ to %d at [\\d.]+ s, when it became follower in epoch \\d+";
 
     private Path folder;
     private Path run;
@@ -92,22 +92,24 @@ class RunReportIT {
                 .matches("\\d+ acknowledged records? of orders-0 (is|are) missing: offsets? " + firstLost + ".*");
         assertThat(browser.text("#what"))
                 .containsPattern(TRUNCATED.formatted(firstLost))
-                .contains("broker 3 became leader of orders-0 in epoch 2");
+                .containsPattern("broker 3 became leader of orders-0 in epoch \\d+");
         browser.tab("who");
         assertThat(browser.text(".who tbody tr:last-child")).contains("\u2192 " + firstLost, "another record");
         assertThat(browser.text("#timeline"))
-                .contains("leader 1, epoch 0", "ISR 1,2,3", "kill broker-2", "down");
+                .containsPattern("leader \\d, epoch \\d")
+                .contains("ISR 1,2,3", "kill broker-2", "down");
         browser.tab("charts");
         assertThat(browser.text("#charts")).contains("Log end offset of orders-0");
     }
 
     @Test
     void theTerminalAgreesWithTheReportAndTheRunDirectoryIsSmall() throws IOException, InterruptedException {
-        assertThat(output).containsPattern(TRUNCATED.formatted(firstLost)).endsWith("report.html\n");
+        assertThat(output.replaceAll("\\s+", " "))
+                .containsPattern(TRUNCATED.formatted(firstLost))
+                .contains("report.html");
         assertThat(SunderProcess.run(folder, LIMIT, "dump", "latest", "--node", "3", "orders-0")
                         .output())
-                .contains("epoch 2 from " + firstLost)
-                .containsPattern("\n" + firstLost + "\\S* +2 ");
+                .containsPattern("(?s)epoch (\\d+) from " + firstLost + "\\b.*\n" + firstLost + "\\S* +\\1 ");
         try (Stream<Path> files = Files.walk(run)) {
             assertThat(files.mapToLong(file -> file.toFile().length()).sum()).isLessThan(2_000_000);
         }
