@@ -17,4 +17,4 @@ claim: {unclean-leader-election: false}
 expect:
   invalid: [lost-write, vanished-read, inconsistent-offsets, nonmonotonic-send, realtime-reorder, end-offset-regression,
             stale-end-offset, incomplete-isr-member, ack-below-min-isr, duplicate, poll-skip, nonmonotonic-poll,
-            high-watermark-regression, committed-truncation, replica-divergence]
+            high-watermark-regression, committed-truncation, replica-divergence, incomplete-leader]

@@ -22,7 +22,8 @@ public final class Histories {
     private Histories() {}
 
     /**
-     * Checks a history. The verdict depends only on the file, and has up to 10 examples of each kind of anomaly.
+     * Checks a history. The verdict depends only on the file and on the protocol trace next to it, if there is one.
+     * It has up to 10 examples of each kind of anomaly.
      *
      * @param file JSON Lines or Jepsen's EDN, plain or compressed with gzip or zstd
      * @throws HistoryException if the file is missing, unreadable or malformed

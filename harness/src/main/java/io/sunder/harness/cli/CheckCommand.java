@@ -38,7 +38,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
         subcommands = {CheckScenarioCommand.class, CheckClientCommand.class},
         description = {
             "Checks saved histories and prints their verdicts.",
-            "Reads JSON Lines or Jepsen's EDN, plain or compressed with gzip or zstd. The verdict depends only on the file, so it equals that of the run.",
+            "Reads JSON Lines or Jepsen's EDN, plain or compressed with gzip or zstd. The verdict depends only on the file and the trace next to it, so it equals that of the run.",
             ""
         },
         footer = {

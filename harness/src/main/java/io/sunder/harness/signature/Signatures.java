@@ -12,7 +12,9 @@ import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.Findings.AnomalyExample;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -24,6 +26,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -53,12 +56,14 @@ public final class Signatures {
      * copies is in several if the copies have different causes.
      *
      * @param run the run directory, if there is one; a replica dump that is missing or damaged provides no facts
-     * @return groups without tickets, the most severe anomaly first
+     * @return groups without tickets, the most severe anomaly first, and the broken invariants last
      */
     public static List<ViolationGroup> of(CheckedHistory checked, Optional<Path> run) {
         Map<Signature, ViolationGroup> groups = new LinkedHashMap<>();
         Map<String, Signatures> opened = new HashMap<>();
-        for (Findings found : checked.verdict().violations()) {
+        Map<Boolean, List<Findings>> byInvariant = checked.verdict().violations().stream()
+                .collect(Collectors.partitioningBy(found -> found.kind().isInvariant()));
+        for (Findings found : byInvariant.getOrDefault(false, List.of())) {
             Map<String, Long> unlocated = new TreeMap<>(found.byPartition());
             for (AnomalyLocations locations : checked.locations()) {
                 if (locations.kind() == found.kind() && locations.anomalyClass() == AnomalyClass.VIOLATION) {
@@ -79,7 +84,27 @@ public final class Signatures {
             Signature general = new Signature(found.kind(), circumstances);
             unlocated.forEach((name, count) -> add(groups, general, count, name));
         }
+        for (Findings found : byInvariant.getOrDefault(true, List.of())) {
+            for (AnomalyExample example : found.examples()) {
+                add(groups, new Signature(found.kind(), ofInvariant(example, checked.history())), 1, example.partition());
+            }
+        }
         return List.copyOf(groups.values());
+    }
+
+    /** The verdict has an example of every broken invariant, with the mechanism that the trace shows. */
+    private static Set<Fact> ofInvariant(AnomalyExample example, HistoryIndex history) {
+        return example.step()
+                .flatMap(FaultyStep::mechanism)
+                .map(mechanism -> switch (mechanism) {
+                    case MISSED_EPOCH -> Set.of(Fact.LEADER_MISSED_EPOCH);
+                    case STALE_DIVERGENCE -> Set.of(Fact.TRUNCATED_TO_EARLIER_EPOCH);
+                    case HIGH_WATERMARK_CAUGHT_UP ->
+                        Set.of(Fact.END_OFFSET_BELOW_EPOCH_START, Fact.HIGH_WATERMARK_CAUGHT_UP);
+                    case HIGH_WATERMARK_STILL_BEHIND ->
+                        Set.of(Fact.END_OFFSET_BELOW_EPOCH_START, Fact.HIGH_WATERMARK_STILL_BEHIND);
+                })
+                .orElseGet(() -> Circumstances.ofFaults(history, 0, example.events().get(0) + 1));
     }
 
     /** The verdict has an example of every exit. */

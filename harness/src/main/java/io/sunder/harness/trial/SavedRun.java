@@ -25,6 +25,7 @@ import io.sunder.workloads.client.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,9 +48,13 @@ public record SavedRun(
         return verdict.outcome();
     }
 
-    /** Returns the kinds of the run's violations, the most severe first. */
+    /** Returns the kinds of the run's violations: the most severe first, and the broken invariants last. */
     public List<AnomalyKind> anomalies() {
-        return verdict.violations().stream().map(Findings::kind).distinct().toList();
+        return verdict.violations().stream()
+                .map(Findings::kind)
+                .distinct()
+                .sorted(Comparator.comparing(AnomalyKind::isInvariant))
+                .toList();
     }
 
     /**
@@ -158,7 +163,8 @@ public record SavedRun(
     }
 
     /**
-     * Returns the run's anomalies that have these names, or all of them if there are no names.
+     * Returns the run's anomalies that have these names, or all of them if there are no names. A broken invariant
+     * is then included only if the run has no other violation, because it can recur without its consequences.
      *
      * @throws UsageException if the run lacks one of them
      */
@@ -170,8 +176,9 @@ public record SavedRun(
                         + (found.isEmpty() ? "none" : String.join(", ", found)));
             }
         }
+        boolean onlyInvariants = anomalies().stream().allMatch(AnomalyKind::isInvariant);
         return anomalies().stream()
-                .filter(kind -> names.isEmpty() || names.contains(kind.json()))
+                .filter(kind -> names.isEmpty() ? onlyInvariants || !kind.isInvariant() : names.contains(kind.json()))
                 .toList();
     }
 

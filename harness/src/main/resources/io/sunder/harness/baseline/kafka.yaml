@@ -24,13 +24,13 @@ findings:
     versions: {kafka: ..4.4.0}
     anomalies: [lost-write, vanished-read, inconsistent-offsets, torn-txn, poll-skip, nonmonotonic-poll, end-offset-regression,
                 stale-end-offset, high-watermark-regression, committed-truncation, replica-divergence, incomplete-isr-member,
-                ack-below-min-isr, commit-below-min-isr]
+                ack-below-min-isr, commit-below-min-isr, premature-commit]
     facts: [leader-missed-epoch]
 
   - ticket: kafka-end-offset-race
     about: A new leader reads the high watermark for its response before the check of KIP-207 reads it again.
     versions: {kafka: ..4.4.0}
-    anomalies: [end-offset-regression, stale-end-offset]
+    anomalies: [end-offset-regression, stale-end-offset, premature-end-offset]
     facts: [end-offset-below-epoch-start, high-watermark-caught-up]
 
   - ticket: kafka-observer-crash-loop
@@ -69,7 +69,8 @@ findings:
     about: A follower applies a fetch response of an earlier leader epoch, and truncates committed records.
     versions: {kafka: [3.9.0, 4.0.0]}
     anomalies: [lost-write, vanished-read, inconsistent-offsets, poll-skip, nonmonotonic-poll, end-offset-regression,
-                stale-end-offset, high-watermark-regression, committed-truncation, replica-divergence, incomplete-isr-member]
+                stale-end-offset, high-watermark-regression, committed-truncation, replica-divergence, incomplete-isr-member,
+                unsafe-truncation]
     facts: [truncated-to-earlier-epoch]
 
   - ticket: KAFKA-19012

@@ -180,6 +180,25 @@ class LibraryScenariosIT {
         assertThat(ReplayComparison.of(first, second).differences()).isEmpty();
     }
 
+    @Test
+    void theMissedEpochIsInvalidAtItsFaultyStepEvenIfNoRecordIsLost() throws InterruptedException {
+        String text = ScenarioLibrary.text("kafka-missed-epoch").orElseThrow();
+        Scenario scenario = ScenarioFile.parse("kafka-missed-epoch", text.replaceFirst(".*id: second-leads,.*\n", ""));
+        ScenarioRun.Result run = simulate(scenario);
+
+        assertThat(witnesses(run.verdict())).doesNotContainKey("second-leads");
+        assertThat(run.verdict().outcome()).isEqualTo(Verdict.Outcome.INVALID);
+        assertThat(run.verdict().count(AnomalyKind.LOST_WRITE)).isZero();
+        assertThat(run.verdict().count(AnomalyKind.VANISHED_READ)).isZero();
+        assertThat(run.verdict().headline().orElseThrow().lines().get(0))
+                .matches("broker 1 .*, although ISR member 2 lacked .*; the leader had missed epoch 1 .*");
+        assertThat(Baseline.kafka()
+                        .classify(
+                                run.violations(), scenario.name(), run.verdict().provenance()))
+                .extracting(group -> group.ticket().orElse("new"))
+                .containsOnly("kafka-missed-epoch");
+    }
+
     private static Scenario library(String name) {
         return ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow());
     }

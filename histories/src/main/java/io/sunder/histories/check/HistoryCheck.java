@@ -5,12 +5,14 @@ import io.sunder.histories.check.finding.AnomalyLocations;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.invariant.InvariantCheck;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistorySource;
+import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.UnknownReason;
@@ -27,10 +29,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Checks a history and returns its {@link Verdict}. One streaming pass indexes the history, then the checkers run on
- * all partitions in parallel. The verdict depends only on the file, not on a clock, the network or a cluster.
+ * all partitions in parallel. The verdict depends only on the file and its protocol trace, not on a clock, the
+ * network or a cluster.
  */
 public final class HistoryCheck {
     /**
@@ -88,7 +92,7 @@ public final class HistoryCheck {
     /** Checks a history that may still be growing; see {@link #check(HistorySource, int)}. */
     public static InterimVerdict checkInterim(HistorySource source, int maxExamples) {
         HistoryIndex history = HistoryIndex.of(source);
-        Verdict verdict = verdict(source.name(), history, Checkers.run(history, () -> new Report(maxExamples)));
+        Verdict verdict = verdict(source, history, Checkers.run(history, () -> new Report(maxExamples)));
         boolean complete = history.summary().truncation().isEmpty() && isFinalReadComplete(history);
         return new InterimVerdict(verdict, complete);
     }
@@ -122,18 +126,26 @@ public final class HistoryCheck {
 
     private static CheckedHistory examined(Path file, HistoryIndex history, Supplier<Report> reports) {
         Checkers.Result checked = Checkers.run(history, reports);
-        Verdict verdict = verdict(HistorySource.of(file).name(), history, checked);
+        Verdict verdict = verdict(HistorySource.of(file), history, checked);
         ClusterHealth.check(history).findings().forEach(checked.report()::keepIfMatching);
+        for (Findings found : verdict.violations()) {
+            if (found.kind().isInvariant()) {
+                found.examples()
+                        .forEach(example ->
+                                checked.report().keepIfMatching(new Finding(found.kind(), found.anomalyClass(), example)));
+            }
+        }
         return new CheckedHistory(
                 verdict, history, checked.report().matches(), checked.report().locations());
     }
 
-    private static Verdict verdict(String name, HistoryIndex history, Checkers.Result checked) {
-        return verdict(name, history, CheckedPartitions.of(history, checked, partition -> true));
+    private static Verdict verdict(HistorySource source, HistoryIndex history, Checkers.Result checked) {
+        return verdict(
+                source.name(), history, CheckedPartitions.of(history, checked, partition -> true), TraceFile.of(source));
     }
 
     /** Builds the verdict. The index need not contain any records, only the data that all partitions share. */
-    static Verdict verdict(String name, HistoryIndex history, CheckedPartitions checked) {
+    static Verdict verdict(String name, HistoryIndex history, CheckedPartitions checked, TraceFile trace) {
         List<Findings> findings = checked.findings();
         List<UnknownReason> unknown = new ArrayList<>();
         checked.crashes().forEach(crash -> unknown.add(new UnknownReason(Kind.CHECKER_CRASHED, crash)));
@@ -157,7 +169,33 @@ public final class HistoryCheck {
                 history.unavailableLimitMs(),
                 warnings(history),
                 history.header().flatMap(HistoryHeader::provenance));
-        return ClusterHealth.check(history).addTo(verdict);
+        return withCauses(
+                ClusterHealth.check(history).addTo(verdict), InvariantCheck.of(history, verdict.violations(), trace));
+    }
+
+    /** Puts the broken invariants before the other findings, which may be their consequences. */
+    private static Verdict withCauses(Verdict verdict, InvariantCheck invariants) {
+        List<Findings> findings = concat(invariants.findings(), verdict.findings());
+        List<UnknownReason> unknown = concat(verdict.unknown(), invariants.unknown());
+        return new Verdict(
+                Outcome.of(findings, unknown),
+                verdict.history(),
+                verdict.events(),
+                verdict.operations(),
+                verdict.contract(),
+                verdict.claim(),
+                verdict.topicContracts(),
+                findings,
+                unknown,
+                verdict.faults(),
+                verdict.availability(),
+                verdict.unavailableLimitMs(),
+                concat(verdict.warnings(), invariants.warnings()),
+                verdict.provenance());
+    }
+
+    private static <T> List<T> concat(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     private static List<String> warnings(HistoryIndex history) {

@@ -9,6 +9,7 @@ import io.sunder.histories.history.HistoryPacker.PartitionLoad;
 import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.history.PackedHistory;
 import io.sunder.histories.history.PackedHistory.PackedBytes;
+import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Verdict;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -125,7 +126,7 @@ public final class MultiPassCheck {
                 StandardOpenOption.DELETE_ON_CLOSE)) {
             PackedPiece piece = HistoryPacker.pack(source, "", Channels.newOutputStream(file));
             MultiPassCheck passes = new MultiPassCheck(List.of(piece), packed -> fromStart(file), maxExamples);
-            return passes.verdict(source.name(), passes.plan(passBytes, 1), round -> {
+            return passes.verdict(source.name(), TraceFile.of(source), passes.plan(passBytes, 1), round -> {
                 List<PassResult> results = new ArrayList<>();
                 for (Pass pass : round) {
                     progress.accept(String.format(
@@ -193,9 +194,10 @@ public final class MultiPassCheck {
      * Runs the passes of a plan and merges their results.
      *
      * @param name the name of the history
+     * @param trace the protocol trace of the history
      * @param engine calls {@link #run} for each pass, locally or remotely
      */
-    public Verdict verdict(String name, List<Pass> plan, Function<List<Pass>, List<PassResult>> engine) {
+    public Verdict verdict(String name, TraceFile trace, List<Pass> plan, Function<List<Pass>, List<PassResult>> engine) {
         List<PassResult> results = engine.apply(plan);
         Set<String> unsentValues =
                 results.stream().flatMap(pass -> pass.unsentValues.stream()).collect(Collectors.toSet());
@@ -206,7 +208,7 @@ public final class MultiPassCheck {
         }
         CheckedPartitions all =
                 CheckedPartitions.join(results.stream().map(PassResult::checked).toList(), maxExamples);
-        return HistoryCheck.verdict(name, index(partition -> false, Set.of()), all);
+        return HistoryCheck.verdict(name, index(partition -> false, Set.of()), all, trace);
     }
 
     /**

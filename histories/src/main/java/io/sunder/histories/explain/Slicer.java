@@ -91,6 +91,11 @@ public final class Slicer {
 
     private static Finding chosen(CheckedHistory original, FindingChoice choice) {
         List<Finding> candidates = new ArrayList<>(original.matches());
+        if (candidates.removeIf(found -> found.kind().isInvariant()) && candidates.isEmpty()) {
+            throw new SliceException(
+                    "a slice has no protocol trace, so it cannot reproduce a broken invariant; use 'sunder explain'",
+                    false);
+        }
         candidates.sort(Comparator.comparing(Finding::anomalyClass).reversed());
         if (candidates.size() < choice.number()) {
             Verdict verdict = original.verdict();

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  *
  * @param from the sender: a node id, or {@value #CLIENT}
  * @param to the receiver: a node id, or {@value #CLIENT}
- * @param connection identifies the TCP connection within the trace
+ * @param connection identifies the TCP connection within the trace; on one link, a later connection has a higher number
  * @param clientId the client id in the header of the request, also for its response
  * @param version the API version
  * @param request for a response, the sequence number of its request; -1 for a request, and for a response whose request

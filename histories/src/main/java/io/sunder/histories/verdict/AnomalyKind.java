@@ -13,6 +13,19 @@ import java.util.Optional;
  * lists the class of each kind under each contract.
  */
 public enum AnomalyKind {
+    PREMATURE_COMMIT("premature-commit", "a broker treated records as committed that a member of the ISR lacked"),
+    UNDER_REPLICATED_ACK(
+            "under-replicated-ack", "a leader acknowledged records before min.insync.replicas replicas had them"),
+    PREMATURE_END_OFFSET("premature-end-offset", "a new leader treated its lagging high watermark as the end offset"),
+    STALLED_HIGH_WATERMARK("stalled-high-watermark", "a leader did not commit waiting records when its ISR shrank"),
+    PREMATURE_ISR_JOIN("premature-isr-join", "a replica joined the ISR without all committed records"),
+    INELIGIBLE_ISR_JOIN("ineligible-isr-join", "a broker joined the ISR although it was fenced or had restarted"),
+    INCOMPLETE_LEADER("incomplete-leader", "an elected leader lacked committed records"),
+    UNSAFE_TRUNCATION("unsafe-truncation", "a replica truncated records below a known high watermark"),
+    MISSED_TRUNCATION("missed-truncation", "a follower kept a part of its log that diverges from the leader's"),
+    WRONG_EPOCH_END("wrong-epoch-end", "a leader misinformed a follower about the end of a leader epoch"),
+    UNFENCED_FETCH("unfenced-fetch", "a leader served a follower that was in an earlier leader epoch"),
+    DUAL_LEADERSHIP("dual-leadership", "two brokers acted as the leader in one leader epoch"),
     LOST_WRITE("lost-write", "an acknowledged record is missing from the log"),
     VANISHED_READ("vanished-read", "a record that was read is missing from a later complete read"),
     INCONSISTENT_OFFSETS("inconsistent-offsets", "two different values have the same offset"),
@@ -91,6 +104,11 @@ public enum AnomalyKind {
     /** Returns a one-line description in lower case, without a final period. */
     public String description() {
         return description;
+    }
+
+    /** Returns whether this kind is a replication invariant, which the protocol trace proves and not the history. */
+    public boolean isInvariant() {
+        return EnumSet.range(PREMATURE_COMMIT, DUAL_LEADERSHIP).contains(this);
     }
 
     /** Returns whether this kind describes a record that was acknowledged and never read. */

@@ -69,6 +69,9 @@ public record Extent(
         if (kind.concernsNode()) {
             return partition + " exited";
         }
+        if (kind.isInvariant()) {
+            return kind.json() + " in " + partition + (offsets.isEmpty() ? "" : ": " + describeOffsets());
+        }
         String number = String.format(Locale.ROOT, "%,d", count);
         String records = (count == 1 ? " record of " : " records of ") + partition;
         String summary = number + " " + kind.json() + (count == 1 ? " anomaly in " : " anomalies in ") + partition;

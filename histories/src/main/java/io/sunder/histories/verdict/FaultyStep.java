@@ -1,15 +1,34 @@
 package io.sunder.histories.verdict;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The place in the protocol trace at which an invariant was broken.
  *
- * @param sequence the sequence number of the message that shows the faulty step
+ * @param sequence the sequence number of the message or metadata change that shows the faulty step
  * @param timeNanos the time of that message, in nanoseconds since the start of the history
  * @param messages the sequence numbers of all messages that prove the anomaly, ascending; includes {@code sequence}
+ * @param mechanism how the step came about, if the trace shows one of the known ways
  */
-public record FaultyStep(long sequence, long timeNanos, List<Long> messages) {
+public record FaultyStep(long sequence, long timeNanos, List<Long> messages, Optional<Mechanism> mechanism) {
+    /** The ways to break an invariant that distinguish known bugs from new ones. */
+    public enum Mechanism {
+        /** A leader relied on a fetch from one of its earlier epochs, although another broker had led in between. */
+        MISSED_EPOCH,
+        /** A replica truncated as a response had told it to in an epoch before the records were committed. */
+        STALE_DIVERGENCE,
+        /** After a low end offset, every request found the leader's high watermark advanced. */
+        HIGH_WATERMARK_CAUGHT_UP,
+        /** After a low end offset, a request found the leader's high watermark still behind. */
+        HIGH_WATERMARK_STILL_BEHIND
+    }
+
+    /** Creates a step without a known mechanism. */
+    public FaultyStep(long sequence, long timeNanos, List<Long> messages) {
+        this(sequence, timeNanos, messages, Optional.empty());
+    }
+
     public FaultyStep {
         messages = messages.stream().distinct().sorted().toList();
         if (!messages.contains(sequence)) {

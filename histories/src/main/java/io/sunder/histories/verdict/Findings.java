@@ -48,7 +48,8 @@ public record Findings(
      * @param partition the topic-partition, for example {@code orders-0}
      * @param offset the affected offset, if known
      * @param value the affected record value, if known
-     * @param events the indexes of the history events that prove the anomaly, ascending
+     * @param events the indexes of the history events that prove the anomaly, ascending; for a broken invariant,
+     *     the last event before its faulty step
      * @param explanation a one-sentence description of the anomaly
      * @param clause the contract clause that allows the anomaly, or the reason why it is only a note; always empty for
      *     violations

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * The result of checking a history. A verdict depends only on the history file, and is immutable.
+ * The result of checking a history. A verdict depends only on the history and its trace, and is immutable.
  *
  * @param outcome invalid if any finding is a violation; otherwise unknown if {@code unknown} is not empty; otherwise
  *     valid

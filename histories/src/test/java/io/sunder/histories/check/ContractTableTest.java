@@ -43,6 +43,7 @@ class ContractTableTest {
         List<String> written =
                 document.lines().filter(line -> line.startsWith("| `")).toList();
         List<String> computed = Arrays.stream(AnomalyKind.values())
+                .filter(kind -> !kind.isInvariant())
                 .flatMap(kind -> lines(kind, written).stream())
                 .toList();
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.notation.HistoryText;
+import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.UnknownReason.Category;
 import io.sunder.histories.verdict.UnknownReason.Kind;
@@ -101,7 +102,7 @@ class UnknownVerdictsTest extends HistoryCases {
         CheckedPartitions crashed =
                 new CheckedPartitions(List.of(), List.of("the checker for cycles crashed"), List.of());
 
-        Verdict verdict = HistoryCheck.verdict("history", history, crashed);
+        Verdict verdict = HistoryCheck.verdict("history", history, crashed, TraceFile.none());
 
         assertEquals(Verdict.Outcome.UNKNOWN, verdict.outcome());
         assertTrue(verdict.hasUnknown(Category.HARNESS));

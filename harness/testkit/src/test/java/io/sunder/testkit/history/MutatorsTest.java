@@ -29,7 +29,8 @@ class MutatorsTest {
     void everyKindHasAMutatorOrAReason() {
         Set<String> missing = new TreeSet<>();
         for (AnomalyKind kind : AnomalyKind.values()) {
-            if (Mutators.of(kind).isEmpty() == !EXEMPT.containsKey(kind.json())) {
+            // Generated histories have no protocol trace; see InvariantCheckTest.
+            if (Mutators.of(kind).isEmpty() == !(EXEMPT.containsKey(kind.json()) || kind.isInvariant())) {
                 missing.add(kind.json());
             }
         }

@@ -5,6 +5,7 @@ import io.sunder.histories.check.MultiPassCheck.Pass;
 import io.sunder.histories.check.MultiPassCheck.PassResult;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryPacker.PackedPiece;
+import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.io.Serializable;
@@ -68,6 +69,7 @@ final class SparkCheck {
             MultiPassCheck passes = passes(ordered, hadoop, examples);
             return passes.verdict(
                     history.getName(),
+                    TraceFile.none(),
                     passes.plan(passBytes(), spark.defaultParallelism()),
                     round -> stage(
                             String.format(

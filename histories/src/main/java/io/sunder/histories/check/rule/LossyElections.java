@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * elected. With eligible leader replicas (KIP-966), the second case needs the failure of {@code min.insync.replicas}
  * brokers; the controller then elects the last known leader.
  */
-final class LossyElections {
+public final class LossyElections {
     /**
      * What an election may lose.
      *
@@ -45,6 +45,16 @@ final class LossyElections {
         this.timeline = timeline;
         this.nodes = history.cluster().nodes();
         this.contract = history.contract(timeline.name());
+    }
+
+    /** Returns whether the history shows the election of a leader epoch, and nothing permits it to lose a record. */
+    public static boolean forbidLoss(HistoryIndex history, String partition, int leaderEpoch) {
+        PartitionTimeline timeline = history.cluster().partition(partition);
+        LossyElections rule = new LossyElections(history, timeline);
+        return timeline.elections().stream()
+                .filter(election -> election.wasObserved() && election.after().epoch() == leaderEpoch)
+                .anyMatch(election ->
+                        rule.of(election).map(loss -> loss.ruling.isForbidden()).orElse(true));
     }
 
     /** Returns what an election may lose, or empty if the new leader has all committed records. */

@@ -1,0 +1,122 @@
+package io.sunder.histories.check.invariant;
+
+import static io.sunder.histories.check.invariant.BrokenInvariant.offsets;
+
+import io.sunder.histories.check.invariant.RunFacts.Registration;
+import io.sunder.histories.check.invariant.TracedPartition.Commit;
+import io.sunder.histories.trace.AlterPartitionApi.Proposal;
+import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.MetadataChange.Status;
+import io.sunder.histories.trace.TraceEntry;
+import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The invariants on the replicas that join the ISR. A proposal proves nothing by itself, because the controller rejects
+ * a stale one. So only committed states are checked.
+ */
+final class IsrInvariants {
+    private record Request(TraceMessage message, Proposal proposal) {}
+
+    private final TracedPartition partition;
+    private Optional<Request> request = Optional.empty();
+
+    IsrInvariants(TracedPartition partition) {
+        this.partition = partition;
+    }
+
+    /** Remembers the first request for a change, which is the faulty step if the change turns out to be wrong. */
+    void onProposal(TraceMessage message, Proposal proposal) {
+        if (proposal.partitionEpoch() == partition.partitionEpoch()
+                && request.filter(earlier -> earlier.proposal.equals(proposal)).isEmpty()) {
+            request = Optional.of(new Request(message, proposal));
+        }
+    }
+
+    /** Checks a state before the partition applies it, at the first entry that shows it. */
+    Optional<BrokenInvariant> ofState(TraceEntry entry, int leader, List<Integer> isr) {
+        return partition.latest().filter(current -> current.leader().id() == leader).stream()
+                .flatMap(leadership -> joiners(leader, leadership.isr(), isr)
+                        .flatMap(member -> ofIncarnation(leadership, entry, member)
+                                .or(() -> ofPrefix(leadership, entry, member))
+                                .stream()))
+                .findFirst();
+    }
+
+    private static Stream<Integer> joiners(int leader, List<Integer> before, List<Integer> after) {
+        return after.stream().filter(member -> member != leader && !before.contains(member));
+    }
+
+    /**
+     * A follower joins only when it has reached both the high watermark and the start of the leader's epoch
+     * (KAFKA-7128). From the proposal on, the high watermark waits for it (KIP-497;
+     * {@code LeaderCandidateCompletenessProperty} in the TLA+ specification of KIP-966).
+     */
+    private Optional<BrokenInvariant> ofPrefix(LeaderTenure leadership, TraceEntry entry, int member) {
+        Commit commit = partition.committed(leadership);
+        TracedReplica replica = partition.replica(member);
+        long commonOffset = replica.log().commonEndOffset(commit.leadership().log());
+        if (Math.max(commonOffset, leadership.acknowledgedOffset(member)) >= commit.offset()) {
+            return Optional.empty();
+        }
+        String diverged = replica.lastFetch().offset() > commonOffset ? ", because its log had diverged" : "";
+        return Optional.of(BrokenInvariant.at(
+                        proposalOf(member).orElse(entry),
+                        AnomalyKind.PREMATURE_ISR_JOIN,
+                        partition,
+                        "broker " + leadership.leader().id() + " added broker " + member + " to the ISR of "
+                                + partition.name() + ", although it lacked the committed "
+                                + offsets(commonOffset, commit.offset()) + diverged,
+                        entry.sequence(),
+                        commit.sequence(),
+                        replica.lastFetch().sequence())
+                .on(commonOffset, commit.offset()));
+    }
+
+    /** The fetches of an earlier incarnation do not qualify a broker, which may have lost its disk (KIP-903). */
+    private Optional<BrokenInvariant> ofIncarnation(LeaderTenure leadership, TraceEntry entry, int member) {
+        long required = Math.min(
+                leadership.acknowledgedOffset(member),
+                partition.committed(leadership).offset());
+        return partition
+                .run()
+                .registration(member)
+                .filter(broker -> leadership.acknowledgedOffset(member, broker.state().brokerEpoch()) < required)
+                .map(broker -> ineligible(
+                        entry, member, broker, "it had restarted since it caught up, and had not caught up again"));
+    }
+
+    /** A fenced broker, or one that shuts down, does not join (KIP-841). Only the metadata log gives that order. */
+    Optional<BrokenInvariant> ofLoggedState(MetadataChange change, MetadataChange.Partition state) {
+        MetadataChange.Partition before = partition.logged();
+        return joiners(state.leader(), before.isr(), state.isr())
+                .filter(member -> state.leader() >= 0 && state.leader() == before.leader())
+                .flatMap(member -> partition.run().registration(member).stream())
+                .filter(broker -> broker.state().status() != Status.ACTIVE)
+                .map(broker -> ineligible(
+                        change,
+                        broker.state().broker(),
+                        broker,
+                        broker.state().status() == Status.SHUTTING_DOWN ? "it was shutting down" : "it was fenced"))
+                .findFirst();
+    }
+
+    private BrokenInvariant ineligible(TraceEntry entry, int member, Registration broker, String reason) {
+        return BrokenInvariant.at(
+                entry,
+                AnomalyKind.INELIGIBLE_ISR_JOIN,
+                partition,
+                "the controller added broker " + member + " to the ISR of " + partition.name() + ", although " + reason,
+                broker.sequence(),
+                proposalOf(member).map(TraceEntry::sequence).orElse(-1L));
+    }
+
+    private Optional<TraceEntry> proposalOf(int member) {
+        return request.filter(found -> found.proposal.isr().contains(member))
+                .filter(found -> found.proposal.partitionEpoch() >= partition.logged().partitionEpoch())
+                .map(Request::message);
+    }
+}

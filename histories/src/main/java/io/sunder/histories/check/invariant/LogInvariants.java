@@ -1,0 +1,155 @@
+package io.sunder.histories.check.invariant;
+
+import static io.sunder.histories.check.invariant.BrokenInvariant.offsets;
+
+import io.sunder.histories.check.invariant.TracedPartition.Commit;
+import io.sunder.histories.check.invariant.TracedReplica.Divergence;
+import io.sunder.histories.trace.FetchApi;
+import io.sunder.histories.trace.TraceEntry;
+import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.FaultyStep.Mechanism;
+import java.util.Optional;
+
+/** The invariants on the contents of the logs: committed records stay, and logs that replicate each other match. */
+final class LogInvariants {
+    private static final String AS_LEADER = " while it was the leader";
+
+    private final TracedPartition partition;
+
+    LogInvariants(TracedPartition partition) {
+        this.partition = partition;
+    }
+
+    /**
+     * Checks a leader that has started to serve. It has all committed records ({@code LeaderCompletenessProperty} in the TLA+
+     * specification of KIP-966), unless the contract permits its election to lose some.
+     */
+    Optional<BrokenInvariant> ofLeader(LeaderTenure leadership, TraceMessage response) {
+        Optional<LeaderTenure> predecessor = partition.predecessor(leadership);
+        if (predecessor.isEmpty()) {
+            return Optional.empty();
+        }
+        Commit commit = partition.committed(predecessor.get());
+        long commonOffset = leadership.log().commonEndOffset(commit.leadership().log());
+        if (commonOffset >= commit.offset()
+                || !(leadership.isClean() || partition.run().forbidsLoss(partition.name(), leadership.firstEpoch()))) {
+            return Optional.empty();
+        }
+        TracedReplica leader = leadership.leader();
+        Commit held = partition.held(leader, predecessor.get());
+        boolean lostData = partition.mayHaveLostData(leader, leadership.election());
+        if (held.offset() > commonOffset && !lostData) {
+            return Optional.of(truncation(
+                    leadership.election(),
+                    leader,
+                    commonOffset,
+                    held,
+                    leadership.firstEpoch(),
+                    ", and was elected without them",
+                    response.sequence()));
+        }
+        String origin = lostData ? " after it had lost data" : leadership.isClean() ? "" : " from outside the ISR";
+        return Optional.of(BrokenInvariant.at(
+                        leadership.election(),
+                        AnomalyKind.INCOMPLETE_LEADER,
+                        partition,
+                        "the controller elected broker " + leader.id() + " as the leader of " + partition.name() + origin
+                                + ", although it lacked the committed " + offsets(commonOffset, commit.offset()),
+                        commit.sequence(),
+                        response.sequence())
+                .on(commonOffset, commit.offset()));
+    }
+
+    /** A follower truncates only what its leader does not have, so never a committed record (KIP-101, KIP-279). */
+    Optional<BrokenInvariant> ofLatestFetch(
+            LeaderTenure leadership, TracedReplica follower, TraceMessage request, FetchApi.Position position) {
+        Commit held = partition.held(follower, leadership);
+        if (position.fetchOffset() >= held.offset() || partition.mayHaveLostData(follower, request)) {
+            return Optional.empty();
+        }
+        return Optional.of(truncation(
+                request,
+                follower,
+                position.fetchOffset(),
+                held,
+                position.currentLeaderEpoch(),
+                "",
+                follower.lastFetch().sequence()));
+    }
+
+    /**
+     * Checks a response to the latest request of a follower that ends its log at an offset. If the follower has
+     * committed records beyond it, the leader has lost them.
+     */
+    Optional<BrokenInvariant> ofDivergence(
+            LeaderTenure leadership, TracedReplica follower, TraceMessage response, int epoch, long endOffset) {
+        Commit held = partition.held(follower, leadership);
+        if (endOffset >= held.offset()
+                || follower.lastFetch().offset() < held.offset()
+                || partition.mayHaveLostData(follower, response)
+                || partition.mayHaveLostData(leadership.leader(), response)) {
+            return Optional.empty();
+        }
+        return Optional.of(truncation(
+                response, leadership.leader(), endOffset, held, epoch, AS_LEADER, response.request()));
+    }
+
+    /**
+     * Finds the cause of a response that shows that a leader has lost its own epoch. Only a truncation removes an epoch,
+     * and a late response to its last fetch as a follower causes one (KAFKA-13207).
+     */
+    Optional<BrokenInvariant> ofLostEpoch(LeaderTenure leadership, TraceMessage response, int epoch) {
+        TracedReplica leader = leadership.leader();
+        Commit held = partition.held(leader, leadership);
+        return leader.pendingDivergence()
+                .filter(late -> held.leadership() == leadership && late.endOffset() < held.offset())
+                .map(late -> truncation(response, leader, late.endOffset(), held, epoch, AS_LEADER, response.request()));
+    }
+
+    private BrokenInvariant truncation(
+            TraceEntry step, TracedReplica replica, long offset, Commit held, int epoch, String how, long evidence) {
+        Optional<Divergence> instruction = replica.divergenceAt(offset);
+        BrokenInvariant broken = BrokenInvariant.at(
+                        step,
+                        AnomalyKind.UNSAFE_TRUNCATION,
+                        partition,
+                        "broker " + replica.id() + " truncated the committed " + offsets(offset, held.offset()) + " of "
+                                + partition.name() + how,
+                        held.sequence(),
+                        evidence,
+                        instruction.map(Divergence::sequence).orElse(-1L))
+                .on(offset, held.offset());
+        // In the epoch of such a response, the records that it removes were not committed yet.
+        return instruction
+                .filter(response -> response.leaderEpoch() < held.leadership().firstEpoch())
+                .map(response -> broken.by(
+                        Mechanism.STALE_DIVERGENCE,
+                        ": it applied a Fetch response of leader epoch " + response.leaderEpoch() + " in epoch "
+                                + epoch))
+                .orElse(broken);
+    }
+
+    /**
+     * Checks the latest fetch of a follower, which the leader has served. Up to the fetch offset, the two logs are then
+     * the same ({@code LogMatchingProperty} in the TLA+ specification of KIP-966; KIP-101, KIP-279).
+     */
+    Optional<BrokenInvariant> ofAcceptedFetch(
+            LeaderTenure leadership, TracedReplica follower, TraceMessage request, TraceMessage response) {
+        long fetchOffset = follower.lastFetch().offset();
+        long commonOffset = follower.log().commonEndOffset(leadership.log());
+        if (commonOffset >= fetchOffset) {
+            return Optional.empty();
+        }
+        return Optional.of(BrokenInvariant.at(
+                        request,
+                        AnomalyKind.MISSED_TRUNCATION,
+                        partition,
+                        "broker " + follower.id() + " continued to replicate " + partition.name()
+                                + " without truncating " + offsets(commonOffset, fetchOffset) + ", which differ on leader "
+                                + leadership.leader().id(),
+                        response.sequence(),
+                        leadership.election().sequence())
+                .on(commonOffset, fetchOffset));
+    }
+}

@@ -1,0 +1,258 @@
+package io.sunder.histories.check.invariant;
+
+import io.sunder.histories.check.invariant.CommitInvariants.Claim;
+import io.sunder.histories.check.invariant.CommitInvariants.Kind;
+import io.sunder.histories.check.invariant.TracedReplica.Divergence;
+import io.sunder.histories.trace.AlterPartitionApi;
+import io.sunder.histories.trace.EpochEndApi;
+import io.sunder.histories.trace.FetchApi;
+import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.TraceEntry;
+import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TraceMessage.Handling;
+import io.sunder.histories.trace.TracedBatch;
+import io.sunder.histories.verdict.FaultyStep.Mechanism;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Applies the entries of one partition to its model, and checks the invariants. As a model checker does, it stops at
+ * the first violation that damages the state: later ones would be consequences.
+ */
+final class PartitionMonitor {
+    private final TracedPartition partition;
+    private final CommitInvariants commits;
+    private final IsrInvariants isr;
+    private final LogInvariants logs;
+    private final EpochInvariants epochs;
+    private final StalledHighWatermark progress;
+    private Optional<BrokenInvariant> stalled = Optional.empty();
+    private Optional<BrokenInvariant> broken = Optional.empty();
+    private Optional<BrokenInvariant> lowEndOffset = Optional.empty();
+    private int lowEndOffsetEpoch;
+    private boolean abandoned;
+    private boolean hasTransactions;
+    /** The trace has shown batches for all offsets below this one. */
+    private long tracedEndOffset;
+
+    PartitionMonitor(TracedPartition partition) {
+        this.partition = partition;
+        this.commits = new CommitInvariants(partition);
+        this.isr = new IsrInvariants(partition);
+        this.logs = new LogInvariants(partition);
+        this.epochs = new EpochInvariants(partition);
+        this.progress = new StalledHighWatermark(partition);
+    }
+
+    boolean isActive() {
+        return broken.isEmpty() && !abandoned;
+    }
+
+    /** Ends the check, because the model no longer describes the partition. */
+    void abandon() {
+        abandoned = true;
+    }
+
+    Stream<BrokenInvariant> violations() {
+        return Stream.of(lowEndOffset, stalled, broken).flatMap(Optional::stream);
+    }
+
+    private void report(Optional<BrokenInvariant> found) {
+        broken = broken.or(() -> found);
+    }
+
+    void onLoggedState(MetadataChange change, MetadataChange.Partition state) {
+        report(epochs.ofLoggedState(change, state));
+        report(isr.ofLoggedState(change, state));
+        onState(change, state.leader(), state.leaderEpoch(), state.partitionEpoch(), state.isr());
+        partition.onLogged(state);
+    }
+
+    /** Applies a successful AlterPartition response. */
+    void onAltered(TraceMessage response, AlterPartitionApi.Result state) {
+        onState(response, state.leader(), state.leaderEpoch(), state.partitionEpoch(), state.isr());
+        if (response.handling() == Handling.FORWARDED && state.partitionEpoch() == partition.partitionEpoch()) {
+            partition.latest().ifPresent(leadership -> progress.onIsrChanged(leadership, response));
+        }
+    }
+
+    StalledHighWatermark progress() {
+        return progress;
+    }
+
+    /** Applies a committed state, which the metadata log and an AlterPartition response can both show. */
+    private void onState(TraceEntry entry, int leader, int leaderEpoch, int partitionEpoch, List<Integer> members) {
+        if (partitionEpoch > partition.partitionEpoch()) {
+            report(isr.ofState(entry, leader, members));
+            partition.onState(entry, leader, leaderEpoch, partitionEpoch, members);
+        }
+    }
+
+    void onProposal(TraceMessage request, AlterPartitionApi.Proposal proposal) {
+        report(epochs.ofLeader(request, request.fromNode(), proposal.leaderEpoch(), "proposed an ISR for"));
+        partition.replica(request.fromNode()).onEpochShown(proposal.leaderEpoch(), request.sequence());
+        isr.onProposal(request, proposal);
+    }
+
+    /** Applies a follower's Fetch request. It describes the follower's log even if the leader never receives it. */
+    void onFollowerFetch(TraceMessage request, FetchApi.Request fetch, FetchApi.Position position) {
+        int epoch = position.currentLeaderEpoch();
+        if (epoch < 0 || epoch > partition.leaderEpoch()) {
+            abandon(); // the follower predates KIP-320, or has metadata that the trace lacks
+            return;
+        }
+        TracedReplica follower = partition.replica(fetch.replicaId());
+        Optional<LeaderTenure> leadership = partition.leadership(epoch, request.toNode());
+        follower.onEpochShown(epoch, request.sequence());
+        if (follower.isLatest(request, epoch)) {
+            report(leadership.flatMap(current -> commits.ofReplicaReads(follower, current, request)));
+            Optional<BrokenInvariant> truncated =
+                    leadership.flatMap(current -> logs.ofLatestFetch(current, follower, request, position));
+            partition.onLatestFetch(follower, request, position);
+            report(commits.ofUnconfirmed(follower.id()));
+            report(truncated);
+            report(epochs.ofFetch(follower.id(), request, position));
+        }
+        leadership.ifPresent(current -> current.onFetch(follower, fetch.brokerEpoch(), position.fetchOffset()));
+    }
+
+    /** Applies a successful Fetch response to a node, whether or not the trace has its request. */
+    void onReplicated(TraceMessage response, FetchApi.Result result) {
+        for (TracedBatch batch : result.batches()) {
+            hasTransactions |= batch.kind() != TracedBatch.Kind.DATA;
+            if (batch.baseOffset() <= tracedEndOffset) {
+                tracedEndOffset = Math.max(tracedEndOffset, batch.lastOffset() + 1);
+            }
+        }
+        if (result.divergingEndOffset() < 0 && response.handling() != Handling.DROPPED) {
+            partition.replica(response.toNode()).onFetched(result);
+        }
+    }
+
+    /** Checks a successful Fetch response to a follower, before {@link #onReplicated}. */
+    void onFollowerFetched(
+            TraceMessage request, TraceMessage response, FetchApi.Position position, FetchApi.Result result) {
+        TracedReplica follower = partition.replica(request.fromNode());
+        int epoch = position.currentLeaderEpoch();
+        report(epochs.ofServedFetch(request, response, follower.id(), epoch));
+        partition.leadership(epoch, response.fromNode()).ifPresent(leadership -> {
+            boolean latest = follower.lastFetch().sequence() == request.sequence();
+            if (result.divergingEndOffset() >= 0) {
+                var query = new EpochEndApi.Query(position.partition(), position.lastFetchedEpoch(), epoch);
+                onEpochEnd(leadership, response, query, result.divergingEpoch(), result.divergingEndOffset());
+                if (latest) {
+                    report(logs.ofDivergence(leadership, follower, response, epoch, result.divergingEndOffset()));
+                    epochs.onDivergence(follower.id(), response, position);
+                }
+            } else {
+                onServed(leadership, response, epoch);
+                if (latest) {
+                    report(logs.ofAcceptedFetch(leadership, follower, request, response));
+                }
+                leadership.onAccepted(follower.id(), new Sighting(position.fetchOffset(), request.sequence()));
+            }
+            onHighWatermark(leadership, request, response, result.highWatermark());
+        });
+    }
+
+    /** Checks a successful OffsetForLeaderEpoch response to a follower. */
+    void onEpochEnd(TraceMessage response, EpochEndApi.Query query, EpochEndApi.Result result) {
+        partition
+                .leadership(query.currentLeaderEpoch(), response.fromNode())
+                .ifPresent(leadership ->
+                        onEpochEnd(leadership, response, query, result.leaderEpoch(), result.endOffset()));
+    }
+
+    private void onEpochEnd(
+            LeaderTenure leadership, TraceMessage response, EpochEndApi.Query query, int epoch, long endOffset) {
+        report(epochs.ofEpochEnd(leadership, response, query, epoch, endOffset)
+                .map(wrong -> endOffset < 0
+                        ? logs.ofLostEpoch(leadership, response, query.currentLeaderEpoch()).orElse(wrong)
+                        : wrong));
+        if (endOffset >= 0) {
+            // The current epoch still grows.
+            leadership.log().limit(Math.min(query.leaderEpoch(), query.currentLeaderEpoch() - 1), endOffset);
+            partition
+                    .replica(response.toNode())
+                    .onDivergence(new Divergence(query.currentLeaderEpoch(), endOffset, response));
+            report(commits.ofUnconfirmed(leadership.leader().id()));
+        }
+        onServed(leadership, response, query.currentLeaderEpoch());
+    }
+
+    /** Checks a successful Fetch response to a client. Only a consumer is limited to committed records. */
+    void onClientFetched(TraceMessage request, TraceMessage response, int epoch, FetchApi.Result result, boolean consumer) {
+        long readOffset = !consumer || result.batches().isEmpty()
+                ? -1
+                : result.batches().get(result.batches().size() - 1).lastOffset() + 1;
+        Claim claim = readOffset > result.highWatermark()
+                ? new Claim(Kind.READ, response, readOffset)
+                : new Claim(Kind.HIGH_WATERMARK, response, result.highWatermark());
+        Optional<LeaderTenure> leadership = partition.leadership(epoch, response.fromNode());
+        if (leadership.isPresent()) {
+            onServed(leadership.get(), response, epoch);
+            onHighWatermark(leadership.get(), request, response, result.highWatermark());
+            report(commits.ofLeader(leadership.get(), claim));
+        } else if (claim.offset() > result.logStartOffset()) {
+            report(commits.ofReplica(partition.replica(response.fromNode()), request, claim));
+        }
+    }
+
+    /** Checks the acknowledgement, with acks=all, of the records below an offset. */
+    void onAcknowledged(TraceMessage request, TraceMessage response, long endOffset) {
+        report(commits.ofAcknowledgement(
+                partition.replica(response.fromNode()), request, new Claim(Kind.ACKNOWLEDGEMENT, response, endOffset)));
+    }
+
+    /** Checks the end offset that a leader returned to a consumer: its high watermark, or its last stable offset. */
+    void onEndOffset(TraceMessage request, TraceMessage response, int epoch, long endOffset, boolean stable) {
+        partition.leadership(epoch, response.fromNode()).ifPresent(leadership -> {
+            onServed(leadership, response, epoch);
+            // A last stable offset is the high watermark, unless a transaction can have started there.
+            if (!stable || (!hasTransactions && endOffset < tracedEndOffset)) {
+                onPossiblyLow(leadership, request, endOffset);
+                if (lowEndOffset.isEmpty() && broken.isEmpty()) {
+                    lowEndOffset = commits.ofEndOffset(leadership, response, endOffset)
+                            .map(found -> found.by(Mechanism.HIGH_WATERMARK_CAUGHT_UP, ""));
+                    lowEndOffsetEpoch = leadership.firstEpoch();
+                }
+            }
+            if (!stable) {
+                onHighWatermark(leadership, request, response, endOffset);
+            }
+        });
+    }
+
+    /** Checks the error OFFSET_OUT_OF_RANGE in a response to a consumer. */
+    void onOutOfRange(TraceMessage response, FetchApi.Position position) {
+        partition
+                .leadership(position.currentLeaderEpoch(), response.fromNode())
+                .ifPresent(leadership -> report(commits.ofOutOfRange(leadership, response, position.fetchOffset())));
+    }
+
+    private void onServed(LeaderTenure leadership, TraceMessage response, int epoch) {
+        leadership.leader().onEpochShown(epoch, response.sequence());
+        report(logs.ofLeader(leadership, response));
+    }
+
+    private void onHighWatermark(LeaderTenure leadership, TraceMessage request, TraceMessage response, long offset) {
+        if (offset < 0) {
+            return;
+        }
+        report(commits.ofLeader(leadership, new Claim(Kind.HIGH_WATERMARK, response, offset)));
+        stalled = stalled.or(() -> progress.ofHighWatermark(leadership, request, response, offset));
+        leadership.boundInherited(offset);
+        leadership.leader().boundUnknownHighWatermark(offset);
+        onPossiblyLow(leadership, request, offset);
+    }
+
+    /** A leader that checks its high watermark too late returns a low offset only while it catches up, not before. */
+    private void onPossiblyLow(LeaderTenure leadership, TraceMessage request, long offset) {
+        lowEndOffset = lowEndOffset.map(low -> leadership.firstEpoch() == lowEndOffsetEpoch
+                        && request.sequence() > low.step().sequence()
+                        && offset <= low.offsets().orElseThrow().last()
+                ? low.by(Mechanism.HIGH_WATERMARK_STILL_BEHIND, "")
+                : low);
+    }
+}

@@ -1,0 +1,111 @@
+package io.sunder.histories.check.invariant;
+
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.rule.LossyElections;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.Contract.RecordRetention;
+import io.sunder.histories.history.FaultEffects.Effect;
+import io.sunder.histories.history.HistoryHeader.HeaderTopic;
+import io.sunder.histories.trace.MetadataChange;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/** The facts that all partitions share: the faults and contracts of the history, and the brokers in the metadata. */
+final class RunFacts {
+    /** The registration of a broker, and the sequence number of its last change. */
+    record Registration(MetadataChange.Broker state, long sequence) {}
+
+    private static final String ALL_TOPICS = "";
+
+    private final HistoryIndex history;
+    private final List<RecordedFault> diskFaults;
+    private final Map<Integer, Registration> brokers = new HashMap<>();
+    private final Map<String, Integer> lowestMinIsr = new HashMap<>();
+    private final Map<String, Optional<Contract>> contracts = new HashMap<>();
+
+    RunFacts(HistoryIndex history) {
+        this.history = history;
+        this.diskFaults = history.faults().all().stream()
+                .filter(fault -> fault.effects().any(Effect.DATA_LOSS, Effect.CORRUPTION))
+                .toList();
+    }
+
+    void onBroker(MetadataChange.Broker state, long sequence) {
+        brokers.put(state.broker(), new Registration(state, sequence));
+    }
+
+    Optional<Registration> registration(int broker) {
+        return Optional.ofNullable(brokers.get(broker));
+    }
+
+    void onConfig(MetadataChange.Config config) {
+        if (config.name().equals("min.insync.replicas")) {
+            int value = config.value().matches("\\d{1,9}") ? Integer.parseInt(config.value()) : 1;
+            lowestMinIsr.merge(config.topic(), value, Math::min);
+        }
+    }
+
+    /** Returns the lowest {@code min.insync.replicas} that a leader of the partition can have applied so far. */
+    int minInsyncReplicas(String partition) {
+        int dynamic = lowestMinIsr.getOrDefault(
+                HeaderTopic.nameOf(partition), lowestMinIsr.getOrDefault(ALL_TOPICS, Integer.MAX_VALUE));
+        return Math.min(
+                dynamic, contract(partition).map(Contract::effectiveMinIsr).orElse(1));
+    }
+
+    /** Returns the scenario's limit on the unavailability of a partition, if it sets one. */
+    OptionalLong maxUnavailableNanos() {
+        OptionalLong limitMs = history.expectations().progress().unavailableMs();
+        return limitMs.isPresent() ? OptionalLong.of(TimeUnit.MILLISECONDS.toNanos(limitMs.getAsLong())) : limitMs;
+    }
+
+    /** Returns whether the log start offset of a partition is certainly 0. */
+    boolean keepsAllOffsets(String partition) {
+        return contract(partition)
+                .filter(contract -> contract.retention() == RecordRetention.UNLIMITED)
+                .isPresent();
+    }
+
+    /** Returns the contract of a partition whose topic the header describes. */
+    private Optional<Contract> contract(String partition) {
+        return contracts.computeIfAbsent(partition, name -> history.header()
+                .filter(header -> header.topics().stream()
+                        .anyMatch(topic -> topic.name().equals(HeaderTopic.nameOf(name))))
+                .map(header -> header.judgedBy(name)));
+    }
+
+    /**
+     * Returns whether a node may have lost data between two events. Corrupt data can remain unnoticed until any later
+     * log recovery.
+     */
+    boolean mayHaveLostData(int node, long fromEvent, long toEvent) {
+        for (RecordedFault fault : diskFaults) {
+            boolean lost = fault.effects().on(node, Effect.DATA_LOSS) && fault.endEventOrNever() >= fromEvent;
+            if (fault.beginIndex() <= toEvent && (lost || fault.effects().on(node, Effect.CORRUPTION))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the highest high watermark that the history's reads of a replica returned before an event, or 0. */
+    long readHighWatermark(String partition, int replica, long event) {
+        return IntStream.range(0, history.partitionCount())
+                .mapToObj(history::partition)
+                .filter(index -> index.name().equals(partition))
+                .mapToLong(index -> index.replicas().highWatermarkBefore(replica, event))
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** Returns whether the rules for histories forbid an election that was not clean to lose committed records. */
+    boolean forbidsLoss(String partition, int leaderEpoch) {
+        return contract(partition).isPresent() && LossyElections.forbidLoss(history, partition, leaderEpoch);
+    }
+}

@@ -1,0 +1,226 @@
+package io.sunder.histories.check.invariant;
+
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.history.HistoryHeader.HeaderTopic;
+import io.sunder.histories.trace.AlterPartitionApi;
+import io.sunder.histories.trace.EpochEndApi;
+import io.sunder.histories.trace.FetchApi;
+import io.sunder.histories.trace.ListOffsetsApi;
+import io.sunder.histories.trace.MessageBody;
+import io.sunder.histories.trace.MessageBody.Part;
+import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.ProduceApi;
+import io.sunder.histories.trace.TraceEntry;
+import io.sunder.histories.trace.TraceGap;
+import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TraceMessage.Handling;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Pairs the requests and responses of a trace, and passes their parts to the monitors of the partitions. */
+final class TraceMonitor implements Consumer<TraceEntry> {
+    private static final int MAX_PENDING_REQUESTS = 10_000;
+    private static final int CONSUMER = -1;
+    private static final int ACKS_ALL = -1;
+    private static final String OUT_OF_RANGE = "OFFSET_OUT_OF_RANGE";
+
+    private final RunFacts run;
+    private final long events;
+    private final Map<String, PartitionMonitor> partitions = new HashMap<>();
+    private final Map<Long, TraceMessage> requests = new LinkedHashMap<>();
+    private Optional<TraceGap> gap = Optional.empty();
+    private boolean followersFetch;
+
+    TraceMonitor(HistoryIndex history) {
+        this.run = new RunFacts(history);
+        this.events = history.summary().events();
+    }
+
+    /**
+     * Returns the violations in the order of their faulty steps. There are none unless the target replicates as Kafka
+     * does: it has a KRaft metadata log, and its followers send Fetch requests.
+     */
+    List<BrokenInvariant> violations() {
+        return partitions.values().stream()
+                .flatMap(PartitionMonitor::violations)
+                .filter(unused -> followersFetch)
+                .sorted(Comparator.comparingLong((BrokenInvariant found) -> found.step().sequence())
+                        .thenComparing(BrokenInvariant::partition))
+                .toList();
+    }
+
+    /** Returns the gap at which the check ended, if the invariants applied until then. */
+    Optional<TraceGap> gap() {
+        return gap.filter(unused -> followersFetch);
+    }
+
+    @Override
+    public void accept(TraceEntry entry) {
+        // A history that is still being written may lack the faults that explain a later entry.
+        if (gap.isPresent() || entry.eventsBefore() > events) {
+            return;
+        }
+        if (entry instanceof MetadataChange change) {
+            onMetadata(change);
+        } else if (entry instanceof TraceMessage message && message.handling() != Handling.INJECTED) {
+            if (message.body() instanceof MessageBody.RequestBody) {
+                onRequest(message);
+            } else {
+                onResponse(Optional.ofNullable(requests.remove(message.request())), message);
+            }
+        } else if (entry instanceof TraceGap missing) {
+            // No proof rests on the absence of a client's message.
+            boolean ofClient = missing.from().equals(TraceMessage.CLIENT)
+                    || missing.to().equals(TraceMessage.CLIENT);
+            gap = ofClient ? gap : Optional.of(missing);
+        }
+    }
+
+    private void onMetadata(MetadataChange change) {
+        if (change.state() instanceof MetadataChange.Partition state) {
+            boolean existed = change.initial() || state.partitionEpoch() > 0;
+            partitions.computeIfAbsent(
+                    state.partition(), name -> new PartitionMonitor(new TracedPartition(run, state, existed)));
+            active(state.partition()).ifPresent(partition -> partition.onLoggedState(change, state));
+        } else if (change.state() instanceof MetadataChange.Broker broker) {
+            run.onBroker(broker, change.sequence());
+        } else if (change.state() instanceof MetadataChange.Config config) {
+            run.onConfig(config);
+        } else if (change.state() instanceof MetadataChange.DeletedTopic deleted) {
+            // Messages name topics, not topic ids, so those of a topic with the same name cannot be told apart.
+            partitions.forEach((name, partition) -> {
+                if (HeaderTopic.nameOf(name).equals(deleted.topic())) {
+                    partition.abandon();
+                }
+            });
+        }
+    }
+
+    private void onRequest(TraceMessage request) {
+        MessageBody body = request.body();
+        if (body instanceof FetchApi.Request fetch && isFollower(request, fetch.replicaId())) {
+            forEach(fetch.partitions(), (partition, position) -> {
+                followersFetch = true;
+                partition.onFollowerFetch(request, fetch, position);
+            });
+        } else if (body instanceof AlterPartitionApi.Request alter) {
+            forEach(alter.partitions(), (partition, proposal) -> partition.onProposal(request, proposal));
+        } else if (body instanceof ProduceApi.Request produce
+                && produce.acks() == ACKS_ALL
+                && request.handling() == Handling.FORWARDED) {
+            forEach(produce.partitions(), (partition, records) -> partition.progress().onWrite(request));
+        }
+        boolean needed = body instanceof FetchApi.Request
+                || body instanceof EpochEndApi.Request
+                || body instanceof ListOffsetsApi.Request
+                || (body instanceof ProduceApi.Request produce && produce.acks() == ACKS_ALL);
+        if (needed && request.handling() != Handling.DROPPED && request.handling() != Handling.INTERCEPTED) {
+            requests.put(request.sequence(), request);
+            if (requests.size() > MAX_PENDING_REQUESTS) {
+                requests.remove(requests.keySet().iterator().next());
+            }
+        }
+    }
+
+    private static boolean isFollower(TraceMessage request, int replicaId) {
+        return replicaId >= 0 && replicaId == request.fromNode();
+    }
+
+    private void onResponse(Optional<TraceMessage> request, TraceMessage response) {
+        request.ifPresent(known -> onExchange(known, response));
+        if (response.body() instanceof FetchApi.Response fetched && response.toNode() >= 0) {
+            forEach(fetched.partitions(), (partition, result) -> {
+                if (succeeded(result.error())) {
+                    partition.onReplicated(response, result);
+                }
+            });
+        } else if (response.body() instanceof ProduceApi.Response produced) {
+            forEach(produced.partitions(), (partition, result) -> partition.progress().onWriteCompleted(response));
+        } else if (response.body() instanceof AlterPartitionApi.Response altered && succeeded(altered.error())) {
+            forEach(altered.partitions(), (partition, state) -> {
+                if (succeeded(state.error())) {
+                    partition.onAltered(response, state);
+                }
+            });
+        }
+    }
+
+    private void onExchange(TraceMessage request, TraceMessage response) {
+        if (request.body() instanceof FetchApi.Request fetch && response.body() instanceof FetchApi.Response fetched) {
+            onFetch(request, response, fetch, fetched);
+        } else if (request.body() instanceof ProduceApi.Request produce
+                && response.body() instanceof ProduceApi.Response produced) {
+            onProduce(request, response, produce, produced);
+        } else if (request.body() instanceof ListOffsetsApi.Request list
+                && response.body() instanceof ListOffsetsApi.Response listed
+                && list.replicaId() == CONSUMER) {
+            forEach(listed.partitions(), (partition, result) -> partOf(list.partitions(), result)
+                    .filter(query -> succeeded(result.error()) && query.timestamp() == ListOffsetsApi.LATEST)
+                    .ifPresent(query ->
+                            partition.onEndOffset(request, response, result.leaderEpoch(), result.offset(), list.readCommitted())));
+        } else if (request.body() instanceof EpochEndApi.Request queries
+                && response.body() instanceof EpochEndApi.Response ends
+                && isFollower(request, queries.replicaId())) {
+            forEach(ends.partitions(), (partition, result) -> partOf(queries.partitions(), result)
+                    .filter(query -> succeeded(result.error()))
+                    .ifPresent(query -> partition.onEpochEnd(response, query, result)));
+        }
+    }
+
+    private void onFetch(TraceMessage request, TraceMessage response, FetchApi.Request fetch, FetchApi.Response fetched) {
+        forEach(fetched.partitions(), (partition, result) -> partOf(fetch.partitions(), result)
+                .ifPresent(position -> {
+                    boolean consumer = fetch.replicaId() == CONSUMER;
+                    if (!succeeded(result.error())) {
+                        if (consumer && result.error().equals(OUT_OF_RANGE)) {
+                            partition.onOutOfRange(response, position);
+                        }
+                    } else if (isFollower(request, fetch.replicaId())) {
+                        partition.onFollowerFetched(request, response, position, result);
+                    } else {
+                        partition.onClientFetched(request, response, position.currentLeaderEpoch(), result, consumer);
+                    }
+                }));
+    }
+
+    private void onProduce(
+            TraceMessage request, TraceMessage response, ProduceApi.Request produce, ProduceApi.Response produced) {
+        forEach(produced.partitions(), (partition, result) -> partOf(produce.partitions(), result)
+                .filter(records -> succeeded(result.error()) && result.baseOffset() >= 0)
+                .ifPresent(records -> {
+                    long count = records.batches().stream()
+                            .mapToLong(batch -> batch.lastOffset() - batch.baseOffset() + 1)
+                            .sum();
+                    partition.onAcknowledged(request, response, result.baseOffset() + count);
+                }));
+    }
+
+    private static boolean succeeded(String error) {
+        return error.equals(MessageBody.NO_ERROR);
+    }
+
+    private static <T extends Part> Optional<T> partOf(List<T> parts, Part result) {
+        for (T part : parts) {
+            if (part.partition().equals(result.partition())) {
+                return Optional.of(part);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private <T extends Part> void forEach(List<T> parts, BiConsumer<PartitionMonitor, T> action) {
+        for (T part : parts) {
+            active(part.partition()).ifPresent(partition -> action.accept(partition, part));
+        }
+    }
+
+    private Optional<PartitionMonitor> active(String name) {
+        return Optional.ofNullable(partitions.get(name)).filter(PartitionMonitor::isActive);
+    }
+}

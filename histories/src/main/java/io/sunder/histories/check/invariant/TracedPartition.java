@@ -1,0 +1,224 @@
+package io.sunder.histories.check.invariant;
+
+import io.sunder.histories.trace.FetchApi;
+import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.TraceEntry;
+import io.sunder.histories.trace.TraceMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** What the trace proves about one partition: its replicas, its latest leaderships and the committed offsets. */
+final class TracedPartition {
+    private static final int MAX_LEADERSHIPS = 32;
+
+    /** An offset below which a leader has treated all records of its log as committed. */
+    record Commit(LeaderTenure leadership, long offset, long sequence) {}
+
+    private final RunFacts run;
+    private final boolean existedBefore;
+    private final int firstEpoch;
+    private final Map<Integer, TracedReplica> replicas = new TreeMap<>();
+    private final List<LeaderTenure> leaderships = new ArrayList<>();
+    private MetadataChange.Partition logged;
+    private int leaderEpoch;
+    private int partitionEpoch = -1;
+    private int minReplicas;
+
+    /** Creates a partition from its first state, which {@link #onState} must then receive. */
+    TracedPartition(RunFacts run, MetadataChange.Partition first, boolean existedBefore) {
+        this.run = run;
+        this.existedBefore = existedBefore;
+        this.firstEpoch = first.leaderEpoch();
+        this.logged = first;
+        this.minReplicas = first.replicas().size();
+    }
+
+    String name() {
+        return logged.partition();
+    }
+
+    RunFacts run() {
+        return run;
+    }
+
+    /** Returns the last state in the metadata log. An AlterPartition response may have shown a later one. */
+    MetadataChange.Partition logged() {
+        return logged;
+    }
+
+    int leaderEpoch() {
+        return leaderEpoch;
+    }
+
+    int partitionEpoch() {
+        return partitionEpoch;
+    }
+
+    /** Returns the smallest size that the assignment has had. */
+    int minReplicas() {
+        return minReplicas;
+    }
+
+    TracedReplica replica(int id) {
+        return replicas.computeIfAbsent(
+                id, unused -> existedBefore ? TracedReplica.unknown(id, firstEpoch) : new TracedReplica(id));
+    }
+
+    /** Returns the current replicas, and the former ones that the trace has shown. */
+    List<TracedReplica> replicas() {
+        logged.replicas().forEach(this::replica);
+        return List.copyOf(replicas.values());
+    }
+
+    /** Returns the latest leaderships, the oldest first. */
+    List<LeaderTenure> leaderships() {
+        return leaderships;
+    }
+
+    /** Returns the leadership that includes a leader epoch. */
+    Optional<LeaderTenure> leadership(int epoch) {
+        for (int i = leaderships.size() - 1; i >= 0; i--) {
+            LeaderTenure leadership = leaderships.get(i);
+            if (leadership.firstEpoch() <= epoch) {
+                return epoch <= leadership.lastEpoch() ? Optional.of(leadership) : Optional.empty();
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the leadership of a broker that includes a leader epoch. */
+    Optional<LeaderTenure> leadership(int epoch, int broker) {
+        return leadership(epoch).filter(found -> found.leader().id() == broker);
+    }
+
+    Optional<LeaderTenure> latest() {
+        return leaderships.isEmpty() ? Optional.empty() : Optional.of(leaderships.get(leaderships.size() - 1));
+    }
+
+    /** Records a state in the metadata log, after {@link #onState} has received it. */
+    void onLogged(MetadataChange.Partition state) {
+        logged.replicas().stream()
+                .filter(id -> !state.replicas().contains(id))
+                .forEach(id -> replica(id).onRemoved());
+        minReplicas = Math.min(minReplicas, state.replicas().size());
+        logged = state;
+    }
+
+    /** Applies a committed state with a higher partition epoch. */
+    void onState(TraceEntry entry, int leader, int newLeaderEpoch, int newPartitionEpoch, List<Integer> isr) {
+        boolean elected = newLeaderEpoch != leaderEpoch || leaderships.isEmpty();
+        leaderEpoch = newLeaderEpoch;
+        partitionEpoch = newPartitionEpoch;
+        if (leader < 0) {
+            return;
+        }
+        TracedReplica replica = replica(leader);
+        // Any other election starts with an ISR that has only the leader.
+        boolean candidate = isr.size() > 1 || logged.isr().contains(leader) || logged.elr().contains(leader);
+        boolean clean = !elected || (candidate && !mayHaveLostData(replica, entry));
+        if (!clean) {
+            leaderships.stream().filter(own -> own.leader() == replica).forEach(LeaderTenure::detachLog);
+        }
+        replica.log().add(newLeaderEpoch, LogBound.UNBOUNDED);
+        Optional<LeaderTenure> continued = latest().filter(last -> last.leader() == replica && clean && !last.hasEnded());
+        if (continued.isPresent()) {
+            isr.stream()
+                    .filter(member -> !continued.get().isr().contains(member))
+                    .forEach(member -> replica(member).onJoined());
+            continued.get().onState(newLeaderEpoch, isr);
+            return;
+        }
+        leaderships.add(new LeaderTenure(replica, entry, newLeaderEpoch, isr, clean));
+        if (leaderships.size() > MAX_LEADERSHIPS) {
+            LeaderTenure oldest = leaderships.remove(0);
+            if (!oldest.hasEnded()) {
+                oldest.leader().admitHighWatermark(oldest.permittedOffset());
+            }
+        }
+    }
+
+    /** Returns whether a fault or a reassignment may have removed records that the replica has not fetched again. */
+    boolean mayHaveLostData(TracedReplica replica, TraceEntry entry) {
+        return replica.wasRemoved() || run.mayHaveLostData(replica.id(), replica.joinedEvent(), entry.eventsBefore());
+    }
+
+    /** Applies the latest fetch of a follower, which also ends its earlier leaderships. */
+    void onLatestFetch(TracedReplica follower, TraceMessage request, FetchApi.Position position) {
+        for (LeaderTenure own : leaderships) {
+            if (own.leader() == follower && !own.hasEnded() && own.lastEpoch() < position.currentLeaderEpoch()) {
+                own.boundInherited(inheritedOffset(own));
+                own.end(request.sequence());
+                follower.admitHighWatermark(Math.min(own.permittedOffset(), position.fetchOffset()));
+            }
+        }
+        follower.onFetch(request, position);
+    }
+
+    /** Returns the highest high watermark that a leader can have had when it was elected. */
+    long inheritedOffset(LeaderTenure leadership) {
+        return Math.min(leadership.inheritedBound(), highWatermarkBound(leadership.leader(), leadership.firstEpoch()));
+    }
+
+    /** Returns the highest high watermark that a correct replica can have, without leading in this or a later epoch. */
+    long highWatermarkBound(TracedReplica replica, int beforeEpoch) {
+        long bound = replica.highWatermarkBound();
+        for (LeaderTenure own : leaderships) {
+            if (own.leader() == replica && !own.hasEnded() && own.firstEpoch() < beforeEpoch) {
+                bound = Math.max(bound, own.permittedOffset());
+            }
+        }
+        return bound;
+    }
+
+    /**
+     * Returns a leadership and the earlier ones whose committed records it must have, the oldest first. They reach back
+     * to the last election that was not {@linkplain LeaderTenure#isClean clean}.
+     */
+    List<LeaderTenure> lineage(LeaderTenure leadership) {
+        int last = leaderships.indexOf(leadership);
+        int first = last;
+        while (first > 0 && leaderships.get(first).isClean()) {
+            first--;
+        }
+        return leaderships.subList(first, last + 1);
+    }
+
+    /** Returns the leadership before the given one. */
+    Optional<LeaderTenure> predecessor(LeaderTenure leadership) {
+        int position = leaderships.indexOf(leadership);
+        return position > 0 ? Optional.of(leaderships.get(position - 1)) : Optional.empty();
+    }
+
+    /** Returns the first sighting of the highest committed offset in the {@link #lineage} of a leadership. */
+    Commit committed(LeaderTenure leadership) {
+        Commit highest = new Commit(leadership, -1, -1);
+        for (LeaderTenure earlier : lineage(leadership)) {
+            if (earlier.committed().offset() > highest.offset) {
+                highest = new Commit(
+                        earlier,
+                        earlier.committed().offset(),
+                        earlier.committed().sequence());
+            }
+        }
+        return highest;
+    }
+
+    /** Returns the end of the committed records that a replica certainly had, in the lineage of a leadership. */
+    Commit held(TracedReplica replica, LeaderTenure leadership) {
+        Commit highest = new Commit(leadership, -1, -1);
+        Sighting committed = Sighting.NONE;
+        for (LeaderTenure earlier : lineage(leadership)) {
+            committed = committed.max(earlier.committed());
+            long had = earlier.leader() == replica
+                    ? earlier.committed().offset()
+                    : Math.min(earlier.accepted(replica.id()).offset(), committed.offset());
+            if (had > highest.offset) {
+                highest = new Commit(earlier, had, committed.sequence());
+            }
+        }
+        return highest;
+    }
+}

@@ -1,0 +1,168 @@
+package io.sunder.histories.check.invariant;
+
+import io.sunder.histories.trace.FetchApi;
+import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TracedBatch;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+
+/** What the trace proves about one replica of a partition, in any role. */
+final class TracedReplica {
+    private static final int MAX_DIVERGENCES = 8;
+
+    /** A response that told the replica to truncate to an offset, and the leader epoch of its request. */
+    record Divergence(int leaderEpoch, long endOffset, TraceMessage response) {
+        long sequence() {
+            return response.sequence();
+        }
+    }
+
+    private final int id;
+    private final LogBound log = new LogBound();
+    private final Deque<Divergence> divergences = new ArrayDeque<>();
+    private long highWatermarkBound;
+    private int fetchEpoch = -1;
+    private long fetchConnection = -1;
+    private Sighting lastFetch = Sighting.NONE;
+    private long lastFetchEvent = -1;
+    private int knownEpoch = -1;
+    private long knownEpochSequence = -1;
+    private long joinedEvent = -1;
+    private boolean removed;
+
+    /** Creates a replica with an empty log. */
+    TracedReplica(int id) {
+        this.id = id;
+    }
+
+    /** Creates a replica that existed before the trace began in the given leader epoch. */
+    static TracedReplica unknown(int id, int leaderEpoch) {
+        TracedReplica replica = new TracedReplica(id);
+        replica.log.addUnknown(leaderEpoch, LogBound.UNBOUNDED);
+        replica.highWatermarkBound = LogBound.UNBOUNDED;
+        return replica;
+    }
+
+    int id() {
+        return id;
+    }
+
+    LogBound log() {
+        return log;
+    }
+
+    /**
+     * Returns whether a fetch was sent after all of its fetches so far. A request that a link held back on an older
+     * connection, or in an older epoch, says nothing about the present log.
+     */
+    boolean isLatest(TraceMessage request, int leaderEpoch) {
+        return leaderEpoch > fetchEpoch || (leaderEpoch == fetchEpoch && request.connection() >= fetchConnection);
+    }
+
+    /** Records the {@linkplain #isLatest latest} fetch, whose offset is the log end offset. */
+    void onFetch(TraceMessage request, FetchApi.Position position) {
+        fetchEpoch = position.currentLeaderEpoch();
+        fetchConnection = request.connection();
+        lastFetchEvent = request.eventsBefore();
+        lastFetch = new Sighting(position.fetchOffset(), request.sequence());
+        if (position.fetchOffset() > log.endOffsetUpTo(fetchEpoch)) {
+            log.addUnknown(fetchEpoch, position.fetchOffset());
+        } else if (position.logStartOffset() > 0) {
+            // Deleted records are no longer the replica's concern, so they count as present.
+            log.addUnknown(fetchEpoch, position.logStartOffset());
+        }
+        log.limit(fetchEpoch, position.fetchOffset());
+        boundUnknownHighWatermark(position.fetchOffset());
+    }
+
+    /** Records a successful response that may reach the replica. */
+    void onFetched(FetchApi.Result result) {
+        for (TracedBatch batch : result.batches()) {
+            if (batch.baseOffset() > log.endOffsetUpTo(batch.leaderEpoch())) {
+                log.addUnknown(batch.leaderEpoch(), batch.baseOffset()); // compaction has left a gap
+            }
+            log.add(batch.leaderEpoch(), batch.lastOffset() + 1);
+        }
+        admitHighWatermark(result.highWatermark());
+    }
+
+    /** Returns the offset of the latest fetch. */
+    Sighting lastFetch() {
+        return lastFetch;
+    }
+
+    void onDivergence(Divergence divergence) {
+        if (divergences.size() == MAX_DIVERGENCES) {
+            divergences.removeLast();
+        }
+        divergences.addFirst(divergence);
+    }
+
+    /** Returns the latest response that told the replica to truncate to this offset. */
+    Optional<Divergence> divergenceAt(long offset) {
+        return divergences.stream().filter(found -> found.endOffset == offset).findFirst();
+    }
+
+    /** Returns the latest response that told the replica to truncate, unless it has fetched since. */
+    Optional<Divergence> pendingDivergence() {
+        return divergences.stream().limit(1).filter(found -> found.sequence() > lastFetch.sequence()).findFirst();
+    }
+
+    /** Returns the highest high watermark that it can have from other leaders, or from leaderships that it ended. */
+    long highWatermarkBound() {
+        return highWatermarkBound;
+    }
+
+    void admitHighWatermark(long offset) {
+        highWatermarkBound = Math.max(highWatermarkBound, offset);
+    }
+
+    /** Bounds the high watermark that the replica had before the trace began. */
+    void boundUnknownHighWatermark(long offset) {
+        if (highWatermarkBound == LogBound.UNBOUNDED) {
+            highWatermarkBound = offset;
+        }
+    }
+
+    /** Records a message that the replica can only have sent after it applied a leader epoch. */
+    void onEpochShown(int leaderEpoch, long sequence) {
+        if (leaderEpoch > knownEpoch) {
+            knownEpoch = leaderEpoch;
+            knownEpochSequence = sequence;
+        }
+    }
+
+    int knownEpoch() {
+        return knownEpoch;
+    }
+
+    /** Returns the sequence number of the first message that shows {@link #knownEpoch}. */
+    long knownEpochSequence() {
+        return knownEpochSequence;
+    }
+
+    /**
+     * Records that the replica joined the ISR. That vouches for its log only as of its last fetch: the controller can
+     * accept a late request for a broker that has just lost its disk, until the broker's session expires.
+     */
+    void onJoined() {
+        joinedEvent = lastFetchEvent;
+        removed = false;
+    }
+
+    /** Returns the number of history events before the fetch with which the replica last joined the ISR. */
+    long joinedEvent() {
+        return joinedEvent;
+    }
+
+    /** Records that the replica left the assignment, after which it deletes its log. */
+    void onRemoved() {
+        removed = true;
+    }
+
+    /** Returns whether it left the assignment, and has not joined the ISR since. */
+    boolean wasRemoved() {
+        return removed;
+    }
+}

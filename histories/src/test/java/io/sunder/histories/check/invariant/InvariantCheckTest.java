@@ -1,0 +1,153 @@
+package io.sunder.histories.check.invariant;
+
+import static io.sunder.histories.trace.TraceBuilder.batch;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.check.MultiPassCheck;
+import io.sunder.histories.explain.FindingChoice;
+import io.sunder.histories.explain.Slicer;
+import io.sunder.histories.history.HistorySource;
+import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.TraceBuilder;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceGap;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** How the invariants enter a verdict, and when they do not apply. */
+class InvariantCheckTest extends TracedRun {
+    @BeforeEach
+    void start() {
+        trace.state(1, 0, 1, 2, 3);
+    }
+
+    private void commitPrematurely() {
+        trace.fetch(2, 1, 0, 0, -1);
+        reportHighWatermark(1, 0, 10);
+    }
+
+    private List<AnomalyKind> violations() {
+        return verdict().violations().stream().map(Findings::kind).toList();
+    }
+
+    @Test
+    void theFirstFaultyStepOfAPartitionPrecedesItsConsequences() throws IOException, InterruptedException {
+        history = """
+                header
+                @1s
+                1: send orders-0 10 @ 0
+                1: send orders-0 11 @ 1
+                2: assign-beginning orders-0
+                2: read orders-0 1=11
+                """;
+        commitPrematurely();
+        trace.state(3, 0, 3);
+
+        assertEquals(List.of(AnomalyKind.PREMATURE_COMMIT, AnomalyKind.LOST_WRITE), violations());
+        assertEquals(
+                "broker 1 raised the high watermark of orders-0 to 10, although ISR member 2 lacked offsets 0-9;"
+                        + " afterwards, 1 acknowledged record of orders-0 is missing: offset 0",
+                verdict().headline().orElseThrow().describe());
+        assertEquals(
+                verdict().toJson(),
+                MultiPassCheck.check(HistorySource.of(write()), Findings.DEFAULT_EXAMPLES, directory, 1, unused -> {})
+                        .toJson());
+    }
+
+    @Test
+    void aTargetWhoseFollowersDoNotFetchIsNotChecked() {
+        reportHighWatermark(1, 0, 10);
+        assertLegal();
+    }
+
+    @Test
+    void aGapBetweenNodesEndsTheCheckWithAWarning() {
+        trace.fetch(2, 1, 0, 0, -1);
+        trace.gap(TraceGap.Kind.FRAME, 2, 1);
+        commitPrematurely();
+        assertLegal();
+        assertTrue(verdict().warnings().toString().contains("invariants were checked only until 0.0 s"));
+    }
+
+    @Test
+    void aGapOnAClientsConnectionDoesNotMatter() {
+        trace.gap(TraceGap.Kind.CONNECTION, TraceBuilder.CLIENT, 1);
+        commitPrematurely();
+        assertEquals(List.of(AnomalyKind.PREMATURE_COMMIT), violations());
+    }
+
+    @Test
+    void entriesBeyondTheEndOfTheHistoryAreIgnored() {
+        trace.at(100, 1);
+        commitPrematurely();
+        assertLegal();
+    }
+
+    @Test
+    void aDeletedTopicIsNoLongerChecked() {
+        trace.metadata(new MetadataChange.DeletedTopic("orders"));
+        commitPrematurely();
+        assertLegal();
+    }
+
+    @Test
+    void aPartitionThatIsOlderThanTheTraceIsCheckedFromItsFirstMessages() {
+        trace.partition("orders-1").state(1, 4, 1, 2, 3);
+        trace.produced(trace.produce(1, -1, 5), 95);
+        trace.fetched(trace.fetch(2, 1, 100, 4, 3), 100, batch(100, 109, 4));
+        trace.fetch(3, 1, 100, 4, 3);
+        assertLegal();
+
+        assertBroken(
+                trace.fetched(trace.fetch(2, 1, 110, 4, 4), 110),
+                "premature-commit: broker 1 raised the high watermark of orders-1 to 110, although ISR member 3 lacked"
+                        + " offsets 100-109");
+    }
+
+    @Test
+    void oldEpochsAreForgottenWithoutAFalseAlarm() {
+        commitTen(2, 3);
+        for (int epoch = 1; epoch <= 200; epoch++) {
+            int leader = 1 + epoch % 3;
+            int end = 10 * epoch;
+            trace.state(leader, epoch, 1, 2, 3);
+            for (int follower : List.of(1 + (epoch + 1) % 3, 1 + (epoch + 2) % 3)) {
+                trace.fetched(trace.fetch(follower, leader, end, epoch, epoch - 1), end, batch(end, end + 9, epoch));
+                trace.fetched(trace.fetch(follower, leader, end + 10, epoch, epoch), end);
+            }
+            reportHighWatermark(leader, epoch, end + 10);
+        }
+        assertLegal();
+
+        trace.fetch(1, 3, 2005, 200, 200);
+        assertEquals(List.of(AnomalyKind.UNSAFE_TRUNCATION), violations());
+    }
+
+    @Test
+    void aDamagedTraceMakesTheVerdictUnknown() throws IOException {
+        Path file = write();
+        Files.writeString(directory.resolve(TraceFile.NAME), "{\"format\":\"sunder-trace/1\"}\n{\"type\":7}\n");
+        Verdict verdict = HistoryCheck.check(file);
+        assertTrue(verdict.unknownMessages().toString().contains("the protocol trace is damaged"), verdict::toJson);
+    }
+
+    @Test
+    void aSliceCannotReproduceABrokenInvariant() {
+        commitPrematurely();
+        Slicer.SliceException e = assertThrows(
+                Slicer.SliceException.class,
+                () -> Slicer.cut(
+                        write(), new FindingChoice.OfKind(AnomalyKind.PREMATURE_COMMIT, 1), directory.resolve("s.jsonl")));
+        assertTrue(e.getMessage().contains("no protocol trace"));
+    }
+}

@@ -1,0 +1,94 @@
+package io.sunder.histories.check.invariant;
+
+import static io.sunder.histories.trace.TraceBuilder.batch;
+
+import io.sunder.histories.trace.AlterPartitionApi;
+import io.sunder.histories.trace.FetchApi;
+import io.sunder.histories.trace.MessageBody;
+import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.MetadataChange.Status;
+import io.sunder.histories.trace.TraceMessage;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class IsrInvariantsTest extends TracedRun {
+    @BeforeEach
+    void commitWithoutTheThird() {
+        register(7, Status.ACTIVE);
+        trace.state(1, 0, 1, 2);
+        commitTen(2);
+    }
+
+    private void register(long brokerEpoch, Status status) {
+        trace.metadata(new MetadataChange.Broker(3, brokerEpoch, status));
+    }
+
+    private void thirdCatchesUp(long brokerEpoch) {
+        trace.fetched(fetchOfThird(brokerEpoch, 0), 10, batch(0, 9, 0));
+        fetchOfThird(brokerEpoch, 10);
+    }
+
+    private TraceMessage fetchOfThird(long brokerEpoch, long offset) {
+        var position = new FetchApi.Position("orders-0", offset, 0, -1, 0, 1000);
+        return trace.request(3, 1, new FetchApi.Request(3, brokerEpoch, false, 500, 1, 1000, List.of(position)));
+    }
+
+    @Test
+    void aReplicaJoinsOnlyWithWhatAnEarlierLeaderCommitted() {
+        trace.state(2, 1, 2);
+        trace.fetch(3, 2, 0, 1, -1);
+        TraceMessage proposal = trace.alter(2, 1, 2, 3);
+        assertLegal(); // the controller may reject it
+
+        trace.state(2, 1, 2, 3);
+        assertBroken(
+                proposal,
+                "premature-isr-join: broker 2 added broker 3 to the ISR of orders-0, although it lacked the committed"
+                        + " offsets 0-9");
+    }
+
+    @Test
+    void aJoinIsNotJudgedAgainWhenTheMetadataLogShowsItLate() {
+        thirdCatchesUp(7);
+        trace.altered(trace.alter(1, 0, 1, 2, 3), MessageBody.NO_ERROR);
+        var shrunk = new AlterPartitionApi.Result(
+                "orders-0", MessageBody.NO_ERROR, 1, 0, 2, List.of(1, 2), false);
+        trace.respond(
+                trace.alter(1, 0, 1, 2),
+                new AlterPartitionApi.Response(MessageBody.NO_ERROR, List.of(shrunk)));
+        trace.fetched(trace.fetch(2, 1, 10, 0, 0), 10, batch(10, 19, 0));
+        trace.fetched(trace.fetch(2, 1, 20, 0, 0), 20);
+        trace.state(1, 0, 1, 2, 3);
+        trace.state(1, 0, 1, 2);
+        assertLegal();
+    }
+
+    @Test
+    void aFencedBrokerDoesNotJoin() {
+        thirdCatchesUp(7);
+        register(7, Status.FENCED);
+        assertBroken(
+                trace.state(1, 0, 1, 2, 3),
+                "ineligible-isr-join: the controller added broker 3 to the ISR of orders-0, although it was fenced");
+    }
+
+    @Test
+    void theFetchOfAnEarlierIncarnationDoesNotCount() {
+        thirdCatchesUp(7);
+        register(8, Status.ACTIVE);
+        assertBroken(
+                trace.state(1, 0, 1, 2, 3),
+                "ineligible-isr-join: the controller added broker 3 to the ISR of orders-0, although it had restarted"
+                        + " since it caught up, and had not caught up again");
+    }
+
+    @Test
+    void aRestartedBrokerJoinsAfterItHasFetchedAgain() {
+        thirdCatchesUp(7);
+        register(8, Status.ACTIVE);
+        fetchOfThird(8, 10);
+        trace.state(1, 0, 1, 2, 3);
+        assertLegal();
+    }
+}

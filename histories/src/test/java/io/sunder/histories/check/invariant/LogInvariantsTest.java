@@ -1,0 +1,230 @@
+package io.sunder.histories.check.invariant;
+
+import static io.sunder.histories.trace.TraceBuilder.batch;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.histories.trace.EpochEndApi;
+import io.sunder.histories.trace.MessageBody;
+import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TraceMessage.Handling;
+import io.sunder.histories.verdict.FaultyStep;
+import io.sunder.histories.verdict.FaultyStep.Mechanism;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class LogInvariantsTest extends TracedRun {
+    private static final String UNCLEAN = """
+
+            observer: orders-0 1 epoch=0 isr=1,2
+            observer: orders-0 3 epoch=1 isr=3
+            """;
+
+    private void commitOnAll() {
+        trace.state(1, 0, 1, 2, 3);
+        commitTen(2, 3);
+    }
+
+    @Test
+    void aFollowerKeepsCommittedRecordsThatItDoesNotKnowToBeCommitted() {
+        commitOnAll();
+        trace.state(2, 1, 2, 3);
+        assertBroken(
+                trace.next(Handling.DROPPED).fetch(3, 2, 4, 1, 0),
+                "unsafe-truncation: broker 3 truncated the committed offsets 4-9 of orders-0");
+    }
+
+    @Test
+    void aFollowerMayTruncateUncommittedRecordsThatALaterLeaderReplaces() {
+        commitOnAll();
+        trace.fetched(trace.fetch(3, 1, 10, 0, 0), 10, batch(10, 14, 0));
+        trace.fetched(trace.fetch(3, 1, 15, 0, 0), 10);
+        trace.state(2, 1, 2);
+        reportHighWatermark(2, 1, 30);
+        trace.diverged(trace.fetch(3, 2, 15, 1, 0), 30, 0, 10);
+        trace.fetch(3, 2, 10, 1, 0);
+        assertLegal();
+    }
+
+    @Test
+    void aHeldFetchOfAnEarlierEpochSaysNothingAboutThePresentLog() {
+        commitOnAll();
+        trace.state(2, 1, 2, 3);
+        trace.fetch(3, 2, 10, 1, 0);
+        trace.fetch(3, 1, 0, 0, -1);
+        assertLegal();
+    }
+
+    @Test
+    void aWipeExcusesAShortLogOnlyOnItsNodeAndUntilItRejoins() {
+        history = "header\nnemesis: wipe f begin 3\nnemesis: wipe f end 3";
+        commitOnAll();
+        trace.at(100, 2).state(1, 0, 1, 2);
+        trace.fetched(trace.fetch(3, 1, 0, 0, -1), 10, batch(0, 9, 0));
+        trace.fetch(3, 1, 10, 0, 0);
+        trace.state(1, 0, 1, 2, 3);
+        assertLegal();
+
+        assertBroken(
+                trace.fetch(3, 1, 0, 0, -1),
+                "unsafe-truncation: broker 3 truncated the committed offsets 0-9 of orders-0");
+    }
+
+    @Test
+    void aJoinByAFetchFromBeforeAWipeDoesNotEndTheExcuse() {
+        history = "header\nnemesis: wipe f begin 3\nnemesis: wipe f end 3";
+        trace.state(1, 0, 1, 2);
+        commitTen(2, 3);
+        trace.at(100, 2).state(1, 0, 1, 2, 3);
+        trace.state(1, 0, 1, 2);
+        trace.fetch(3, 1, 0, 0, -1);
+        assertLegal();
+    }
+
+    @Test
+    void aReplicaThatLeftTheAssignmentStartsAgainWithAnEmptyLog() {
+        commitOnAll();
+        for (List<Integer> replicas : List.of(List.of(1, 2), List.of(1, 2, 3))) {
+            trace.metadata(new MetadataChange.Partition(
+                    "orders-0", 1, 1, replicas.size(), replicas, List.of(1, 2), List.of(), List.of(), false));
+        }
+        trace.fetch(3, 1, 0, 1, -1);
+        assertLegal();
+    }
+
+    @Test
+    void aStaleDivergingResponseIsNamed() {
+        trace.state(1, 0, 1, 2, 3);
+        trace.fetch(2, 1, 0, 0, -1);
+        trace.fetched(trace.fetch(3, 1, 0, 0, -1), 0, batch(0, 9, 0));
+        trace.state(2, 1, 2, 3);
+        TraceMessage fetch = trace.fetch(3, 2, 10, 1, 0);
+        TraceMessage held = trace.next(Handling.HELD).diverged(fetch, 0, 0, 0);
+        trace.state(3, 2, 2, 3);
+        trace.fetched(trace.fetch(2, 3, 0, 2, -1), 0, batch(0, 9, 0));
+        trace.fetched(trace.fetch(2, 3, 10, 2, 0), 10);
+        trace.state(2, 3, 2, 3);
+        trace.deliver(held, true);
+
+        FaultyStep step = assertBroken(
+                trace.fetch(3, 2, 0, 3, -1),
+                "unsafe-truncation: broker 3 truncated the committed offsets 0-9 of orders-0: it applied a Fetch"
+                        + " response of leader epoch 1 in epoch 3");
+        assertEquals(Optional.of(Mechanism.STALE_DIVERGENCE), step.mechanism());
+        assertEquals(true, step.messages().contains(held.sequence()));
+    }
+
+    @Test
+    void aLeaderDoesNotTruncateItsOwnLog() {
+        commitOnAll();
+        assertBroken(
+                trace.diverged(trace.fetch(2, 1, 10, 0, 0), 4, 0, 4),
+                "unsafe-truncation: broker 1 truncated the committed offsets 4-9 of orders-0 while it was the leader");
+    }
+
+    @Test
+    void aLeaderThatLostItsEpochHasAppliedALateResponse() {
+        trace.state(1, 0, 1, 2);
+        trace.state(2, 1, 1, 2);
+        TraceMessage fetch = trace.fetch(1, 2, 10, 1, 0);
+        trace.next(Handling.HELD).diverged(fetch, 0, 0, 0);
+        trace.state(1, 2, 1, 2);
+        trace.fetched(trace.fetch(2, 1, 0, 2, -1), 0, batch(0, 9, 0));
+        trace.fetched(trace.fetch(2, 1, 10, 2, 0), 10);
+        var query = new EpochEndApi.Query("orders-0", 2, 2);
+        var undefined = new EpochEndApi.Result("orders-0", MessageBody.NO_ERROR, -1, -1);
+
+        assertBroken(
+                trace.respond(
+                        trace.request(2, 1, new EpochEndApi.Request(2, List.of(query))),
+                        new EpochEndApi.Response(List.of(undefined))),
+                "unsafe-truncation: broker 1 truncated the committed offsets 0-9 of orders-0 while it was the leader:"
+                        + " it applied a Fetch response of leader epoch 1 in epoch 2");
+    }
+
+    @Test
+    void aTruncationThatNoFetchShowsIsFoundAfterTheElection() {
+        commitOnAll();
+        MetadataChange election = trace.state(3, 1, 2, 3);
+        trace.diverged(trace.fetch(2, 3, 10, 1, 0), 4, 0, 4);
+        assertBroken(
+                election,
+                "unsafe-truncation: broker 3 truncated the committed offsets 4-9 of orders-0, and was elected without"
+                        + " them");
+    }
+
+    @Test
+    void anUncleanElectionMayLoseRecordsOnlyIfTheContractAllowsIt() {
+        trace.state(1, 0, 1, 2);
+        commitTen(2);
+        MetadataChange election = trace.at(100, 1).state(3, 1, 3);
+        trace.diverged(trace.fetch(2, 3, 10, 1, 0), 0, 0, 0);
+        trace.fetch(2, 3, 0, 1, -1);
+        trace.state(3, 1, 3, 2);
+        trace.state(2, 2, 3, 2);
+        reportHighWatermark(2, 2, 0);
+
+        history = "header unclean-leader-election=true" + UNCLEAN;
+        assertLegal();
+
+        history = "header" + UNCLEAN;
+        assertBroken(
+                election,
+                "incomplete-leader: the controller elected broker 3 as the leader of orders-0 from outside the ISR,"
+                        + " although it lacked the committed offsets 0-9");
+    }
+
+    @Test
+    void theLastIsrMemberMayLeadAfterLosingDataOnlyWithoutEligibleLeaderReplicas() {
+        trace.state(1, 0, 1, 2);
+        commitTen(2);
+        trace.state(1, 0, 1);
+        trace.at(100, 3).state(-1, 1, 1);
+        MetadataChange election = trace.at(200, 4).state(1, 2, 1);
+        trace.diverged(trace.fetch(2, 1, 10, 2, 0), 0, 0, 0);
+        String events = """
+
+                observer: orders-0 1 epoch=0 isr=1,2
+                observer: orders-0 1 epoch=0 isr=1
+                nemesis: wipe f begin 1
+                nemesis: wipe f end 1
+                observer: orders-0 -1 epoch=1 isr=1
+                observer: orders-0 1 epoch=2 isr=1
+                """;
+
+        history = "header eligible-leader-replicas=false" + events;
+        assertLegal();
+
+        history = "header" + events;
+        assertBroken(
+                election,
+                "incomplete-leader: the controller elected broker 1 as the leader of orders-0 after it had lost data,"
+                        + " although it lacked the committed offsets 0-9");
+    }
+
+    @Test
+    void aFollowerTruncatesBeforeItAppendsToADivergentLog() {
+        commitOnAll();
+        trace.state(2, 1, 1, 2, 3);
+        TraceMessage fetch = trace.fetch(1, 2, 15, 1, -1);
+        trace.fetched(fetch, 10);
+        assertBroken(
+                fetch,
+                "missed-truncation: broker 1 continued to replicate orders-0 without truncating offsets 10-14, which"
+                        + " differ on leader 2");
+    }
+
+    @Test
+    void logsMatchAcrossAGapThatCompactionLeft() {
+        trace.state(1, 0, 1, 2);
+        commitTen(2);
+        trace.state(2, 1, 2);
+        trace.fetched(trace.fetch(3, 2, 0, 1, -1), 20, batch(15, 19, 1));
+        trace.fetch(3, 2, 20, 1, 1);
+        trace.state(2, 1, 2, 3);
+        trace.state(3, 2, 2, 3);
+        trace.fetched(trace.fetch(1, 3, 10, 2, 0), 20, batch(15, 19, 1));
+        assertLegal();
+    }
+}
