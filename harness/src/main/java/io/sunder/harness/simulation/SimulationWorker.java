@@ -170,7 +170,8 @@ public final class SimulationWorker implements AutoCloseable {
     /** Keeps the worker for the next simulation if its last one finished, and otherwise stops it. */
     @Override
     public void close() {
-        if (!optimized && process.info().totalCpuDuration().orElse(Duration.ZERO).compareTo(UNOPTIMIZED_CPU_LIMIT) > 0) {
+        if (!optimized
+                && process.info().totalCpuDuration().orElse(Duration.ZERO).compareTo(UNOPTIMIZED_CPU_LIMIT) > 0) {
             optimizeNewWorkers = true;
             reusable = false;
         }

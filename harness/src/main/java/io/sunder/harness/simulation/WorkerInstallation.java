@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.SystemUtils;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.metadata.PartitionRecord;
-import org.apache.commons.lang3.SystemUtils;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 

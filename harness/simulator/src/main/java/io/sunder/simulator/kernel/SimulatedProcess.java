@@ -2,9 +2,6 @@ package io.sunder.simulator.kernel;
 
 import io.sunder.simulator.hooks.Fiber;
 import io.sunder.simulator.hooks.MountedFiles;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Objects;
 import java.io.IOException;
 import java.nio.channels.Channel;
 import java.time.Duration;
@@ -13,9 +10,12 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

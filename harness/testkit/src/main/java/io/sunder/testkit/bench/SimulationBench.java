@@ -127,8 +127,8 @@ public final class SimulationBench implements Callable<Integer> {
             throws IOException, InterruptedException {
         SearchCost preparation = preparation(jvmTarget, directory.resolve("cache"));
         SearchCost processes = episodes(RuntimeKind.PROCESS, 0, directory, runs);
-        RuntimeCosts early =
-                new RuntimeCosts(processes, episodes(RuntimeKind.SIMULATION, memoryEpisodes, directory, runs), episodes);
+        RuntimeCosts early = new RuntimeCosts(
+                processes, episodes(RuntimeKind.SIMULATION, memoryEpisodes, directory, runs), episodes);
         RuntimeCosts late = new RuntimeCosts(processes, episodes(RuntimeKind.SIMULATION, 0, directory, runs), episodes);
         SimulationWorker.stopIdle();
         System.out.println(RuntimeCosts.HEADER);
@@ -157,7 +157,8 @@ public final class SimulationBench implements Callable<Integer> {
     }
 
     /** Returns the cost of the measured episodes, and continues after them up to the episode {@code last}. */
-    private SearchCost episodes(RuntimeKind runtime, int last, Path directory, OngoingRuns runs) throws InterruptedException {
+    private SearchCost episodes(RuntimeKind runtime, int last, Path directory, OngoingRuns runs)
+            throws InterruptedException {
         String name = YamlValue.keyword(runtime);
         try (EpisodeSeries series = new EpisodeSeries(target, seed, runtime, directory.resolve(name), runs)) {
             System.out.println(name + ": warm-up " + run(series, warmUp, runs));
