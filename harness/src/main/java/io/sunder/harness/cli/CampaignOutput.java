@@ -98,8 +98,8 @@ final class CampaignOutput implements TrialListener {
                         lines.add(colour(category).of("so far     " + count + " " + category.describe())));
         startTimes.forEach((key, start) -> lines.add(Colour.PLAIN.of(
                 "running    " + key + ", " + Console.clock(budget.elapsed().minus(start)))));
-        console.progressIfSlow(
-                "running " + startTimes.keySet().stream().map(TrialKey::toString).collect(Collectors.joining(", ")));
+        console.progressIfSlow("running "
+                + startTimes.keySet().stream().map(TrialKey::toString).collect(Collectors.joining(", ")));
         console.screen(lines);
     }
 
@@ -149,7 +149,8 @@ final class CampaignOutput implements TrialListener {
         TerminalSummary summary = ExitCode.summary(exitCode(report), "PASSED", "FAILED", description);
         List<TrialResult> unexpected = unexpected(report);
         List<String> reasons = unexpected.stream()
-                .map(result -> result.key() + ": " + result.reason().lines().findFirst().orElse(""))
+                .map(result -> result.key() + ": "
+                        + result.reason().lines().findFirst().orElse(""))
                 .toList();
         summary.addAll(Rank.ESSENTIAL, "because", reasons, MAX_LISTED_CASES);
         // An unfinished shard of a hunt counts as a case, even if its first episode has a result.

@@ -43,7 +43,10 @@ final class ExplainCommand implements Callable<Integer> {
     @Mixin
     private StoreOption store = new StoreOption();
 
-    @Option(names = "--partition", paramLabel = "PARTITION", description = "A partition, such as orders-0. It may also follow HISTORY without this option.")
+    @Option(
+            names = "--partition",
+            paramLabel = "PARTITION",
+            description = "A partition, such as orders-0. It may also follow HISTORY without this option.")
     private Optional<String> partition = Optional.empty();
 
     @Option(names = "--offset", paramLabel = "N", description = "The record's offset; requires --partition.")
@@ -93,7 +96,10 @@ final class ExplainCommand implements Callable<Integer> {
     }
 
     private Query query() {
-        if (Stream.of(anomaly, offset, value, event, message).filter(Optional::isPresent).count() > 1) {
+        if (Stream.of(anomaly, offset, value, event, message)
+                        .filter(Optional::isPresent)
+                        .count()
+                > 1) {
             throw new UsageException("give at most one of --anomaly, --offset, --value, --event and --message");
         }
         if (messages < 0 || messages > MAX_MESSAGES) {

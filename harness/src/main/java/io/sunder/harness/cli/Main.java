@@ -70,7 +70,8 @@ public final class Main implements Runnable {
                             ReportCommand.class,
                             ImportCommand.class,
                             ExportCommand.class)),
-            new CommandGroup("Set up", List.of(InitCommand.class, DoctorCommand.class, ListCommand.class, SetupCommand.class)));
+            new CommandGroup(
+                    "Set up", List.of(InitCommand.class, DoctorCommand.class, ListCommand.class, SetupCommand.class)));
 
     @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Print stack traces with errors.")
     private boolean debug;

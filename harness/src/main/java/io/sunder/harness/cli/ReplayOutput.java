@@ -23,18 +23,20 @@ final class ReplayOutput {
                 .filter(reproduction::hasDiverged)
                 .flatMap(replay -> reproduction.comparison(replay).stream())
                 .findFirst()
-                .ifPresent(comparison ->
-                        summary.add(Rank.ESSENTIAL, "replayed", String.join("; ", comparison.lines())));
+                .ifPresent(
+                        comparison -> summary.add(Rank.ESSENTIAL, "replayed", String.join("; ", comparison.lines())));
         reproduction.replays().stream()
-                .filter(replay -> ExitCode.of(replay.status()) == exitCode && !replay.message().isEmpty())
+                .filter(replay -> ExitCode.of(replay.status()) == exitCode
+                        && !replay.message().isEmpty())
                 .findFirst()
-                .ifPresent(replay ->
-                        summary.add(Rank.ESSENTIAL, exitCode == ExitCode.INVALID ? "found" : "because", replay.message()));
+                .ifPresent(replay -> summary.add(
+                        Rank.ESSENTIAL, exitCode == ExitCode.INVALID ? "found" : "because", replay.message()));
         rates.stream().skip(1).forEach(rate -> summary.add(Rank.OPTIONAL, "rates", rate));
         SimulationSummary.of(saved.directory(), saved.outcome() == Outcome.INVALID)
                 .ifPresent(simulation -> summary.addAll(Rank.IMPORTANT, "evidence", simulation.confirmation(), 2));
         for (TrialResult replay : reproduction.kept()) {
-            console.print("kept      " + replay.runPath() + "  (" + replay.status().json() + ")");
+            console.print(
+                    "kept      " + replay.runPath() + "  (" + replay.status().json() + ")");
             if (console.isVerbose()) {
                 replay.directory().ifPresent(run -> RunOutput.printDetails(console, HistoryCheck.check(run.history())));
             }

@@ -123,8 +123,8 @@ final class RunCommand implements Callable<Integer> {
                     + settings.cluster().target() + ", seed " + effective.seed());
             options.overrides
                     .tooLate(asWritten)
-                    .forEach(
-                            fault -> console.print("skipped   " + fault.id() + ": it would start after the time limit"));
+                    .forEach(fault ->
+                            console.print("skipped   " + fault.id() + ": it would start after the time limit"));
             debug.announce(console);
             return execute(settings, known, console, stop, shutdown);
         }

@@ -43,7 +43,8 @@ final class RunOutput {
                     "expected",
                     met
                             ? expected + ": the scenario is meant to have this verdict"
-                            : expected + ", but the verdict is " + verdict.outcome().json());
+                            : expected + ", but the verdict is "
+                                    + verdict.outcome().json());
         }
         return this;
     }

@@ -28,8 +28,12 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
             "splits the nodes into two halves; one node still reaches both",
             "{node: 1, sides: [[2], [3, 101]], effect: cut}",
             MappingSyntax.withShorthand(
-                    key("node", NameSyntax.NODE, "The node that reaches both halves.").orElse("any"),
-                    key("sides", new ListSyntax(new ListSyntax(NameSyntax.NODE_ID, 0), 2), "The two halves. By default, the seed chooses them."),
+                    key("node", NameSyntax.NODE, "The node that reaches both halves.")
+                            .orElse("any"),
+                    key(
+                            "sides",
+                            new ListSyntax(new ListSyntax(NameSyntax.NODE_ID, 0), 2),
+                            "The two halves. By default, the seed chooses them."),
                     LinkEffects.PARTITION_EFFECT,
                     LinkGroup.PARTITIONED),
             BridgeFault::read);

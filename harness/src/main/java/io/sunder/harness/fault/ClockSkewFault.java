@@ -30,8 +30,14 @@ public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
                     "moves the clocks of nodes forward or back (5s, -10m); needs libfaketime: nodes, by",
                     "{nodes: [any, controller], by: -1.5s}",
                     MappingSyntax.of(
-                            key("nodes", NameSyntax.NODES, "The nodes whose clocks are moved.").required().withSynonyms("node"),
-                            key("by", ScalarSyntax.matching("-?" + DurationText.REGEX, ClockSkewFault::offset), "The offset, such as 5s or -10m.").required()),
+                            key("nodes", NameSyntax.NODES, "The nodes whose clocks are moved.")
+                                    .required()
+                                    .withSynonyms("node"),
+                            key(
+                                            "by",
+                                            ScalarSyntax.matching("-?" + DurationText.REGEX, ClockSkewFault::offset),
+                                            "The offset, such as 5s or -10m.")
+                                    .required()),
                     ClockSkewFault::read)
             .withSynonyms("clock", "skew")
             .excludedFromRandom("it needs libfaketime, which may not be installed");

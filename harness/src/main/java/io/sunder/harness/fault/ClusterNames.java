@@ -89,8 +89,8 @@ public final class ClusterNames {
                 ? "the workload's internal partitions are " + new TreeSet<>(internal)
                 : "did you mean '"
                         + Suggestion.nearest(partition, partitions).orElseGet(() -> Collections.min(partitions)) + "'?";
-        return at.error(
-                "no topic of this scenario has a partition '" + partition + "'" + (isInternal(partition) ? "" : "; " + advice));
+        return at.error("no topic of this scenario has a partition '" + partition + "'"
+                + (isInternal(partition) ? "" : "; " + advice));
     }
 
     boolean isInternal(String partition) {
@@ -167,13 +167,16 @@ public final class ClusterNames {
         Stream.of(Selector.PartitionRole.values())
                 .map(YamlValue::keyword)
                 .forEach(keyword -> forms.put(keyword, keyword + "(" + partition + ")"));
-        Stream.of(Selector.ClusterRole.values()).map(YamlValue::keyword).forEach(keyword -> forms.put(keyword, keyword));
+        Stream.of(Selector.ClusterRole.values())
+                .map(YamlValue::keyword)
+                .forEach(keyword -> forms.put(keyword, keyword));
         if (at.path().endsWith(".from")) {
             forms.put(LinkFault.CLIENTS, LinkFault.CLIENTS);
         }
         return Suggestion.nearest(role, forms.keySet())
                 .map(keyword -> "did you mean '" + forms.get(keyword) + "'?")
-                .orElse(Selector.FORMS + (forms.containsKey(LinkFault.CLIENTS) ? ", or client," : "") + " was expected");
+                .orElse(Selector.FORMS + (forms.containsKey(LinkFault.CLIENTS) ? ", or client," : "")
+                        + " was expected");
     }
 
     private boolean exists(int id) {

@@ -35,10 +35,14 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
                     "changes settings of a topic or of brokers, then restores them: topic or brokers, set",
                     "{topic: orders, set: {flush.messages: 1}}",
                     MappingSyntax.of(
-                            key("topic", ScalarSyntax.TEXT, "The topic to reconfigure."),
-                            key("brokers", ChoiceSyntax.keywordOr(List.of("all"), NameSyntax.NODES), "The brokers to reconfigure."),
-                            key("set", DictionarySyntax.of(ScalarSyntax.TEXT), "The new settings.").required())
-                    .exactlyOne("topic", "brokers"),
+                                    key("topic", ScalarSyntax.TEXT, "The topic to reconfigure."),
+                                    key(
+                                            "brokers",
+                                            ChoiceSyntax.keywordOr(List.of("all"), NameSyntax.NODES),
+                                            "The brokers to reconfigure."),
+                                    key("set", DictionarySyntax.of(ScalarSyntax.TEXT), "The new settings.")
+                                            .required())
+                            .exactlyOne("topic", "brokers"),
                     ConfigFault::read)
             .excludedFromRandom("the settings must be specified");
 

@@ -35,10 +35,23 @@ public record CorruptFault(Selector nodes, String partition, How how, Where wher
                     "kills a broker, damages a log file, then restarts it: node, partition, how, where",
                     "{node: 2, partition: orders-0, how: truncate, where: any}",
                     MappingSyntax.withShorthand(
-                            key("node", NameSyntax.NODES, "The brokers whose log is damaged.").required().withSynonyms("nodes"),
-                            key("partition", NameSyntax.PARTITION, "The partition. By default, that of the node's role."),
-                            key("how", ScalarSyntax.constants(How.class, "is not a type of corruption"), "Flip one bit, or truncate the file within a batch.").orElse(How.FLIP),
-                            key("where", ScalarSyntax.constants(Where.class, "is not a location"), "The part of the log that is damaged.").orElse(Where.TAIL)),
+                            key("node", NameSyntax.NODES, "The brokers whose log is damaged.")
+                                    .required()
+                                    .withSynonyms("nodes"),
+                            key(
+                                    "partition",
+                                    NameSyntax.PARTITION,
+                                    "The partition. By default, that of the node's role."),
+                            key(
+                                            "how",
+                                            ScalarSyntax.constants(How.class, "is not a type of corruption"),
+                                            "Flip one bit, or truncate the file within a batch.")
+                                    .orElse(How.FLIP),
+                            key(
+                                            "where",
+                                            ScalarSyntax.constants(Where.class, "is not a location"),
+                                            "The part of the log that is damaged.")
+                                    .orElse(Where.TAIL)),
                     CorruptFault::read)
             .terminatingNodes();
 

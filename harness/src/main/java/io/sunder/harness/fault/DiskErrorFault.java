@@ -31,11 +31,29 @@ public record DiskErrorFault(Selector nodes, Operation operation, int nth, Strin
                     "fails a chosen write or fsync, or fills the disk at it: nodes, operation, nth, files, error",
                     "{nodes: 2, operation: write, nth: 3, files: '*.log', error: no-space}",
                     MappingSyntax.withShorthand(
-                            key("nodes", NameSyntax.NODES, "The nodes whose disks fail.").required().withSynonyms("node"),
-                            key("operation", ScalarSyntax.constants(Operation.class, "is not a disk operation"), "The operation that fails.").orElse(Operation.WRITE),
-                            key("nth", ScalarSyntax.integer(1, Integer.MAX_VALUE), "Which of these operations fails, counted from the injection.").orElse(1),
-                            key("files", ScalarSyntax.TEXT, "A pattern with * and ? for the path within the data directory.").orElse("*"),
-                            key("error", ScalarSyntax.constants(ErrorCode.class, "is not a disk error"), "The error of the operating system.").orElse(ErrorCode.IO)),
+                            key("nodes", NameSyntax.NODES, "The nodes whose disks fail.")
+                                    .required()
+                                    .withSynonyms("node"),
+                            key(
+                                            "operation",
+                                            ScalarSyntax.constants(Operation.class, "is not a disk operation"),
+                                            "The operation that fails.")
+                                    .orElse(Operation.WRITE),
+                            key(
+                                            "nth",
+                                            ScalarSyntax.integer(1, Integer.MAX_VALUE),
+                                            "Which of these operations fails, counted from the injection.")
+                                    .orElse(1),
+                            key(
+                                            "files",
+                                            ScalarSyntax.TEXT,
+                                            "A pattern with * and ? for the path within the data directory.")
+                                    .orElse("*"),
+                            key(
+                                            "error",
+                                            ScalarSyntax.constants(ErrorCode.class, "is not a disk error"),
+                                            "The error of the operating system.")
+                                    .orElse(ErrorCode.IO)),
                     DiskErrorFault::read)
             .onlyInSimulation();
 

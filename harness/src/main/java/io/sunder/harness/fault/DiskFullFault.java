@@ -35,8 +35,14 @@ public record DiskFullFault(Selector nodes, int megabytes) implements NodeFault 
                     "fills the disks of brokers, then frees them: nodes, megabytes",
                     "{nodes: 2, megabytes: 32}",
                     MappingSyntax.withShorthand(
-                            key("nodes", NameSyntax.NODES, "The brokers whose disks are filled.").required().withSynonyms("node"),
-                            key("megabytes", ScalarSyntax.integer(MIN_MEGABYTES, MAX_MEGABYTES), "The size of each broker's disk.").orElse(DEFAULT_MEGABYTES)),
+                            key("nodes", NameSyntax.NODES, "The brokers whose disks are filled.")
+                                    .required()
+                                    .withSynonyms("node"),
+                            key(
+                                            "megabytes",
+                                            ScalarSyntax.integer(MIN_MEGABYTES, MAX_MEGABYTES),
+                                            "The size of each broker's disk.")
+                                    .orElse(DEFAULT_MEGABYTES)),
                     DiskFullFault::read)
             .excludedFromRandom("all brokers would get small disks, which could also fill up during other faults");
 

@@ -22,15 +22,19 @@ import org.apache.kafka.common.protocol.ApiKeys;
  */
 public record ElectFault(String partition, Selector leader) implements Fault {
     static final FaultKind KIND = FaultKind.of(
-            "elect",
-            "elects a chosen broker of the ISR: partition, leader; or type: preferred, unclean",
-            "{partition: orders-1, leader: isr-follower(orders-1)}",
-            MappingSyntax.of(
-                    key("partition", NameSyntax.OBSERVED_PARTITION, "The partition.").required(),
-                    key("leader", NameSyntax.NODE, "The member of the ISR to elect."),
-                    key("type", ScalarSyntax.constants(Type.class, "is not a type of election"), "An election in which the controller chooses the leader."))
-            .exactlyOne("leader", "type"),
-            ElectFault::read)
+                    "elect",
+                    "elects a chosen broker of the ISR: partition, leader; or type: preferred, unclean",
+                    "{partition: orders-1, leader: isr-follower(orders-1)}",
+                    MappingSyntax.of(
+                                    key("partition", NameSyntax.OBSERVED_PARTITION, "The partition.")
+                                            .required(),
+                                    key("leader", NameSyntax.NODE, "The member of the ISR to elect."),
+                                    key(
+                                            "type",
+                                            ScalarSyntax.constants(Type.class, "is not a type of election"),
+                                            "An election in which the controller chooses the leader."))
+                            .exactlyOne("leader", "type"),
+                    ElectFault::read)
             .withSynonyms("election", "failover");
 
     private static Fault read(Entries entries, ClusterNames names) {

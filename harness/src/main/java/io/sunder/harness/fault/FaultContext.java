@@ -69,7 +69,8 @@ public final class FaultContext {
         Optional<Injection> injection = concrete.inject(this, random.get());
         List<String> partitions = fault.aimedPartitions();
         if (!partitions.isEmpty() && injection.orElse(null) instanceof LinkInjection onLinks) {
-            onLinks.aimAt(new PartitionTraffic(partitions, roles, cluster.target().replication()));
+            onLinks.aimAt(
+                    new PartitionTraffic(partitions, roles, cluster.target().replication()));
         }
         return injection.map(one -> new Prepared(concrete, one));
     }

@@ -96,8 +96,8 @@ final class FrameEffects {
     /** Extends the kind that delays bytes, so that it delays frames if its value has the key {@code api}. */
     static FaultKind delay(FaultKind ofBytes, List<KeySyntax> settings) {
         MappingSyntax ofFrames = FRAMES.and(List.of(MESSAGE)).and(settings);
-        Syntax either =
-                new ConditionalSyntax("api", Optional.empty(), ofFrames, ofBytes.key().syntax());
+        Syntax either = new ConditionalSyntax(
+                "api", Optional.empty(), ofFrames, ofBytes.key().syntax());
         return FaultKind.of(
                 key(ofBytes.name(), either, ofBytes.description()),
                 ofBytes.example(),

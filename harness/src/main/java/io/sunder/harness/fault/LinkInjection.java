@@ -99,7 +99,8 @@ final class LinkInjection implements Injection {
 
     private void observeRoles() {
         if (!healed) {
-            aim.ifPresent(traffic -> links.keySet().stream().filter(traffic::uses).forEach(hit::add));
+            aim.ifPresent(
+                    traffic -> links.keySet().stream().filter(traffic::uses).forEach(hit::add));
         }
     }
 

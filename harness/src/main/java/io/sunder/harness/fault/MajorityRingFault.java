@@ -28,7 +28,10 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
             "{order: [3, 1, 2], links: fetch}",
             MappingSyntax.withShorthand(
                     LinkEffects.PARTITION_EFFECT,
-                    key("order", new ListSyntax(NameSyntax.NODE_ID, 0), "The nodes in ring order. By default, the seed chooses it."),
+                    key(
+                            "order",
+                            new ListSyntax(NameSyntax.NODE_ID, 0),
+                            "The nodes in ring order. By default, the seed chooses it."),
                     LinkGroup.PARTITIONED),
             MajorityRingFault::read);
 

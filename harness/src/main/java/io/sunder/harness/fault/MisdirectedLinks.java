@@ -89,7 +89,9 @@ public record MisdirectedLinks(Replication replication, Topology topology, boole
                 nodes,
                 one -> one instanceof Selector.OtherThan other
                         ? isLeader(other.excluded(), partition)
-                        : one instanceof ByPartitionRole role && role.partition().equals(partition) && role.isFollower());
+                        : one instanceof ByPartitionRole role
+                                && role.partition().equals(partition)
+                                && role.isFollower());
     }
 
     private static boolean all(Selector nodes, Predicate<Selector> test) {
@@ -98,12 +100,15 @@ public record MisdirectedLinks(Replication replication, Topology topology, boole
 
     private static boolean isOpposite(Fault other, Between ends) {
         return other instanceof LinkFault link
-                && link.links().equals(new Between(Optional.of(ends.to()), ends.from().orElseThrow()));
+                && link.links()
+                        .equals(new Between(Optional.of(ends.to()), ends.from().orElseThrow()));
     }
 
     /** Returns the fault that affects the data from {@code from} to {@code to} on connections that {@code to} opens. */
     private static String reversed(LinkFault link, Between ends) {
-        Direction direction = link.direction() == Direction.BOTH ? Direction.RESPONSE : link.direction().reversed();
+        Direction direction = link.direction() == Direction.BOTH
+                ? Direction.RESPONSE
+                : link.direction().reversed();
         LinkFault turned = link.effect() instanceof FrameEffect ? link : new LinkFault(link.effect(), direction, ends);
         return form(turned, Optional.of(ends.to()), ends.from().orElseThrow());
     }

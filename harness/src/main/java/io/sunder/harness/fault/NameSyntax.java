@@ -23,10 +23,12 @@ public final class NameSyntax {
     private static final String SELECTOR = "(?:not\\()*(?:" + ID
             + "|(?:" + keywords(Stream.of(PartitionRole.values()).map(YamlValue::keyword)) + ")\\(" + PARTITION_NAME
             + "\\)|(?:" + keywords(Stream.of(CoordinatorRole.values()).map(CoordinatorRole::keyword))
-            + "|service)\\([^()]+\\)|" + keywords(Stream.of(ClusterRole.values()).map(YamlValue::keyword)) + ")\\)*";
+            + "|service)\\([^()]+\\)|"
+            + keywords(Stream.of(ClusterRole.values()).map(YamlValue::keyword)) + ")\\)*";
 
     /** One node, by its id, its name or its role. */
-    static final NamedSyntax NODE = new NamedSyntax("node", idOr(SELECTOR, "a node").examples(examples()));
+    static final NamedSyntax NODE =
+            new NamedSyntax("node", idOr(SELECTOR, "a node").examples(examples()));
 
     /** One node or a list of nodes. */
     static final Syntax NODES = new NamedSyntax("nodes", ChoiceSyntax.oneOrList(NODE));

@@ -31,28 +31,32 @@ public record NetworkPartitionFault(
                     "The blocked traffic: to the nodes, from them, or both, no matter who opened the connection.")
             .orElse(Flow.BOTH);
     private static final FaultKind ISOLATE = FaultKind.of(
-            "isolate",
-            "blocks all links between a node and the other nodes",
-            "{node: follower(orders-1), effect: cut, clients: true}",
-            MappingSyntax.withShorthand(
-                    key("node", NameSyntax.NODES, "The nodes to isolate.").required().withSynonyms("nodes"),
-                    LinkEffects.PARTITION_EFFECT,
-                    key("clients", ScalarSyntax.BOOLEAN, "Whether the clients are blocked too."),
-                    DIRECTION,
-                    LinkGroup.PARTITIONED),
-            NetworkPartitionFault::readIsolate)
+                    "isolate",
+                    "blocks all links between a node and the other nodes",
+                    "{node: follower(orders-1), effect: cut, clients: true}",
+                    MappingSyntax.withShorthand(
+                            key("node", NameSyntax.NODES, "The nodes to isolate.")
+                                    .required()
+                                    .withSynonyms("nodes"),
+                            LinkEffects.PARTITION_EFFECT,
+                            key("clients", ScalarSyntax.BOOLEAN, "Whether the clients are blocked too."),
+                            DIRECTION,
+                            LinkGroup.PARTITIONED),
+                    NetworkPartitionFault::readIsolate)
             .withSynonyms("partition", "network-partition", "disconnect");
 
     private static final FaultKind HALVES = FaultKind.of(
-            "halves",
-            "blocks all links between two groups of nodes",
-            "{side: [1, 101], effect: stall, direction: out, links: controller}",
-            MappingSyntax.withShorthand(
-                    key("side", NameSyntax.NODES, "The nodes on one side.").required().withSynonyms("nodes"),
-                    LinkEffects.PARTITION_EFFECT,
-                    DIRECTION,
-                    LinkGroup.PARTITIONED),
-            NetworkPartitionFault::readHalves)
+                    "halves",
+                    "blocks all links between two groups of nodes",
+                    "{side: [1, 101], effect: stall, direction: out, links: controller}",
+                    MappingSyntax.withShorthand(
+                            key("side", NameSyntax.NODES, "The nodes on one side.")
+                                    .required()
+                                    .withSynonyms("nodes"),
+                            LinkEffects.PARTITION_EFFECT,
+                            DIRECTION,
+                            LinkGroup.PARTITIONED),
+                    NetworkPartitionFault::readHalves)
             .withSynonyms("partition", "network-partition", "split", "split-brain");
 
     static final List<FaultKind> KINDS = List.of(ISOLATE, HALVES);

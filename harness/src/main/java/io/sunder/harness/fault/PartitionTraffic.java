@@ -22,11 +22,13 @@ record PartitionTraffic(List<String> partitions, Roles roles, Replication replic
      * coordinator or a service, because such links are not meant to carry a partition's records.
      */
     static List<String> aimedAtBy(List<Selector> ends) {
-        if (ends.stream().anyMatch(end -> end.isController() || end.isService() || end instanceof Selector.ByCoordinator)) {
+        if (ends.stream()
+                .anyMatch(end -> end.isController() || end.isService() || end instanceof Selector.ByCoordinator)) {
             return List.of();
         }
         return ends.stream()
-                .flatMap(end -> end instanceof Selector.ByPartitionRole role ? Stream.of(role.partition()) : Stream.empty())
+                .flatMap(end ->
+                        end instanceof Selector.ByPartitionRole role ? Stream.of(role.partition()) : Stream.empty())
                 .distinct()
                 .toList();
     }
@@ -39,8 +41,8 @@ record PartitionTraffic(List<String> partitions, Roles roles, Replication replic
     private boolean uses(LinkId link, String partition) {
         OptionalInt leader = roles.leader(partition);
         Predicate<String> leads = end -> leader.isPresent() && end.equals(Integer.toString(leader.getAsInt()));
-        Predicate<String> replicates = end ->
-                roles.replicas(partition).stream().map(String::valueOf).anyMatch(end::equals);
+        Predicate<String> replicates =
+                end -> roles.replicas(partition).stream().map(String::valueOf).anyMatch(end::equals);
         if (link.from().equals(LinkFault.CLIENTS)) {
             return leads.test(link.to()) || (roles.followersServeClients() && replicates.test(link.to()));
         }

@@ -10,10 +10,10 @@ import java.util.random.RandomGenerator;
 /** Pauses nodes with SIGSTOP until the heal. The witness is the operating system reporting them as stopped. */
 public record PauseFault(Selector nodes) implements NodeFault {
     static final FaultKind KIND = FaultKind.ofNodes(
-            "pause",
-            "freezes nodes (SIGSTOP), then lets them continue (SIGCONT)",
-            "[2, controller]",
-            (value, names) -> new PauseFault(names.nodes(value)))
+                    "pause",
+                    "freezes nodes (SIGSTOP), then lets them continue (SIGCONT)",
+                    "[2, controller]",
+                    (value, names) -> new PauseFault(names.nodes(value)))
             .withSynonyms("freeze", "suspend", "hang", "sigstop");
 
     @Override

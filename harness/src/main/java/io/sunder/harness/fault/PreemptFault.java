@@ -25,9 +25,16 @@ public record PreemptFault(Selector nodes, int percent, Duration maxHold) implem
                     "holds threads at a share of the locks and volatile accesses in the code: nodes, percent, max-hold",
                     "{nodes: [1, 2, 3], percent: 10, max-hold: 50ms}",
                     MappingSyntax.withShorthand(
-                            key("nodes", NameSyntax.NODES, "The nodes whose threads are held.").required().withSynonyms("node"),
-                            key("percent", ScalarSyntax.integer(1, 100), "The share of locks and volatile accesses at which threads are held.").orElse(5),
-                            key("max-hold", ScalarSyntax.DURATION, "The maximum time of one hold.").orElse("50ms")),
+                            key("nodes", NameSyntax.NODES, "The nodes whose threads are held.")
+                                    .required()
+                                    .withSynonyms("node"),
+                            key(
+                                            "percent",
+                                            ScalarSyntax.integer(1, 100),
+                                            "The share of locks and volatile accesses at which threads are held.")
+                                    .orElse(5),
+                            key("max-hold", ScalarSyntax.DURATION, "The maximum time of one hold.")
+                                    .orElse("50ms")),
                     PreemptFault::read)
             .onlyInSimulation();
 
@@ -36,8 +43,7 @@ public record PreemptFault(Selector nodes, int percent, Duration maxHold) implem
         if (maxHold.isZero() || maxHold.toHours() > 0) {
             throw entries.required("max-hold").error("a time above 0s and below 1h was expected");
         }
-        return new PreemptFault(
-                names.nodes(entries.required("nodes")), entries.integer("percent"), maxHold);
+        return new PreemptFault(names.nodes(entries.required("nodes")), entries.integer("percent"), maxHold);
     }
 
     @Override

@@ -25,7 +25,13 @@ public record ReassignFault(String partition, Goal goal) implements Fault {
             "{partition: orders-0, to: rotate}",
             MappingSyntax.of(
                     key("partition", NameSyntax.PARTITION, "The partition.").required(),
-                    key("to", ChoiceSyntax.listOr(new ListSyntax(NameSyntax.BROKER_ID, 1), ScalarSyntax.constants(Move.class, "is not a list of brokers")), "The new replicas, preferred leader first, or how to choose them.").required()),
+                    key(
+                                    "to",
+                                    ChoiceSyntax.listOr(
+                                            new ListSyntax(NameSyntax.BROKER_ID, 1),
+                                            ScalarSyntax.constants(Move.class, "is not a list of brokers")),
+                                    "The new replicas, preferred leader first, or how to choose them.")
+                            .required()),
             ReassignFault::read);
 
     /** The target replicas. */

@@ -51,14 +51,14 @@ public record RollingFault(Selector nodes, Duration eachWithin, Optional<Upgrade
                     "restarts nodes one by one with another version: to, nodes, finalize",
                     "{to: 'kafka:4.4.0', nodes: [1], finalize: true, each-within: 70s}",
                     MappingSyntax.withShorthand(
-                            key("to", ScalarSyntax.TEXT, "The new target, such as kafka:4.4.0.").required().withSynonyms("version"),
+                            key("to", ScalarSyntax.TEXT, "The new target, such as kafka:4.4.0.")
+                                    .required()
+                                    .withSynonyms("version"),
                             NODES.orElse("all"),
                             key("finalize", ScalarSyntax.BOOLEAN, "Whether to raise the metadata version afterwards."),
                             REJOIN_TIMEOUT),
                     RollingFault::upgrade)
             .excludedFromRandom("the version must be specified, and an upgrade cannot be undone");
-
-    
 
     /**
      * The version to upgrade to.

@@ -36,8 +36,11 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
                     "repeatedly elects other leaders from the ISR: topic, every",
                     "{topic: orders, every: 500ms}",
                     MappingSyntax.of(
-                            key("topic", ScalarSyntax.TEXT, "The topic whose leaders change.").required(),
-                            key("every", ScalarSyntax.DURATION, "The pause between two rounds of elections.").orElse("500ms").withSynonyms("interval")),
+                            key("topic", ScalarSyntax.TEXT, "The topic whose leaders change.")
+                                    .required(),
+                            key("every", ScalarSyntax.DURATION, "The pause between two rounds of elections.")
+                                    .orElse("500ms")
+                                    .withSynonyms("interval")),
                     ShuffleLeadersFault::read)
             .excludedFromRandom("the family 'elect' draws single elections, which the shrinker can remove one by one");
 

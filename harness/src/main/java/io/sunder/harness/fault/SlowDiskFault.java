@@ -26,17 +26,19 @@ public record SlowDiskFault(Selector nodes, Duration write, Duration fsync) impl
                     "makes each write and each fsync of nodes take a time: nodes, write, fsync",
                     "{nodes: leader(orders-0), write: 20ms, fsync: 1s}",
                     MappingSyntax.withShorthand(
-                            key("nodes", NameSyntax.NODES, "The nodes whose disks are slow.").required().withSynonyms("node"),
-                            key("write", ScalarSyntax.DURATION, "The time that each write takes.").orElse("10ms"),
-                            key("fsync", ScalarSyntax.DURATION, "The time that each fsync takes.").orElse("500ms")),
+                            key("nodes", NameSyntax.NODES, "The nodes whose disks are slow.")
+                                    .required()
+                                    .withSynonyms("node"),
+                            key("write", ScalarSyntax.DURATION, "The time that each write takes.")
+                                    .orElse("10ms"),
+                            key("fsync", ScalarSyntax.DURATION, "The time that each fsync takes.")
+                                    .orElse("500ms")),
                     SlowDiskFault::read)
             .onlyInSimulation();
 
     private static Fault read(Entries entries, ClusterNames names) {
         SlowDiskFault fault = new SlowDiskFault(
-                names.nodes(entries.required("nodes")),
-                entries.duration("write"),
-                entries.duration("fsync"));
+                names.nodes(entries.required("nodes")), entries.duration("write"), entries.duration("fsync"));
         if (fault.write.isZero() && fault.fsync.isZero()) {
             throw entries.owner().error("'write' or 'fsync' must be longer than 0s");
         }

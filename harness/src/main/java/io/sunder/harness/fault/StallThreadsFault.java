@@ -29,9 +29,16 @@ public record StallThreadsFault(Selector nodes, String threads, OptionalInt coun
                     "stalls the threads of nodes that match a name, or random ones: nodes, threads, count",
                     "{nodes: 2, threads: 'ReplicaFetcherThread-*', count: 1}",
                     MappingSyntax.withShorthand(
-                            key("nodes", NameSyntax.NODES, "The nodes whose threads are stalled.").required().withSynonyms("node"),
-                            key("threads", ScalarSyntax.TEXT, "A pattern with * and ? for the names of the threads.").orElse("*"),
-                            key("count", ScalarSyntax.integer(1, Integer.MAX_VALUE), "How many threads are drawn. With 'threads', the default is all that match.").orElse(DEFAULT_COUNT)),
+                            key("nodes", NameSyntax.NODES, "The nodes whose threads are stalled.")
+                                    .required()
+                                    .withSynonyms("node"),
+                            key("threads", ScalarSyntax.TEXT, "A pattern with * and ? for the names of the threads.")
+                                    .orElse("*"),
+                            key(
+                                            "count",
+                                            ScalarSyntax.integer(1, Integer.MAX_VALUE),
+                                            "How many threads are drawn. With 'threads', the default is all that match.")
+                                    .orElse(DEFAULT_COUNT)),
                     StallThreadsFault::read)
             .onlyInSimulation();
 

@@ -33,13 +33,17 @@ public record ThrottleReplicationFault(String partition, long bytesPerSecond) im
             "{partition: orders-0, bytes-per-second: 20000}",
             MappingSyntax.of(
                     key("partition", NameSyntax.PARTITION, "The partition.").required(),
-                    key("bytes-per-second", ScalarSyntax.integer(1, Long.MAX_VALUE), "The limit for followers outside the ISR.").required().withSynonyms("rate")),
+                    key(
+                                    "bytes-per-second",
+                                    ScalarSyntax.integer(1, Long.MAX_VALUE),
+                                    "The limit for followers outside the ISR.")
+                            .required()
+                            .withSynonyms("rate")),
             ThrottleReplicationFault::read);
 
     private static Fault read(Entries entries, ClusterNames names) {
         return new ThrottleReplicationFault(
-                names.partition(entries.required("partition")),
-                entries.number("bytes-per-second"));
+                names.partition(entries.required("partition")), entries.number("bytes-per-second"));
     }
 
     @Override

@@ -66,7 +66,8 @@ final class Corpus {
                 throw new UsageException(file
                         + " contains a shell command, which a corpus must not; find out who wrote it, and delete it");
             }
-            console.result("warning    ignoring " + file + ": another version of Sunder wrote it in a different format");
+            console.result(
+                    "warning    ignoring " + file + ": another version of Sunder wrote it in a different format");
             return;
         }
         JsonFile.read(file, CorpusFile.class).ifPresent(saved -> {

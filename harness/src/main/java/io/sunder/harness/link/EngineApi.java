@@ -93,7 +93,8 @@ final class EngineApi {
 
     private static String requireCapturing(ApiResponse response) throws IOException {
         if (response.statusCode() / 100 != 2) {
-            throw new IOException("a link engine does not capture frames: " + response.body().strip());
+            throw new IOException(
+                    "a link engine does not capture frames: " + response.body().strip());
         }
         return response.body();
     }

@@ -32,7 +32,10 @@ public sealed interface Condition {
     List<KeySyntax> KEYS = List.of(
             key("acked", ScalarSyntax.integer(1, Long.MAX_VALUE), "This many sends are acknowledged in total.")
                     .withSynonyms("acknowledged", "sent", "records"),
-            key("isr-shrunk", NameSyntax.OBSERVED_PARTITION, "The partition has a leader, and a replica outside its ISR."),
+            key(
+                    "isr-shrunk",
+                    NameSyntax.OBSERVED_PARTITION,
+                    "The partition has a leader, and a replica outside its ISR."),
             key("isr-restored", NameSyntax.OBSERVED_PARTITION, "All replicas of the partition are in sync again."),
             key("leader-changed", NameSyntax.OBSERVED_PARTITION, "The partition has another leader."),
             key("lag", LAG, "A follower is behind its leader."),

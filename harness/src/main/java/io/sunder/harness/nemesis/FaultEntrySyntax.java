@@ -72,7 +72,8 @@ record FaultEntrySyntax(MappingSyntax common) implements Syntax {
     /** Returns the key that was probably meant as the kind, in an entry that has no known kind. */
     private Optional<String> unknownKind(YamlValue entry) {
         List<String> unknown = entry.map().keySet().stream()
-                .filter(name -> common.keys().stream().noneMatch(key -> key.name().equals(name)))
+                .filter(name ->
+                        common.keys().stream().noneMatch(key -> key.name().equals(name)))
                 .toList();
         return Stream.of(
                         unknown.stream().filter(KIND_SYNONYMS::contains),

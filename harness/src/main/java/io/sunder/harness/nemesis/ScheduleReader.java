@@ -66,7 +66,8 @@ public final class ScheduleReader {
                     .withSynonyms("restart", "downtime"));
 
     /** Informational keys in the recorded schedule of a run. They do not change the fault. */
-    private static final List<KeySyntax> RECORDED_KEYS = Stream.of("planned", "trigger", "targets", "witness", "problem")
+    private static final List<KeySyntax> RECORDED_KEYS = Stream.of(
+                    "planned", "trigger", "targets", "witness", "problem")
             .map(name -> KeySyntax.internal(name, Syntax.ANY))
             .toList();
 
@@ -120,7 +121,8 @@ public final class ScheduleReader {
         errors.check(root, IMMEDIATE, names.resolvers());
         errors.throwAny();
         Entries entries = IMMEDIATE.of(root).entries(root);
-        return new FaultSpec(id, Duration.ZERO, duration(entries), fault(entries, names).orElseThrow());
+        return new FaultSpec(
+                id, Duration.ZERO, duration(entries), fault(entries, names).orElseThrow());
     }
 
     /** Parses a list of faults, or throws a {@link ScenarioException} with all its errors. */
@@ -202,8 +204,9 @@ public final class ScheduleReader {
         if (entries.has("at")) {
             return at(entries.required("at"), entries.find("within").or(() -> entries.find("not-before")));
         }
-        Entries trigger =
-                entries.has("after") ? AFTER.entries(entries.required("after")) : WHEN.entries(entries.required("when"));
+        Entries trigger = entries.has("after")
+                ? AFTER.entries(entries.required("after"))
+                : WHEN.entries(entries.required("when"));
         Condition condition = condition(id, trigger);
         Duration within = entries.find("within").map(this::limited).orElse(timeLimit);
         Duration notBefore = entries.find("not-before").map(this::limited).orElse(Duration.ZERO);

@@ -72,7 +72,8 @@ final class FollowerFetching {
                 Optional<FetchApi.Result> result = response.partitions().stream()
                         .filter(each -> each.partition().equals(position.partition()))
                         .findFirst();
-                followers.responded(paired, position, result, bytes > 0 && bytes + position.maxBytes() > request.maxBytes());
+                followers.responded(
+                        paired, position, result, bytes > 0 && bytes + position.maxBytes() > request.maxBytes());
             });
         }
     }
@@ -119,10 +120,14 @@ final class FollowerFetching {
         for (String partition : partitions.keySet()) {
             followers(partition)
                     .forEach((broker, statistics) -> all.add(Map.of(
-                            "partition", partition,
-                            "broker", broker,
-                            "totals", statistics.totals(),
-                            "series", statistics.series())));
+                            "partition",
+                            partition,
+                            "broker",
+                            broker,
+                            "totals",
+                            statistics.totals(),
+                            "series",
+                            statistics.series())));
         }
         return Map.of("step", buckets.stepNanos() / 1e6, "followers", all);
     }

@@ -15,10 +15,10 @@ final class NearestRows<T> {
     /** A kept row. {@code position} counts all rows that were offered before it. */
     record Kept<T>(T row, long position, long distance, int cost) {}
 
-    private final PriorityQueue<Kept<T>> farthestFirst = new PriorityQueue<>(Comparator.<Kept<T>>comparingLong(
-                    Kept::distance)
-            .thenComparingLong(Kept::position)
-            .reversed());
+    private final PriorityQueue<Kept<T>> farthestFirst =
+            new PriorityQueue<>(Comparator.<Kept<T>>comparingLong(Kept::distance)
+                    .thenComparingLong(Kept::position)
+                    .reversed());
     private long budget;
     private long limit = Long.MAX_VALUE;
     private long offered;
@@ -34,9 +34,7 @@ final class NearestRows<T> {
         }
         farthestFirst.add(new Kept<>(row, position, distance, cost));
         budget -= cost;
-        while (budget < 0
-                && !farthestFirst.isEmpty()
-                && farthestFirst.element().distance() != ALWAYS) {
+        while (budget < 0 && !farthestFirst.isEmpty() && farthestFirst.element().distance() != ALWAYS) {
             Kept<T> evicted = farthestFirst.remove();
             budget += evicted.cost();
             limit = evicted.distance();

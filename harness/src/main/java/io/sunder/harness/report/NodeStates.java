@@ -61,14 +61,18 @@ final class NodeStates {
             partition.path("reported-by").forEach(broker -> responded(broker, asOfEvent, event.time()));
             if (partition.has("leo")) {
                 // A row with a time of its own comes from the broker's log.
-                responded(partition.path("replica"), asOfEvent, partition.path("at").asLong(event.time()));
+                responded(
+                        partition.path("replica"),
+                        asOfEvent,
+                        partition.path("at").asLong(event.time()));
             }
         }
     }
 
     private void processChanged(Event event, JsonNode value) {
         TrackedNode node = nodes.computeIfAbsent(
-                value.path("node").asInt(), id -> new TrackedNode(value.path("role").asString("node")));
+                value.path("node").asInt(),
+                id -> new TrackedNode(value.path("role").asString("node")));
         String state = value.path("state").asString("");
         if (state.equals("started")) {
             node.startedEvent = event.index();
@@ -97,7 +101,8 @@ final class NodeStates {
         List<NodeView> views = new ArrayList<>();
         nodes.forEach((id, node) -> {
             List<RecordedFault> pauses = faults.stream()
-                    .filter(fault -> fault.witness().isPresent() && fault.effects().on(id, Effect.PAUSE))
+                    .filter(fault ->
+                            fault.witness().isPresent() && fault.effects().on(id, Effect.PAUSE))
                     .toList();
             views.add(new NodeView(id, node.role, periods(node, pauses, endNanos)));
         });
@@ -106,8 +111,8 @@ final class NodeStates {
 
     private static List<NodePeriod> periods(TrackedNode node, List<RecordedFault> pauses, long endNanos) {
         NavigableSet<Long> times = new TreeSet<>(node.changes.keySet());
-        pauses.forEach(pause ->
-                times.addAll(List.of(pause.beginTime(), pause.endTime().orElse(endNanos))));
+        pauses.forEach(
+                pause -> times.addAll(List.of(pause.beginTime(), pause.endTime().orElse(endNanos))));
         List<NodePeriod> periods = new ArrayList<>();
         for (long time : times.headSet(endNanos)) {
             Map.Entry<Long, NodeState> change = node.changes.floorEntry(time);
@@ -120,7 +125,8 @@ final class NodeStates {
                             .anyMatch(pause -> change.getKey() <= pause.beginTime()
                                     && pause.beginTime() <= time
                                     && time < pause.endTime().orElse(endNanos));
-            String state = (paused ? NodeState.PAUSED : change.getValue()).name().toLowerCase(Locale.ROOT);
+            String state =
+                    (paused ? NodeState.PAUSED : change.getValue()).name().toLowerCase(Locale.ROOT);
             if (!periods.isEmpty()) {
                 NodePeriod last = periods.get(periods.size() - 1);
                 if (last.state.equals(state)) {

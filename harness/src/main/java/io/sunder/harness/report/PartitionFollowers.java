@@ -119,8 +119,7 @@ final class PartitionFollowers {
      * @param result empty if the response omits the partition
      * @param full whether other partitions may have used up the size limit of the response
      */
-    void responded(
-            PairedMessage response, FetchApi.Position position, Optional<FetchApi.Result> result, boolean full) {
+    void responded(PairedMessage response, FetchApi.Position position, Optional<FetchApi.Result> result, boolean full) {
         TraceMessage message = response.message();
         PairedMessage request = response.request().orElseThrow();
         FetchApi.Response body = (FetchApi.Response) message.body();

@@ -69,7 +69,8 @@ record ReplicaTable(String key, boolean open, List<TableColumn> columns, List<Br
         }
         List<ReplicaReport> epochs = List.copyOf(starts.values());
         long decisive = causes.isEmpty() ? Long.MIN_VALUE : causes.get(0).timeNanos();
-        int before = (int) epochs.stream().filter(start -> start.time() < decisive).count();
+        int before =
+                (int) epochs.stream().filter(start -> start.time() < decisive).count();
         int first = Math.max(0, Math.min(before - 2, epochs.size() - MAX_EPOCHS));
         int end = Math.min(epochs.size(), first + MAX_EPOCHS);
         List<TableColumn> columns = new ArrayList<>();

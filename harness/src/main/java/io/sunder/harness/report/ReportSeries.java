@@ -257,7 +257,8 @@ final class ReportSeries implements HistoryVisitor {
         List<LeaderState> states = states(name);
         leading.forEach((broker, start) -> {
             boolean deposed = states.stream().anyMatch(state -> state.epoch > start.epoch() && state.leader != broker);
-            rows.add(List.of(broker, start.epoch(), ms(start.time()), ms(deposed ? lastSeen.getOrDefault(broker, to) : to)));
+            rows.add(List.of(
+                    broker, start.epoch(), ms(start.time()), ms(deposed ? lastSeen.getOrDefault(broker, to) : to)));
         });
         return rows;
     }

@@ -96,16 +96,17 @@ record ReportSummary(
     }
 
     private static List<MechanismView> mechanisms(Verdict verdict, List<ViolationGroup> signatures) {
-        Map<List<List<String>>, String> violations = Baseline.kafka().classify(signatures, "", verdict.provenance()).stream()
-                .filter(group -> !group.signature().mechanism().isEmpty() || group.isKnown())
-                .collect(Collectors.groupingBy(
-                        group -> List.of(
-                                group.ticket().stream().toList(),
-                                group.signature().facts().stream()
-                                        .map(Fact::description)
-                                        .toList()),
-                        LinkedHashMap::new,
-                        Collectors.mapping(group -> group.describe(), Collectors.joining(", "))));
+        Map<List<List<String>>, String> violations =
+                Baseline.kafka().classify(signatures, "", verdict.provenance()).stream()
+                        .filter(group -> !group.signature().mechanism().isEmpty() || group.isKnown())
+                        .collect(Collectors.groupingBy(
+                                group -> List.of(
+                                        group.ticket().stream().toList(),
+                                        group.signature().facts().stream()
+                                                .map(Fact::description)
+                                                .toList()),
+                                LinkedHashMap::new,
+                                Collectors.mapping(group -> group.describe(), Collectors.joining(", "))));
         return violations.entrySet().stream()
                 .map(entry -> new MechanismView(
                         entry.getValue(), entry.getKey().get(0), entry.getKey().get(1)))

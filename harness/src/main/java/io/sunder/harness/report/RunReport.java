@@ -57,8 +57,18 @@ public final class RunReport {
     private static final int MAX_LOG_LINES = 20_000;
 
     /** In order of execution: page.js defines what the others use, and run.js starts them. */
-    private static final List<String> SCRIPTS =
-            List.of("page.js", "timeline.js", "lanes.js", "charts.js", "record.js", "logs.js", "diagram-rows.js", "diagram-drawing.js", "diagram.js", "followers.js", "run.js");
+    private static final List<String> SCRIPTS = List.of(
+            "page.js",
+            "timeline.js",
+            "lanes.js",
+            "charts.js",
+            "record.js",
+            "logs.js",
+            "diagram-rows.js",
+            "diagram-drawing.js",
+            "diagram.js",
+            "followers.js",
+            "run.js");
 
     private static final List<String> STYLES = List.of("run.css", "diagram.css");
 

@@ -75,8 +75,8 @@ public final class TerminalSummary {
 
     /** Returns the lines for a screen that is {@code width} columns wide. */
     public List<String> lines(int width, boolean colours) {
-        List<String> lines = new ArrayList<>(
-                WordWrap.lines(colour.paint(result, colours) + "  " + description, width, LABEL_WIDTH));
+        List<String> lines =
+                new ArrayList<>(WordWrap.lines(colour.paint(result, colours) + "  " + description, width, LABEL_WIDTH));
         List<String> end = literalLines(width);
         int free = MAX_ROWS - rows(WordWrap.lines(result + "  " + description, width, LABEL_WIDTH), width);
         int[] granted = grantRows(free - rows(end, width), width);

@@ -63,7 +63,8 @@ public final class TerminalVerdict {
                 .ifPresent(cause ->
                         summary.add(Rank.ESSENTIAL, "cause", cause.example().explanation()));
         headline.consequence()
-                .ifPresent(text -> summary.add(Rank.ESSENTIAL, headline.cause().isPresent() ? "effect" : "found", text));
+                .ifPresent(
+                        text -> summary.add(Rank.ESSENTIAL, headline.cause().isPresent() ? "effect" : "found", text));
         if (headline.cause().isEmpty()) {
             Findings first = violations.get(0);
             // The headline of a loss says what it is. Other headlines only name the kind.
@@ -89,7 +90,8 @@ public final class TerminalVerdict {
     private static Optional<String> counts(Verdict verdict, AnomalyClass anomalyClass) {
         return Optional.of(verdict.findings().stream()
                         .filter(found -> found.anomalyClass() == anomalyClass)
-                        .map(found -> String.format(Locale.ROOT, "%s %,d", found.kind().json(), found.count()))
+                        .map(found -> String.format(
+                                Locale.ROOT, "%s %,d", found.kind().json(), found.count()))
                         .collect(Collectors.joining(", ")))
                 .filter(text -> !text.isEmpty());
     }

@@ -125,7 +125,9 @@ final class RunJournal implements AutoCloseable {
     void fault(String kind, Map<String, Object> value) {
         recorder.nemesis(kind, value);
         String targets = ((List<?>) value.get("targets"))
-                .stream().map(target -> " " + LinkNames.printed(target.toString())).collect(Collectors.joining());
+                .stream()
+                        .map(target -> " " + LinkNames.printed(target.toString()))
+                        .collect(Collectors.joining());
         String detail = List.of("error", "witness", "note", "trigger").stream()
                 .filter(value::containsKey)
                 .findFirst()

@@ -121,7 +121,8 @@ public record Scenario(
 
         /** Returns a copy whose workload ends this long after the last heal. */
         public Limits endingAfterLastHeal(Duration delay) {
-            return new Limits(time, Optional.of(delay), recovery, minAcknowledged, unavailable, maxUnavailable, traceMb);
+            return new Limits(
+                    time, Optional.of(delay), recovery, minAcknowledged, unavailable, maxUnavailable, traceMb);
         }
 
         /** Returns a copy with another time limit. */

@@ -154,7 +154,8 @@ public final class ScenarioFile {
         // An existing cluster has no node properties, so this map holds its client login properties instead.
         properties.putAll(strings(file.find("target")
                 .filter(YamlValue::isMap)
-                .flatMap(target -> ScenarioSyntax.EXISTING_CLUSTER.entries(target).find("client"))));
+                .flatMap(target ->
+                        ScenarioSyntax.EXISTING_CLUSTER.entries(target).find("client"))));
         return properties;
     }
 

@@ -77,7 +77,10 @@ public final class ScenarioSyntax {
             key("brokers", ScalarSyntax.integer(1, MAX_BROKERS), "The number of brokers. Their ids start at 1.")
                     .orElse(3)
                     .withSynonyms("nodes"),
-            key("controllers", ScalarSyntax.integer(1, MAX_CONTROLLERS), "The number of controllers. Their ids start at 101.")
+            key(
+                            "controllers",
+                            ScalarSyntax.integer(1, MAX_CONTROLLERS),
+                            "The number of controllers. Their ids start at 101.")
                     .orElse(1),
             key(
                     "racks",

@@ -19,7 +19,10 @@ final class SettingSyntax implements Setting.Source {
         SettingSyntax probe = new SettingSyntax();
         setting.read(probe);
         KeySyntax key = KeySyntax.key(setting.key(), probe.requested, setting.description());
-        return setting.formatter().apply(setting.defaultValue()).map(key::orElse).orElse(key);
+        return setting.formatter()
+                .apply(setting.defaultValue())
+                .map(key::orElse)
+                .orElse(key);
     }
 
     @Override

@@ -134,8 +134,10 @@ public record TopicSpec(
     static List<String> partitionsOf(Optional<YamlValue> list) {
         return new ParseErrors()
                 .read(() -> list.map(YamlValue::list)
-                        .map(items -> items.stream().map(SYNTAX::entries).map(topic -> new TopicSpec(
-                                topic.text("name"), topic.integer("partitions"), 1, List.of(), Map.of())))
+                        .map(items -> items.stream()
+                                .map(SYNTAX::entries)
+                                .map(topic -> new TopicSpec(
+                                        topic.text("name"), topic.integer("partitions"), 1, List.of(), Map.of())))
                         .orElse(Stream.of(DEFAULT_TOPIC))
                         .flatMap(TopicSpec::partitionNames)
                         .toList())

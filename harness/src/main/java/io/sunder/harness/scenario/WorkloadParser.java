@@ -65,7 +65,8 @@ final class WorkloadParser {
     static WorkloadSettings parse(YamlValue value, String expected) {
         Map<String, YamlValue> entries = value.map();
         WorkloadSettings settings = WorkloadSettings.of(Workload.all().stream()
-                .filter(workload -> !entries.containsKey(NAME) || entries.get(NAME).is(workload.name()))
+                .filter(workload ->
+                        !entries.containsKey(NAME) || entries.get(NAME).is(workload.name()))
                 .findFirst()
                 .orElseThrow());
         for (Setting<?> setting : settings.kind().settings()) {

@@ -53,7 +53,8 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
 
     /** Returns the size of the smallest scenario and how often it shows the anomaly; empty if there is none yet. */
     public Optional<String> describeSmallest() {
-        return result.smallest().map(smallest -> describe(smallest) + "; shown " + task.describe(smallest, result.rate()));
+        return result.smallest()
+                .map(smallest -> describe(smallest) + "; shown " + task.describe(smallest, result.rate()));
     }
 
     /** Returns the summary and a table of all decisions in Markdown. */

@@ -86,7 +86,11 @@ public final class Signatures {
         }
         for (Findings found : byInvariant.getOrDefault(true, List.of())) {
             for (AnomalyExample example : found.examples()) {
-                add(groups, new Signature(found.kind(), ofInvariant(example, checked.history())), 1, example.partition());
+                add(
+                        groups,
+                        new Signature(found.kind(), ofInvariant(example, checked.history())),
+                        1,
+                        example.partition());
             }
         }
         return List.copyOf(groups.values());
@@ -104,7 +108,8 @@ public final class Signatures {
                     case HIGH_WATERMARK_STILL_BEHIND ->
                         Set.of(Fact.END_OFFSET_BELOW_EPOCH_START, Fact.HIGH_WATERMARK_STILL_BEHIND);
                 })
-                .orElseGet(() -> Circumstances.ofFaults(history, 0, example.events().get(0) + 1));
+                .orElseGet(() ->
+                        Circumstances.ofFaults(history, 0, example.events().get(0) + 1));
     }
 
     /** The verdict has an example of every exit. */

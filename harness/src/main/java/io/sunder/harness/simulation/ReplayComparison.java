@@ -42,7 +42,8 @@ public record ReplayComparison(boolean exact, List<String> differences) {
             if (sameTrace && first.historyHash().equals(second.historyHash())) {
                 return haveSameMessages(original, replay)
                         ? new ReplayComparison(true, List.of())
-                        : new ReplayComparison(false, List.of("the steps are the same, but the protocol traces differ"));
+                        : new ReplayComparison(
+                                false, List.of("the steps are the same, but the protocol traces differ"));
             }
             List<String> differences = new ArrayList<>(
                     sameTrace

@@ -104,12 +104,18 @@ final class StoreHtml {
                 "store",
                 "Runs in " + store,
                 Map.of(
-                        "grid", CampaignTrend.grid(all),
-                        "runs", stored,
-                        "campaigns", listed,
-                        "problems", problems,
-                        "storeStyle", HtmlTemplates.resource("store.css"),
-                        "script", HtmlTemplates.resource("store.js")));
+                        "grid",
+                        CampaignTrend.grid(all),
+                        "runs",
+                        stored,
+                        "campaigns",
+                        listed,
+                        "problems",
+                        problems,
+                        "storeStyle",
+                        HtmlTemplates.resource("store.css"),
+                        "script",
+                        HtmlTemplates.resource("store.js")));
     }
 
     /** Renders the progress displays of the runs in progress. */

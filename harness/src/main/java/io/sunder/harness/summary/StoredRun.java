@@ -67,7 +67,8 @@ record StoredRun(
         facts.putAll(settings);
         addResults(json, facts);
         return new StoredRun(
-                FileLink.to(store.relativize(shown), store.relativize(run.path()).toString()),
+                FileLink.to(
+                        store.relativize(shown), store.relativize(run.path()).toString()),
                 String.valueOf(run.path().resolveSibling("").getFileName()),
                 run.startTime(),
                 verdict,

@@ -65,7 +65,8 @@ public final class TargetFile implements Target {
         ParseErrors errors = new ParseErrors();
         errors.check(root, TargetFileSyntax.FILE, Map.of());
         file = TargetFileSyntax.FILE.entries(root);
-        controller = unchecked("controller").flatMap(one -> errors.read(() -> TargetFileSyntax.CONTROLLER.entries(one)));
+        controller =
+                unchecked("controller").flatMap(one -> errors.read(() -> TargetFileSyntax.CONTROLLER.entries(one)));
         unchecked("services")
                 .flatMap(all -> errors.read(() -> limited(all, MAX_SERVICES)))
                 .orElse(Map.of())
@@ -91,7 +92,9 @@ public final class TargetFile implements Target {
 
     private OptionalInt readFirstId() {
         YamlValue ids = file.required("ids");
-        return ids.isMap() ? OptionalInt.of(TargetFileSyntax.FIRST_ID.entries(ids).integer("from")) : OptionalInt.empty();
+        return ids.isMap()
+                ? OptionalInt.of(TargetFileSyntax.FIRST_ID.entries(ids).integer("from"))
+                : OptionalInt.empty();
     }
 
     /** Loads a bundled file by name, or a path that ends in {@code .yaml}; empty for anything else. */

@@ -46,8 +46,9 @@ public final class TargetFileSyntax {
                     key("log", ScalarSyntax.TEXT, "A text that the node prints."))
             .exactlyOne("http", "log");
 
-    static final MappingSyntax FIRST_ID = MappingSyntax.of(
-            key("from", ScalarSyntax.integer(0, 1_000_000), "The id of broker 1.").required());
+    static final MappingSyntax FIRST_ID =
+            MappingSyntax.of(key("from", ScalarSyntax.integer(0, 1_000_000), "The id of broker 1.")
+                    .required());
 
     /** The keys that describe how to start a node of any role. */
     private static final MappingSyntax PROGRAM = MappingSyntax.of(
@@ -64,7 +65,8 @@ public final class TargetFileSyntax {
             key(
                             "ready",
                             ChoiceSyntax.mappingOr(
-                                    READY, ScalarSyntax.keywords(List.of("kafka"), "is not {http: URL} or {log: TEXT}")),
+                                    READY,
+                                    ScalarSyntax.keywords(List.of("kafka"), "is not {http: URL} or {log: TEXT}")),
                             "A readiness condition in addition to a Metadata response.")
                     .withSynonyms("healthcheck"));
 
@@ -83,7 +85,8 @@ public final class TargetFileSyntax {
                     key(
                                     "ids",
                                     ChoiceSyntax.mappingOr(
-                                            FIRST_ID, ScalarSyntax.keywords(List.of("discovered"), "is not {from: ID}")),
+                                            FIRST_ID,
+                                            ScalarSyntax.keywords(List.of("discovered"), "is not {from: ID}")),
                                     "The ids that the brokers have in the cluster.")
                             .orElse("discovered"),
                     key(
@@ -123,7 +126,8 @@ public final class TargetFileSyntax {
 
     private static KeySyntax ports(Node.Role role, String... kinds) {
         Syntax kind = ScalarSyntax.keywords(List.of(kinds), "is not a port kind of a " + role.label());
-        return key("ports", placeholders(kind), "The names of the ports, each with its kind. Sunder chooses the numbers.");
+        return key(
+                "ports", placeholders(kind), "The names of the ports, each with its kind. Sunder chooses the numbers.");
     }
 
     /** Returns the syntax of a mapping whose keys become placeholders. */

@@ -144,7 +144,8 @@ final class FrameStage extends TimedStage {
             if (!scanner.isAtBoundary()) {
                 return;
             }
-            ByteBuffer replacement = protocolState.takeReplacementFor(scanner.request().get());
+            ByteBuffer replacement =
+                    protocolState.takeReplacementFor(scanner.request().get());
             flow.tap().injecting(scanner.frameIndex(), replacement);
             replace(replacement);
         }

@@ -116,8 +116,10 @@ final class ProxiedConnection {
         ProtocolState protocolState = new ProtocolState();
         ConnectionTap created = new ConnectionTap(proxy.capture(), proxy.name(), protocolState);
         tap = Optional.of(created);
-        Flow toServer = new Flow(this, client, upstream, counters, random.split(), Stream.UPSTREAM, protocolState, created);
-        Flow toClient = new Flow(this, upstream, client, counters, random.split(), Stream.DOWNSTREAM, protocolState, created);
+        Flow toServer =
+                new Flow(this, client, upstream, counters, random.split(), Stream.UPSTREAM, protocolState, created);
+        Flow toClient =
+                new Flow(this, upstream, client, counters, random.split(), Stream.DOWNSTREAM, protocolState, created);
         flows = List.of(toServer, toClient);
         counted = true;
         counters.opened.increment();

@@ -123,7 +123,8 @@ final class ToxiproxyApi {
             case "POST proxies/*/toxics/*", "PATCH proxies/*/toxics/*" -> updateToxic(engine.proxy(proxy), toxic, body);
             case "DELETE proxies/*/toxics/*" -> deleteToxic(engine.proxy(proxy), toxic);
             case "POST capture" -> startCapture(body);
-            case "GET capture" -> new Response(200, "application/json", engine.capture().drain().toJson());
+            case "GET capture" ->
+                new Response(200, "application/json", engine.capture().drain().toJson());
             case "POST reset" -> reset();
             case "POST populate" -> populate(body);
             default ->

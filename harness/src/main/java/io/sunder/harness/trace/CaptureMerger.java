@@ -86,7 +86,9 @@ final class CaptureMerger {
     }
 
     private static long lastNanos(Engine engine) {
-        return engine.events.isEmpty() ? Long.MIN_VALUE : engine.events.getLast().timeNanos();
+        return engine.events.isEmpty()
+                ? Long.MIN_VALUE
+                : engine.events.getLast().timeNanos();
     }
 
     private CaptureBatch drain(Engine engine) throws IOException {
@@ -101,7 +103,8 @@ final class CaptureMerger {
         }
         lastPollNanos = batch.nowNanos();
         offsetNanos = Math.max(beforeNanos - lastPollNanos, Math.min(afterNanos - lastPollNanos, offsetNanos));
-        if (markerBefore > (samples.isEmpty() ? sampledMarker : samples.getLast().marker())) {
+        if (markerBefore
+                > (samples.isEmpty() ? sampledMarker : samples.getLast().marker())) {
             samples.add(new Sample(lastPollNanos, markerBefore));
         }
         return batch;

@@ -115,7 +115,9 @@ final class CommittedMetadata {
     private Deque<RecordBatch> logUpTo(long endOffset, int lastEpoch) {
         Deque<RecordBatch> log = new ArrayDeque<>();
         int epoch = lastEpoch;
-        for (long offset = endOffset; offset > committedOffset; offset = log.getFirst().baseOffset()) {
+        for (long offset = endOffset;
+                offset > committedOffset;
+                offset = log.getFirst().baseOffset()) {
             Fetched previous = find(offset, epoch)
                     .filter(found -> found.batch().baseOffset() < found.batch().nextOffset())
                     .orElseThrow(() ->

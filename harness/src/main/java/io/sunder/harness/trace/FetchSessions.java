@@ -68,6 +68,9 @@ final class FetchSessions {
     }
 
     private static void put(Map<MemberKey, Member> members, Member member) {
-        members.put(new MemberKey(member.topic(), member.topicId(), member.position().partition()), member);
+        members.put(
+                new MemberKey(
+                        member.topic(), member.topicId(), member.position().partition()),
+                member);
     }
 }

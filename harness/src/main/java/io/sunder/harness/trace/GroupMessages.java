@@ -47,7 +47,10 @@ final class GroupMessages {
                 data.topics(),
                 topic -> topic.partitions(),
                 (topic, part) -> new Result(
-                        names.of(topic.name(), topic.topicId(), part.partitionIndex()), error(part.errorCode()), "", -1));
+                        names.of(topic.name(), topic.topicId(), part.partitionIndex()),
+                        error(part.errorCode()),
+                        "",
+                        -1));
         return new Response(ApiKeys.OFFSET_COMMIT.name, MessageBody.NO_ERROR, results);
     }
 
@@ -74,7 +77,10 @@ final class GroupMessages {
                 data.topics(),
                 topic -> topic.partitions(),
                 (topic, part) -> new Result(
-                        names.of(topic.name(), topic.topicId(), part.partitionIndex()), error(part.errorCode()), "", -1));
+                        names.of(topic.name(), topic.topicId(), part.partitionIndex()),
+                        error(part.errorCode()),
+                        "",
+                        -1));
         return new Response(ApiKeys.TXN_OFFSET_COMMIT.name, MessageBody.NO_ERROR, results);
     }
 

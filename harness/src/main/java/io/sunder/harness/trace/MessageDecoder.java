@@ -85,7 +85,10 @@ final class MessageDecoder {
         request(ApiKeys.INIT_PRODUCER_ID, InitProducerIdRequestData.class, TransactionMessages::init);
         response(ApiKeys.INIT_PRODUCER_ID, InitProducerIdResponseData.class, TransactionMessages::init);
         request(ApiKeys.ADD_PARTITIONS_TO_TXN, AddPartitionsToTxnRequestData.class, TransactionMessages::addPartitions);
-        response(ApiKeys.ADD_PARTITIONS_TO_TXN, AddPartitionsToTxnResponseData.class, TransactionMessages::addPartitions);
+        response(
+                ApiKeys.ADD_PARTITIONS_TO_TXN,
+                AddPartitionsToTxnResponseData.class,
+                TransactionMessages::addPartitions);
         request(ApiKeys.ADD_OFFSETS_TO_TXN, AddOffsetsToTxnRequestData.class, TransactionMessages::addOffsets);
         response(ApiKeys.ADD_OFFSETS_TO_TXN, AddOffsetsToTxnResponseData.class, TransactionMessages::addOffsets);
         request(ApiKeys.END_TXN, EndTxnRequestData.class, TransactionMessages::end);
@@ -100,8 +103,14 @@ final class MessageDecoder {
         response(ApiKeys.OFFSET_FETCH, OffsetFetchResponseData.class, group::fetch);
         request(ApiKeys.HEARTBEAT, HeartbeatRequestData.class, GroupMessages::heartbeat);
         response(ApiKeys.HEARTBEAT, HeartbeatResponseData.class, GroupMessages::heartbeat);
-        request(ApiKeys.CONSUMER_GROUP_HEARTBEAT, ConsumerGroupHeartbeatRequestData.class, GroupMessages::consumerHeartbeat);
-        response(ApiKeys.CONSUMER_GROUP_HEARTBEAT, ConsumerGroupHeartbeatResponseData.class, GroupMessages::consumerHeartbeat);
+        request(
+                ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+                ConsumerGroupHeartbeatRequestData.class,
+                GroupMessages::consumerHeartbeat);
+        response(
+                ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+                ConsumerGroupHeartbeatResponseData.class,
+                GroupMessages::consumerHeartbeat);
     }
 
     private <M extends ApiMessage> void request(ApiKeys api, Class<M> type, Function<M, MessageBody> converter) {
@@ -138,7 +147,9 @@ final class MessageDecoder {
     }
 
     MessageBody decodeResponse(RequestHeader request, ByteBuffer body) {
-        return responses.get(request.apiKey()).apply(request.apiKey().messageType.newResponse(), body, request.apiVersion());
+        return responses
+                .get(request.apiKey())
+                .apply(request.apiKey().messageType.newResponse(), body, request.apiVersion());
     }
 
     MessageBody fetch(FetchRequestData request, List<FetchSessions.Member> session) {

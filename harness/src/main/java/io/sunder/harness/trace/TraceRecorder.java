@@ -126,7 +126,8 @@ public final class TraceRecorder implements AutoCloseable {
      * @param historyOriginNanos the time at which the history's clock is zero
      * @param historyEvents returns the number of events in the history so far, without blocking
      */
-    public synchronized Recording begin(Path file, long limitBytes, long historyOriginNanos, LongSupplier historyEvents) {
+    public synchronized Recording begin(
+            Path file, long limitBytes, long historyOriginNanos, LongSupplier historyEvents) {
         poll();
         TraceOutput out;
         try {

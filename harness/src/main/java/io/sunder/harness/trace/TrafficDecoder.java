@@ -172,7 +172,8 @@ final class TrafficDecoder {
     }
 
     private void followMetadata(FetchSessions.Member fetched, FetchResponseData response) {
-        String partition = names.of(fetched.topic(), fetched.topicId(), fetched.position().partition());
+        String partition =
+                names.of(fetched.topic(), fetched.topicId(), fetched.position().partition());
         if (metadata.isEmpty() || !partition.equals(MetadataChange.LOG)) {
             return;
         }

@@ -33,7 +33,8 @@ final class TransactionMessages {
 
     static Request init(InitProducerIdRequestData data) {
         String id = MessageFields.text(data.transactionalId());
-        return request(data, List.of(new Step(Action.INIT, id, data.producerId(), data.producerEpoch(), "", List.of())));
+        return request(
+                data, List.of(new Step(Action.INIT, id, data.producerId(), data.producerEpoch(), "", List.of())));
     }
 
     static Response init(InitProducerIdResponseData data) {

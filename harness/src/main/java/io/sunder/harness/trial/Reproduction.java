@@ -127,7 +127,8 @@ public final class Reproduction {
         }
         List<String> lines = new ArrayList<>(List.of("reproduced " + symptom + ": " + rate));
         if (anomalies.size() > 1) {
-            anomalies.forEach(kind -> lines.add(kind.json() + ": " + Symptom.of(kind).rate(replays)));
+            anomalies.forEach(
+                    kind -> lines.add(kind.json() + ": " + Symptom.of(kind).rate(replays)));
         }
         return lines;
     }

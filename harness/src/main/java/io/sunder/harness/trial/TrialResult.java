@@ -156,7 +156,9 @@ public record TrialResult(
                 Status.of(expected.verdict()),
                 violations,
                 Liveness.of(verdict),
-                verdict.headline().map(Headline::describe).orElseGet(() -> String.join("; ", verdict.unknownMessages())),
+                verdict.headline()
+                        .map(Headline::describe)
+                        .orElseGet(() -> String.join("; ", verdict.unknownMessages())),
                 0,
                 run.directory().path().toString(),
                 worst.map(found -> detailsOf(found, verdict)).orElse(List.of()),

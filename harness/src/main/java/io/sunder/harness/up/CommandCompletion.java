@@ -45,8 +45,8 @@ record CommandCompletion(Scenario scenario, List<String> nodes, Supplier<List<St
 
     private List<String> arguments(String fault) {
         Stream<String> roles = Stream.of(Selector.PartitionRole.values())
-                .flatMap(role ->
-                        scenario.partitions().stream().map(partition -> YamlValue.keyword(role) + "(" + partition + ")"));
+                .flatMap(role -> scenario.partitions().stream()
+                        .map(partition -> YamlValue.keyword(role) + "(" + partition + ")"));
         Stream<String> clusterRoles = Stream.of(Selector.ClusterRole.values()).map(YamlValue::keyword);
         Stream<String> example = FaultKinds.find(fault).map(FaultKind::example).stream();
         return Stream.of(nodes.stream(), roles, clusterRoles, example)

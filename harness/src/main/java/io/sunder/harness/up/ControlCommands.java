@@ -137,7 +137,9 @@ public final class ControlCommands {
         FaultSpec stop = parse("{stop: " + selector + "}");
         List<Integer> ids = ((StopFault) stop.fault())
                 .nodes()
-                .resolve(live.roles(), clock.random(live.scenario().seed(), stop.id().hashCode()));
+                .resolve(
+                        live.roles(),
+                        clock.random(live.scenario().seed(), stop.id().hashCode()));
         List<String> causes = live.cluster().nodes().stream()
                 .filter(node -> ids.contains(node.id()))
                 .flatMap(node -> causeOfState(node).stream())
@@ -176,7 +178,8 @@ public final class ControlCommands {
             case STOPPED -> killed ? "killed" : "shut down";
             case CRASHED -> "crashed";
         };
-        return node.name() + " " + state + cause.map(fault -> " (" + fault.id() + ")").orElse("");
+        return node.name() + " " + state
+                + cause.map(fault -> " (" + fault.id() + ")").orElse("");
     }
 
     /** Returns whether a match of {@link #PARTITION} is a node or a link, such as {@code broker-1} or {@code 2-to-1}. */

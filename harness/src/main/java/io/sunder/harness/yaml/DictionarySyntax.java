@@ -13,8 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param known the keys that editors propose
  * @param rule throws a {@link ScenarioException} for an invalid entry, given its key and its well-formed value
  */
-public record DictionarySyntax(
-        Syntax values, Supplier<Collection<String>> known, BiConsumer<YamlValue, YamlValue> rule) implements Syntax {
+public record DictionarySyntax(Syntax values, Supplier<Collection<String>> known, BiConsumer<YamlValue, YamlValue> rule)
+        implements Syntax {
     /** Returns the syntax of a mapping in which every key is allowed. */
     public static DictionarySyntax of(Syntax values) {
         return new DictionarySyntax(values, List::of, (key, value) -> {});

@@ -74,9 +74,8 @@ public record MappingSyntax(List<KeySyntax> keys, Optional<String> shorthand, Li
         written.forEach((name, entry) -> {
             if (find(name).isEmpty()) {
                 entries.remove(name);
-                new UnknownKey(name, keys).intended().stream()
-                        .findFirst()
-                        .ifPresent(intended -> entries.putIfAbsent(intended, entry));
+                new UnknownKey(name, keys)
+                        .intended().stream().findFirst().ifPresent(intended -> entries.putIfAbsent(intended, entry));
             }
         });
         return new Entries(value, this, entries);
@@ -146,7 +145,9 @@ public record MappingSyntax(List<KeySyntax> keys, Optional<String> shorthand, Li
                 .filter(this::sufficesAlone)
                 .map(key -> {
                     ObjectNode either = writer.any();
-                    either.putArray("anyOf").add(key.syntax().jsonSchema(writer)).add(json);
+                    either.putArray("anyOf")
+                            .add(key.syntax().jsonSchema(writer))
+                            .add(json);
                     return either;
                 })
                 .orElse(json);

@@ -52,8 +52,8 @@ public final class ParseErrors {
             return;
         }
         Set<String> reported = malformed.stream().map(ScenarioException::path).collect(Collectors.toSet());
-        throw new ScenarioException(
-                Stream.concat(malformed.stream(), unreadable.stream().filter(error -> !reported.contains(error.path())))
-                        .toList());
+        throw new ScenarioException(Stream.concat(
+                        malformed.stream(), unreadable.stream().filter(error -> !reported.contains(error.path())))
+                .toList());
     }
 }

@@ -193,8 +193,9 @@ public final class YamlValue {
 
     /** Returns the entries of a mapping for lookup by key, and rejects unknown keys. The values are not checked. */
     public Entries entries(String... known) {
-        MappingSyntax syntax = MappingSyntax.of(
-                Stream.of(known).map(name -> KeySyntax.key(name, Syntax.ANY, "")).toList());
+        MappingSyntax syntax = MappingSyntax.of(Stream.of(known)
+                .map(name -> KeySyntax.key(name, Syntax.ANY, ""))
+                .toList());
         return syntax.entries(syntax.require(this));
     }
 
@@ -211,7 +212,8 @@ public final class YamlValue {
     /** Returns the error for a value that is none of the keywords. The message suggests one, or else lists them. */
     public ScenarioException notOneOf(List<String> keywords, String isNot) {
         // Any two texts of one or two characters are similar.
-        String suggestion = text().length() > 2 ? Suggestion.of(text(), keywords).strip() : "";
+        String suggestion =
+                text().length() > 2 ? Suggestion.of(text(), keywords).strip() : "";
         return error("'" + text() + "' " + isNot + "; "
                 + (suggestion.isEmpty() ? Suggestion.listed(keywords, "or") + " was expected" : suggestion));
     }

@@ -128,7 +128,8 @@ class DiagramRowsIT {
         assertThat(arrows()).containsExactly("Produce 2 records; acks=1");
         browser.one("#diagram-filter").click();
         assertThat(arrows())
-                .containsExactly("Produce orders-0 2 records; acks=1", "Produce 1 partition not in this report; acks=1");
+                .containsExactly(
+                        "Produce orders-0 2 records; acks=1", "Produce 1 partition not in this report; acks=1");
     }
 
     @Test
@@ -143,8 +144,8 @@ class DiagramRowsIT {
         browser.one("#diagram").sendKeys(Keys.END);
         String first = arrows().get(0);
         browser.driver.executeScript("document.getElementById('diagram').scrollTop = 0");
-        await().pollInSameThread().untilAsserted(() -> assertThat(arrows().indexOf(first))
-                .isPositive());
+        await().pollInSameThread()
+                .untilAsserted(() -> assertThat(arrows().indexOf(first)).isPositive());
         assertThat(arrows()).hasSizeLessThanOrEqualTo(300);
     }
 

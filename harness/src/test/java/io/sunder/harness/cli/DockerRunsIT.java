@@ -75,11 +75,20 @@ class DockerRunsIT {
 
     @Test
     void theEnginesOfAllContainersGiveOneTraceAndToxiproxyGivesNone() throws IOException, InterruptedException {
-        String replicated = ONE_NODE.formatted("8s").replace("brokers: 1", "brokers: 3").replace("factor: 1", "factor: 3");
+        String replicated =
+                ONE_NODE.formatted("8s").replace("brokers: 1", "brokers: 3").replace("factor: 1", "factor: 3");
         Files.writeString(folder.resolve("small.yaml"), replicated);
         for (String engine : List.of("embedded", "container")) {
             List<String> arguments = List.of(
-                    "run", "small.yaml", "--runtime", "docker", "--ready-timeout", "3m", "--toxiproxy", engine, "--store");
+                    "run",
+                    "small.yaml",
+                    "--runtime",
+                    "docker",
+                    "--ready-timeout",
+                    "3m",
+                    "--toxiproxy",
+                    engine,
+                    "--store");
             try (SunderProcess sunder = SunderProcess.start(folder, with(arguments, engine))) {
                 Ended ended = sunder.await(Duration.ofMinutes(5));
                 assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
@@ -87,7 +96,9 @@ class DockerRunsIT {
         }
 
         RecordedTraces.assertComplete(folder.resolve("embedded/latest"));
-        String summary = TraceFile.of(folder.resolve("container/latest/history.jsonl.zst")).summary().describe();
+        String summary = TraceFile.of(folder.resolve("container/latest/history.jsonl.zst"))
+                .summary()
+                .describe();
         assertTrue(summary.startsWith("no trace: the links use a real Toxiproxy"), summary);
     }
 

@@ -81,8 +81,7 @@ class ReportLayoutIT {
             assertThat(browser.all(".isr:not([hidden])"))
                     .isNotEmpty()
                     .allMatch(bar -> bar.getText().isEmpty()
-                            || bar.getDomAttribute("title")
-                                    .endsWith(" " + bar.getText()));
+                            || bar.getDomAttribute("title").endsWith(" " + bar.getText()));
         }
     }
 
@@ -109,7 +108,8 @@ class ReportLayoutIT {
     void aKilledLeaderStopsLeadingAndIsStartingAfterTheHeal() {
         assertThat(bar("broker-1 considers itself").getDomAttribute("title")).endsWith("0.100 s to 2.100 s");
         assertThat(bar("broker-1 is down").getText()).isEqualTo("down");
-        assertThat(bar("broker-1 is starting from 5.000 s to 9.000 s").getText()).isEqualTo("starting");
+        assertThat(bar("broker-1 is starting from 5.000 s to 9.000 s").getText())
+                .isEqualTo("starting");
     }
 
     @ParameterizedTest
@@ -121,7 +121,9 @@ class ReportLayoutIT {
             tab.sendKeys(Keys.ENTER);
             browser.driver.executeScript("scrollTo(0, document.body.scrollHeight)");
             assertThat(List.of("#axis", "#tab-list")).as(tab.getText()).allMatch(this::isOnTop);
-            assertThat(isOnTop("#lanes")).as("only a large window has room for the lanes").isEqualTo(width > 700);
+            assertThat(isOnTop("#lanes"))
+                    .as("only a large window has room for the lanes")
+                    .isEqualTo(width > 700);
             assertThat((Long) browser.driver.executeScript("return document.documentElement.scrollWidth"))
                     .isLessThanOrEqualTo(width);
         }

@@ -184,7 +184,8 @@ class RunReportIT {
         browser.open(ReportFile.write(history, ReportFile.of(history)));
         browser.tab("story");
         assertThat(List.of("header", "h1", "#who", "#traced", "#steps"))
-                .allMatch(part -> browser.one(part).getDomProperty("textContent").contains("</script><script>"));
+                .allMatch(
+                        part -> browser.one(part).getDomProperty("textContent").contains("</script><script>"));
         assertThat(browser.all("#broken, img")).isEmpty();
     }
 

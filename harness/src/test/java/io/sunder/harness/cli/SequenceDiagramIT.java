@@ -63,12 +63,13 @@ class SequenceDiagramIT {
     }
 
     private void awaitInView(String selector) {
-        await().pollInSameThread().untilAsserted(() -> assertThat(browser.driver.executeScript("""
+        await().pollInSameThread()
+                .untilAsserted(() ->
+                        assertThat(browser.driver.executeScript("""
                 const [row, head, frame] = [arguments[0], '#diagram-lanes', '#diagram']
                     .map(selector => document.querySelector(selector).getBoundingClientRect());
                 return row.top >= head.bottom - 1 && row.bottom <= frame.bottom + 1;
-                """, selector))
-                .isEqualTo(true));
+                """, selector)).isEqualTo(true));
     }
 
     private String selectedTime() {
@@ -153,8 +154,10 @@ class SequenceDiagramIT {
         awaitInView("#diagram .step");
         assertThat(browser.one("#diagram .explanation").getCssValue("background-color"))
                 .contains("17, 22, 28");
-        int right = browser.one("#diagram").getRect().x + browser.one("#diagram").getRect().width;
-        assertThat(browser.all("#diagram .label")).allMatch(label -> label.getRect().x + label.getRect().width <= right);
+        int right =
+                browser.one("#diagram").getRect().x + browser.one("#diagram").getRect().width;
+        assertThat(browser.all("#diagram .label"))
+                .allMatch(label -> label.getRect().x + label.getRect().width <= right);
         browser.screenshot("diagram-phone");
         browser.tab("followers");
         assertThat((Long) browser.driver.executeScript("return document.documentElement.scrollWidth"))

@@ -45,7 +45,8 @@ class StoreOverviewIT {
     }
 
     private void save(int day, String scenario, String version, String verdict, int seconds) throws IOException {
-        newest = RunDirectory.create(store, scenario, Instant.parse("2026-12-0" + day + "T22:00:" + (60 - seconds) + "Z"));
+        newest = RunDirectory.create(
+                store, scenario, Instant.parse("2026-12-0" + day + "T22:00:" + (60 - seconds) + "Z"));
         Files.writeString(newest.timing(), "{\"duration-ms\":" + seconds * 1000 + "}");
         Files.writeString(newest.verdict(), """
                 {"verdict":"%s","anomalies":{%s},"tested":{"broker":{"name":"kafka","version":"%s"}}}

@@ -23,7 +23,8 @@ class TargetFileIT {
     private Path folder;
 
     private Ended run(String arguments) throws IOException, InterruptedException {
-        return SunderProcess.run(folder, Duration.ofMinutes(5), ("run --verbose --ready-timeout=3m " + arguments).split(" "));
+        return SunderProcess.run(
+                folder, Duration.ofMinutes(5), ("run --verbose --ready-timeout=3m " + arguments).split(" "));
     }
 
     private void scenario(String faults) throws IOException {

@@ -142,7 +142,8 @@ class FollowerFetchingTest {
     @Test
     void addsUpTheThrottleTimesOfResponses() {
         for (int throttleMs : List.of(30, 70)) {
-            trace.respond(trace.fetch(2, 1, 0, 0, -1), new FetchApi.Response(MessageBody.NO_ERROR, throttleMs, List.of()));
+            trace.respond(
+                    trace.fetch(2, 1, 0, 0, -1), new FetchApi.Response(MessageBody.NO_ERROR, throttleMs, List.of()));
         }
         assertThat(totals(2).reportedMs()).isEqualTo(100);
     }

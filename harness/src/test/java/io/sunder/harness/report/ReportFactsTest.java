@@ -34,7 +34,8 @@ class ReportFactsTest {
         page = RunReport.of(checked, HISTORY, Optional.empty(), Path.of("."));
         data = JsonMapper.shared()
                 .readTree(new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder()
-                        .decode(page.split("id=\"data\" type=\"application/gzip\">", -1)[1].split("<", 2)[0]))));
+                        .decode(page.split("id=\"data\" type=\"application/gzip\">", -1)[1]
+                                .split("<", 2)[0]))));
     }
 
     /** Returns a broker's truncations in each column of the replica table. The columns are the epochs 0, 1 and 2. */
@@ -87,7 +88,9 @@ class ReportFactsTest {
                 .extracting(fault -> fault.kind() + " " + fault.span())
                 .containsExactly(
                         "kill 2.0 s to 5.0 s", "elect at 10.0 s", "pause 19.0 s to 22.0 s", "cut 27.0 s to 30.0 s");
-        assertThat(data.path("outages").valueStream().filter(outage -> outage.path("from").asInt() > 17_000))
+        assertThat(data.path("outages")
+                        .valueStream()
+                        .filter(outage -> outage.path("from").asInt() > 17_000))
                 .singleElement()
                 .satisfies(outage -> assertThat(outage.path("why").asString())
                         .contains("pause broker-2")

@@ -165,7 +165,8 @@ class SequenceDiagramTest {
         try (TraceWriter writer = new TraceWriter(Files.newOutputStream(file))) {
             writer.finish(TraceSummary.absent("the links run on Toxiproxy"));
         }
-        assertThat(warnings(TraceFile.at(file))).containsExactly("There is no protocol trace: the links run on Toxiproxy.");
+        assertThat(warnings(TraceFile.at(file)))
+                .containsExactly("There is no protocol trace: the links run on Toxiproxy.");
         trace.fetch(2, 1, 0, 0, 0);
         assertThat(warnings(trace.write(file))).isEmpty();
         List<String> lines = Files.readAllLines(file);

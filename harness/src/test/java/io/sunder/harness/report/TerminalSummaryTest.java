@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TerminalSummaryTest {
     private static final Path EXAMPLES = Path.of("../histories/examples");
-    private static final String LONG = "the broker did something wrong ".repeat(30).strip();
+    private static final String LONG =
+            "the broker did something wrong ".repeat(30).strip();
 
     private static TerminalSummary summary() {
         return new TerminalSummary(Colour.RED, "INVALID", "a guarantee was violated");

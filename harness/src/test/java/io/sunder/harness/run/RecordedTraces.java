@@ -58,10 +58,14 @@ public final class RecordedTraces {
         for (MessageBody.Part part : message.body().partitions()) {
             if (part instanceof ProduceApi.Records records) {
                 records.batches().forEach(batch -> produced.add(batch.checksum()));
-            } else if (part instanceof FetchApi.Result result && part.partition().equals(PARTITION)) {
+            } else if (part instanceof FetchApi.Result result
+                    && part.partition().equals(PARTITION)) {
                 for (TracedBatch batch : result.batches()) {
-                    boolean data = batch.kind() == TracedBatch.Kind.DATA || batch.kind() == TracedBatch.Kind.TRANSACTIONAL;
-                    assertThat(!data || produced.contains(batch.checksum())).as("produced: %s", message).isTrue();
+                    boolean data =
+                            batch.kind() == TracedBatch.Kind.DATA || batch.kind() == TracedBatch.Kind.TRANSACTIONAL;
+                    assertThat(!data || produced.contains(batch.checksum()))
+                            .as("produced: %s", message)
+                            .isTrue();
                     assertThat(epochs).as("committed: %s", message).contains(batch.leaderEpoch());
                     fetched++;
                 }

@@ -18,7 +18,8 @@ class ScenarioWarningsTest {
     }
 
     private static List<String> warnings(String settings, String... faults) {
-        String schedule = Stream.of(faults).map(fault -> "{at: 1s, " + fault + "}").collect(Collectors.joining(", "));
+        String schedule =
+                Stream.of(faults).map(fault -> "{at: 1s, " + fault + "}").collect(Collectors.joining(", "));
         return warnings(ScenarioFile.parse("s.yaml", named("name: x\n" + settings + "\nfaults: [" + schedule + "]")));
     }
 
@@ -77,7 +78,8 @@ class ScenarioWarningsTest {
     @Test
     void theLibraryGetsNone() {
         assertThat(ScenarioLibrary.names())
-                .flatMap(name -> warnings(ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow())))
+                .flatMap(name -> warnings(
+                        ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow())))
                 .isEmpty();
     }
 }

@@ -54,17 +54,23 @@ class CommittedMetadataTest {
 
     /** Passes a response with at most one batch to the log, and returns the changes. */
     private List<String> fetched(long offset, int lastEpoch, long highWatermark, int epoch, ApiMessage... messages) {
-        SimpleRecord[] records = Stream.of(messages).map(CommittedMetadataTest::record).toArray(SimpleRecord[]::new);
+        SimpleRecord[] records =
+                Stream.of(messages).map(CommittedMetadataTest::record).toArray(SimpleRecord[]::new);
         var response = new PartitionData()
                 .setHighWatermark(highWatermark)
                 .setRecords(MemoryRecords.withRecords(offset, Compression.NONE, epoch, records));
-        return describe(log.fetched(new FetchPartition().setFetchOffset(offset).setLastFetchedEpoch(lastEpoch), response));
+        return describe(
+                log.fetched(new FetchPartition().setFetchOffset(offset).setLastFetchedEpoch(lastEpoch), response));
     }
 
     private static SimpleRecord record(ApiMessage message) {
         ByteBuffer body = MessageUtil.toByteBufferAccessor(message, (short) 0).buffer();
         ByteBuffer value = ByteBuffer.allocate(3 + body.remaining());
-        return new SimpleRecord(value.put((byte) 1).put((byte) message.apiKey()).put((byte) 0).put(body).array());
+        return new SimpleRecord(value.put((byte) 1)
+                .put((byte) message.apiKey())
+                .put((byte) 0)
+                .put(body)
+                .array());
     }
 
     private static List<String> describe(List<CommittedMetadata.Change> changes) {
@@ -107,7 +113,10 @@ class CommittedMetadataTest {
                 7,
                 1,
                 new RegisterBrokerRecord().setBrokerId(2).setBrokerEpoch(2),
-                new BrokerRegistrationChangeRecord().setBrokerId(2).setBrokerEpoch(2).setFenced((byte) -1),
+                new BrokerRegistrationChangeRecord()
+                        .setBrokerId(2)
+                        .setBrokerEpoch(2)
+                        .setFenced((byte) -1),
                 config.duplicate().setName("ssl.key.password").setValue("private"),
                 config.duplicate().setName("min.insync.replicas").setValue("2"),
                 new RemoveTopicRecord().setTopicId(ORDERS));

@@ -127,7 +127,8 @@ class TraceRecorderTest {
     }
 
     private Wire connect(LinkId link) throws IOException {
-        Socket client = closing(new Socket(LOOPBACK, mesh.endpoint(link).listen().getPort()));
+        Socket client =
+                closing(new Socket(LOOPBACK, mesh.endpoint(link).listen().getPort()));
         Socket server = closing(broker.accept());
         for (Socket socket : List.of(client, server)) {
             socket.setSoTimeout(30_000);
@@ -164,7 +165,8 @@ class TraceRecorderTest {
     }
 
     private byte[] response(ApiMessage data, int version) {
-        var header = new ResponseHeader(correlationId, ApiKeys.forId(data.apiKey()).responseHeaderVersion((short) version));
+        var header =
+                new ResponseHeader(correlationId, ApiKeys.forId(data.apiKey()).responseHeaderVersion((short) version));
         return framed(RequestUtils.serialize(header.data(), header.headerVersion(), data, (short) version));
     }
 
@@ -184,8 +186,12 @@ class TraceRecorderTest {
     /** Returns a request of the fetch session that has the given offsets, by partition. */
     private static FetchRequestData fetch(int sessionEpoch, Map<Integer, Integer> offsets) {
         var topic = new FetchRequestData.FetchTopic().setTopicId(ORDERS);
-        offsets.keySet().stream().sorted().forEach(partition -> topic.partitions()
-                .add(new FetchRequestData.FetchPartition().setPartition(partition).setFetchOffset(offsets.get(partition))));
+        offsets.keySet().stream()
+                .sorted()
+                .forEach(partition -> topic.partitions()
+                        .add(new FetchRequestData.FetchPartition()
+                                .setPartition(partition)
+                                .setFetchOffset(offsets.get(partition))));
         return new FetchRequestData()
                 .setSessionId(sessionEpoch == 0 ? 0 : SESSION)
                 .setSessionEpoch(sessionEpoch)
@@ -197,7 +203,8 @@ class TraceRecorderTest {
     }
 
     private static FetchResponseData fetched(long offset) {
-        var part = new FetchResponseData.PartitionData().setHighWatermark(offset).setRecords(records(offset));
+        var part =
+                new FetchResponseData.PartitionData().setHighWatermark(offset).setRecords(records(offset));
         return nothing()
                 .setResponses(List.of(new FetchResponseData.FetchableTopicResponse()
                         .setTopicId(ORDERS)
@@ -224,7 +231,8 @@ class TraceRecorderTest {
                 .containsExactly(
                         "2>1 Fetch request: orders-0 offset 10; orders-1 offset 21",
                         "1>2 Fetch response: orders-0 offset 10 of epoch 4, high watermark 10");
-        assertThat(((TraceMessage) entries.get(1)).request()).isEqualTo(entries.get(0).sequence());
+        assertThat(((TraceMessage) entries.get(1)).request())
+                .isEqualTo(entries.get(0).sequence());
         assertThat(entries).allMatch(entry -> entry.eventsBefore() == 9);
     }
 
@@ -239,7 +247,9 @@ class TraceRecorderTest {
 
         List<String> lines = finish();
         assertThat(summary.folded()).isPositive().isEqualTo(44 - summary.messages());
-        assertThat(entries.stream().mapToInt(entry -> ((TraceMessage) entry).folded()).sum())
+        assertThat(entries.stream()
+                        .mapToInt(entry -> ((TraceMessage) entry).folded())
+                        .sum())
                 .isEqualTo(summary.folded() / 2);
         assertThat(lines.get(lines.size() - 2)).startsWith("2>1 Fetch request: orders-0 offset 10");
         assertThat(lines).last().asString().contains("offset 10 of epoch 4");
@@ -277,7 +287,12 @@ class TraceRecorderTest {
         var second = new FrameEffect(FrameEffect.Action.DROP, new FrameFilter("Produce", 2, 1, "", ""), Duration.ZERO);
         AppliedEffect drop = mesh.apply(CLIENT, second, Direction.REQUEST);
         byte[] first = produce();
-        wire.client().getOutputStream().write(ByteBuffer.allocate(2 * first.length).put(first).put(produce()).array());
+        wire.client()
+                .getOutputStream()
+                .write(ByteBuffer.allocate(2 * first.length)
+                        .put(first)
+                        .put(produce())
+                        .array());
         await().until(() -> drop.witness().isPresent());
         drop.heal();
 

@@ -83,7 +83,8 @@ class CommandPromptTest {
 
     private String enter(String text) throws IOException, InterruptedException {
         type(text);
-        return String.valueOf(executed.poll(LIMIT.toSeconds(), TimeUnit.SECONDS)).strip();
+        return String.valueOf(executed.poll(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .strip();
     }
 
     @Test
@@ -117,7 +118,9 @@ class CommandPromptTest {
 
     @Test
     void onlyArgumentsThatTheFaultAcceptsAreOffered() {
-        assertThat(COMPLETION.after(List.of())).contains("kill", "restart", "quit").doesNotContain("power-loss");
+        assertThat(COMPLETION.after(List.of()))
+                .contains("kill", "restart", "quit")
+                .doesNotContain("power-loss");
         assertThat(COMPLETION.after(List.of("restart")))
                 .contains("leader(payments-0)", "controller")
                 .doesNotContain("leader(orders-0)");

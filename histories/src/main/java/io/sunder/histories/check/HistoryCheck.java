@@ -131,8 +131,8 @@ public final class HistoryCheck {
         for (Findings found : verdict.violations()) {
             if (found.kind().isInvariant()) {
                 found.examples()
-                        .forEach(example ->
-                                checked.report().keepIfMatching(new Finding(found.kind(), found.anomalyClass(), example)));
+                        .forEach(example -> checked.report()
+                                .keepIfMatching(new Finding(found.kind(), found.anomalyClass(), example)));
             }
         }
         return new CheckedHistory(
@@ -141,7 +141,10 @@ public final class HistoryCheck {
 
     private static Verdict verdict(HistorySource source, HistoryIndex history, Checkers.Result checked) {
         return verdict(
-                source.name(), history, CheckedPartitions.of(history, checked, partition -> true), TraceFile.of(source));
+                source.name(),
+                history,
+                CheckedPartitions.of(history, checked, partition -> true),
+                TraceFile.of(source));
     }
 
     /** Builds the verdict. The index need not contain any records, only the data that all partitions share. */

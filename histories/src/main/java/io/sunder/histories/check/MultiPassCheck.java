@@ -197,7 +197,8 @@ public final class MultiPassCheck {
      * @param trace the protocol trace of the history
      * @param engine calls {@link #run} for each pass, locally or remotely
      */
-    public Verdict verdict(String name, TraceFile trace, List<Pass> plan, Function<List<Pass>, List<PassResult>> engine) {
+    public Verdict verdict(
+            String name, TraceFile trace, List<Pass> plan, Function<List<Pass>, List<PassResult>> engine) {
         List<PassResult> results = engine.apply(plan);
         Set<String> unsentValues =
                 results.stream().flatMap(pass -> pass.unsentValues.stream()).collect(Collectors.toSet());

@@ -131,7 +131,8 @@ final class UnknownReasons {
             String name = "fault " + fault.describe();
             // If the fault failed, report the failure and not the missing witness.
             if (fault.witness().isEmpty() && fault.problem().isEmpty() && !fault.optional()) {
-                String why = history.faults().note(fault).map(note -> ": " + note).orElse("");
+                String why =
+                        history.faults().note(fault).map(note -> ": " + note).orElse("");
                 add(Kind.FAULT_WITHOUT_EFFECT, "vacuous: " + name + " has no observed effect" + why);
             }
             if (fault.endIndex().isEmpty()) {

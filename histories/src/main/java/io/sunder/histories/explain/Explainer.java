@@ -125,7 +125,8 @@ public final class Explainer {
         RecordFinder finder = new RecordFinder(historyIndex);
         try {
             return example.offset().isPresent() && example.value().isEmpty()
-                    ? Optional.of(finder.at(example.partition(), example.offset().getAsLong()))
+                    ? Optional.of(
+                            finder.at(example.partition(), example.offset().getAsLong()))
                     : example.value().map(value -> finder.value(value.text(), Optional.of(example.partition())));
         } catch (NoSuchRecordException notOfARecord) {
             return Optional.empty(); // an end offset or a high watermark can lie beyond the last record

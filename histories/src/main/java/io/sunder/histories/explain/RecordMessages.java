@@ -40,7 +40,8 @@ final class RecordMessages {
     private boolean acknowledges(ProduceApi.Result result, Optional<TraceMessage> request) {
         long records = request.stream()
                 .flatMap(message -> message.body().partitions().stream())
-                .filter(part -> part instanceof ProduceApi.Records && part.partition().equals(partition))
+                .filter(part ->
+                        part instanceof ProduceApi.Records && part.partition().equals(partition))
                 .flatMap(part -> ((ProduceApi.Records) part).batches().stream())
                 .mapToLong(batch -> batch.records())
                 .sum();

@@ -42,7 +42,9 @@ public final class EntryText {
         if (body instanceof ProduceApi.Request request) {
             return "acks " + (request.acks() < 0 ? "all" : request.acks());
         } else if (body instanceof FetchApi.Response response) {
-            return join(error(response.error()), response.throttleMs() > 0 ? "throttled " + response.throttleMs() + " ms" : "");
+            return join(
+                    error(response.error()),
+                    response.throttleMs() > 0 ? "throttled " + response.throttleMs() + " ms" : "");
         } else if (body instanceof AlterPartitionApi.Response response) {
             return error(response.error());
         } else if (body instanceof BrokerApi.HeartbeatRequest request) {
@@ -88,7 +90,8 @@ public final class EntryText {
                     ? "latest"
                     : query.timestamp() == ListOffsetsApi.EARLIEST ? "earliest" : "timestamp " + query.timestamp();
         } else if (part instanceof ListOffsetsApi.Result result) {
-            return orError(result.error(), join(field("offset", result.offset()), field("epoch", result.leaderEpoch())));
+            return orError(
+                    result.error(), join(field("offset", result.offset()), field("epoch", result.leaderEpoch())));
         } else if (part instanceof EpochEndApi.Query query) {
             return "end of epoch " + query.leaderEpoch();
         } else if (part instanceof EpochEndApi.Result result) {

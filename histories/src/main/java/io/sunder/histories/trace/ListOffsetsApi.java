@@ -18,7 +18,8 @@ public final class ListOffsetsApi {
      * @param replicaId -1 for a consumer, which gets the high watermark or the last stable offset as the end offset;
      *     otherwise the end offset is the log end offset
      */
-    public record Request(int replicaId, boolean readCommitted, List<Query> partitions) implements MessageBody.RequestBody {
+    public record Request(int replicaId, boolean readCommitted, List<Query> partitions)
+            implements MessageBody.RequestBody {
         @Override
         public String api() {
             return "ListOffsets";

@@ -40,7 +40,8 @@ public record ClientSuspicion(Provenance.Software client, List<AnomalyKind> kind
      */
     public static Optional<ClientSuspicion> of(Verdict verdict) {
         Set<String> damaged = verdict.violations().stream()
-                .filter(found -> EXPLAIN_OTHERS.contains(found.kind()) || found.kind().isInvariant())
+                .filter(found ->
+                        EXPLAIN_OTHERS.contains(found.kind()) || found.kind().isInvariant())
                 .flatMap(found -> found.byPartition().keySet().stream())
                 .collect(Collectors.toSet());
         List<AnomalyKind> kinds = verdict.violations().stream()

@@ -33,7 +33,8 @@ public record Headline(Optional<Finding> cause, Optional<String> consequence) {
                 || (extent.partition().equals(cause.get().example().partition())
                         && extent.detectedNanos() >= stepOf(cause.get()).timeNanos());
         Optional<String> consequence = violations.stream()
-                .filter(found -> found.examples().stream().allMatch(example -> example.step().isEmpty()))
+                .filter(found -> found.examples().stream()
+                        .allMatch(example -> example.step().isEmpty()))
                 .flatMap(found -> found.extents().stream().filter(follows).map(extent -> extent.headline(found.kind())))
                 .findFirst()
                 .or(() -> violations.stream()

@@ -85,9 +85,11 @@ class UnknownVerdictsTest extends HistoryCases {
 
     @Test
     void aFaultWithoutAWitnessIsReportedWithItsNote() throws IOException {
-        Path file = HistoryText.write(directory, "1: send a 10 @ 0\nnemesis: cut f1 begin 1>2\nnemesis: cut f1 end 1>2");
+        Path file =
+                HistoryText.write(directory, "1: send a 10 @ 0\nnemesis: cut f1 begin 1>2\nnemesis: cut f1 end 1>2");
         Files.writeString(
-                file, Files.readString(file).replace("\"phase\":\"end\"", "\"phase\":\"end\",\"note\":\"it missed a\""));
+                file,
+                Files.readString(file).replace("\"phase\":\"end\"", "\"phase\":\"end\",\"note\":\"it missed a\""));
 
         assertThat(HistoryCheck.examine(file).verdict().unknown())
                 .filteredOn(reason -> reason.kind() == Kind.FAULT_WITHOUT_EFFECT)

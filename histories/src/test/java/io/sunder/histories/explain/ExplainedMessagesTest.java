@@ -80,7 +80,8 @@ class ExplainedMessagesTest {
 
         assertThat(MessageSelector.select(trace, focus).rows())
                 .extracting(row -> row.role() + " " + row.sequence())
-                .containsExactly("CONTEXT 0", "EVIDENCE 2", "CONTEXT " + held.sequence(), "STEP " + replicated.sequence());
+                .containsExactly(
+                        "CONTEXT 0", "EVIDENCE 2", "CONTEXT " + held.sequence(), "STEP " + replicated.sequence());
     }
 
     @Test
@@ -103,7 +104,9 @@ class ExplainedMessagesTest {
         try (var examples = Files.newDirectoryStream(Path.of("examples"), "*.jsonl")) {
             for (Path example : examples) {
                 if (Histories.check(example).headline().isPresent()) {
-                    assertThat(Explainer.explain(example, FIRST).findings()).as("%s", example).isNotEmpty();
+                    assertThat(Explainer.explain(example, FIRST).findings())
+                            .as("%s", example)
+                            .isNotEmpty();
                 }
             }
         }

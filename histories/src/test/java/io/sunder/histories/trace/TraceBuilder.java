@@ -158,7 +158,8 @@ public final class TraceBuilder {
     public static TracedBatch batch(long baseOffset, long lastOffset, int leaderEpoch) {
         long checksum = 1_000_000L * (leaderEpoch + 1) + 1000 * baseOffset + lastOffset;
         int records = (int) (lastOffset - baseOffset + 1);
-        return new TracedBatch(baseOffset, lastOffset, leaderEpoch, checksum, records, -1, -1, -1, TracedBatch.Kind.DATA);
+        return new TracedBatch(
+                baseOffset, lastOffset, leaderEpoch, checksum, records, -1, -1, -1, TracedBatch.Kind.DATA);
     }
 
     public List<TraceEntry> entries() {

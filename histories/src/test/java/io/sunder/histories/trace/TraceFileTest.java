@@ -50,7 +50,8 @@ class TraceFileTest {
 
         assertThat(TraceFile.of(directory.resolve("slice.jsonl")).summary().status())
                 .isEqualTo(TraceSummary.Status.ABSENT);
-        assertThat(TraceFile.of(directory.resolve("old.jsonl.gz")).path()).contains(directory.resolve("old.trace.jsonl"));
+        assertThat(TraceFile.of(directory.resolve("old.jsonl.gz")).path())
+                .contains(directory.resolve("old.trace.jsonl"));
     }
 
     @Test

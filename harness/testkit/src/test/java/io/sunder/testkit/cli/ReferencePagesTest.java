@@ -164,7 +164,9 @@ class ReferencePagesTest {
 
     @Test
     void theScenarioOfTheReadmeIsValidAndShort() throws IOException {
-        String yaml = Files.readString(Path.of("../../README.md")).split("```yaml\n", 2)[1].split("```", 2)[0];
+        String yaml = Files.readString(Path.of("../../README.md"))
+                .split("```yaml\n", 2)[1]
+                .split("```", 2)[0];
 
         assertEquals(2, ScenarioFile.parse("README.md", yaml).faults().size());
         assertTrue(yaml.lines().count() <= 10, yaml);

@@ -41,7 +41,12 @@ record BrokenInvariant(
     /** Returns a copy that concerns the offsets from the first up to the second, exclusive. */
     BrokenInvariant on(long fromOffset, long toOffset) {
         return new BrokenInvariant(
-                kind, partition, explanation, step, eventsBefore, Optional.of(new OffsetRange(fromOffset, toOffset - 1)));
+                kind,
+                partition,
+                explanation,
+                step,
+                eventsBefore,
+                Optional.of(new OffsetRange(fromOffset, toOffset - 1)));
     }
 
     /** Returns a copy with a mechanism, and with a clause that is appended to the explanation. */

@@ -130,7 +130,10 @@ final class CommitInvariants {
         return Optional.ofNullable(unconfirmed.get(member))
                 .filter(earlier -> isPending(member, earlier))
                 .flatMap(earlier -> ofMember(
-                        earlier.leadership, member, earlier.claim, "had not confirmed %s, and turned out to lack them"));
+                        earlier.leadership,
+                        member,
+                        earlier.claim,
+                        "had not confirmed %s, and turned out to lack them"));
     }
 
     private static boolean isPending(int member, Unconfirmed earlier) {
@@ -225,16 +228,19 @@ final class CommitInvariants {
 
     /** A new leader returns no end offset until its high watermark has reached the start of its epoch (KIP-207). */
     Optional<BrokenInvariant> ofEndOffset(LeaderTenure leadership, TraceMessage response, long endOffset) {
-        return committedBefore(leadership).filter(commit -> endOffset < commit.offset()).map(commit -> BrokenInvariant.at(
-                        response,
-                        AnomalyKind.PREMATURE_END_OFFSET,
-                        partition,
-                        "broker " + response.from() + ", the new leader of " + partition.name()
-                                + ", returned the end offset " + endOffset + " before its high watermark had reached "
-                                + commit.offset() + ", which an earlier leader had committed",
-                        commit.sequence(),
-                        leadership.election().sequence())
-                .on(endOffset, commit.offset()));
+        return committedBefore(leadership)
+                .filter(commit -> endOffset < commit.offset())
+                .map(commit -> BrokenInvariant.at(
+                                response,
+                                AnomalyKind.PREMATURE_END_OFFSET,
+                                partition,
+                                "broker " + response.from() + ", the new leader of " + partition.name()
+                                        + ", returned the end offset " + endOffset
+                                        + " before its high watermark had reached "
+                                        + commit.offset() + ", which an earlier leader had committed",
+                                commit.sequence(),
+                                leadership.election().sequence())
+                        .on(endOffset, commit.offset()));
     }
 
     /** An offset between a lagging high watermark and the log end offset is not out of range (KIP-392). */

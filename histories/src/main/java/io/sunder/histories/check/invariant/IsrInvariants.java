@@ -40,9 +40,10 @@ final class IsrInvariants {
     Optional<BrokenInvariant> ofState(TraceEntry entry, int leader, List<Integer> isr) {
         return partition.latest().filter(current -> current.leader().id() == leader).stream()
                 .flatMap(leadership -> joiners(leader, leadership.isr(), isr)
-                        .flatMap(member -> ofIncarnation(leadership, entry, member)
-                                .or(() -> ofPrefix(leadership, entry, member))
-                                .stream()))
+                        .flatMap(member ->
+                                ofIncarnation(leadership, entry, member)
+                                        .or(() -> ofPrefix(leadership, entry, member))
+                                        .stream()))
                 .findFirst();
     }
 
@@ -84,7 +85,8 @@ final class IsrInvariants {
         return partition
                 .run()
                 .registration(member)
-                .filter(broker -> leadership.acknowledgedOffset(member, broker.state().brokerEpoch()) < required)
+                .filter(broker ->
+                        leadership.acknowledgedOffset(member, broker.state().brokerEpoch()) < required)
                 .map(broker -> ineligible(
                         entry, member, broker, "it had restarted since it caught up, and had not caught up again"));
     }
@@ -116,7 +118,8 @@ final class IsrInvariants {
 
     private Optional<TraceEntry> proposalOf(int member) {
         return request.filter(found -> found.proposal.isr().contains(member))
-                .filter(found -> found.proposal.partitionEpoch() >= partition.logged().partitionEpoch())
+                .filter(found ->
+                        found.proposal.partitionEpoch() >= partition.logged().partitionEpoch())
                 .map(Request::message);
     }
 }

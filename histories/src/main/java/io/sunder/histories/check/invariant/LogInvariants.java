@@ -54,8 +54,9 @@ final class LogInvariants {
                         leadership.election(),
                         AnomalyKind.INCOMPLETE_LEADER,
                         partition,
-                        "the controller elected broker " + leader.id() + " as the leader of " + partition.name() + origin
-                                + ", although it lacked the committed " + offsets(commonOffset, commit.offset()),
+                        "the controller elected broker " + leader.id() + " as the leader of " + partition.name()
+                                + origin + ", although it lacked the committed "
+                                + offsets(commonOffset, commit.offset()),
                         commit.sequence(),
                         response.sequence())
                 .on(commonOffset, commit.offset()));
@@ -91,8 +92,8 @@ final class LogInvariants {
                 || partition.mayHaveLostData(leadership.leader(), response)) {
             return Optional.empty();
         }
-        return Optional.of(truncation(
-                response, leadership.leader(), endOffset, held, epoch, AS_LEADER, response.request()));
+        return Optional.of(
+                truncation(response, leadership.leader(), endOffset, held, epoch, AS_LEADER, response.request()));
     }
 
     /**
@@ -104,7 +105,8 @@ final class LogInvariants {
         Commit held = partition.held(leader, leadership);
         return leader.pendingDivergence()
                 .filter(late -> held.leadership() == leadership && late.endOffset() < held.offset())
-                .map(late -> truncation(response, leader, late.endOffset(), held, epoch, AS_LEADER, response.request()));
+                .map(late ->
+                        truncation(response, leader, late.endOffset(), held, epoch, AS_LEADER, response.request()));
     }
 
     private BrokenInvariant truncation(
@@ -146,7 +148,8 @@ final class LogInvariants {
                         AnomalyKind.MISSED_TRUNCATION,
                         partition,
                         "broker " + follower.id() + " continued to replicate " + partition.name()
-                                + " without truncating " + offsets(commonOffset, fetchOffset) + ", which differ on leader "
+                                + " without truncating " + offsets(commonOffset, fetchOffset)
+                                + ", which differ on leader "
                                 + leadership.leader().id(),
                         response.sequence(),
                         leadership.election().sequence())

@@ -168,7 +168,8 @@ final class PartitionMonitor {
             LeaderTenure leadership, TraceMessage response, EpochEndApi.Query query, int epoch, long endOffset) {
         report(epochs.ofEpochEnd(leadership, response, query, epoch, endOffset)
                 .map(wrong -> endOffset < 0
-                        ? logs.ofLostEpoch(leadership, response, query.currentLeaderEpoch()).orElse(wrong)
+                        ? logs.ofLostEpoch(leadership, response, query.currentLeaderEpoch())
+                                .orElse(wrong)
                         : wrong));
         if (endOffset >= 0) {
             // The current epoch still grows.
@@ -182,7 +183,8 @@ final class PartitionMonitor {
     }
 
     /** Checks a successful Fetch response to a client. Only a consumer is limited to committed records. */
-    void onClientFetched(TraceMessage request, TraceMessage response, int epoch, FetchApi.Result result, boolean consumer) {
+    void onClientFetched(
+            TraceMessage request, TraceMessage response, int epoch, FetchApi.Result result, boolean consumer) {
         long readOffset = !consumer || result.batches().isEmpty()
                 ? -1
                 : result.batches().get(result.batches().size() - 1).lastOffset() + 1;

@@ -74,10 +74,12 @@ final class RunFacts {
 
     /** Returns the contract of a partition whose topic the header describes. */
     private Optional<Contract> contract(String partition) {
-        return contracts.computeIfAbsent(partition, name -> history.header()
-                .filter(header -> header.topics().stream()
-                        .anyMatch(topic -> topic.name().equals(HeaderTopic.nameOf(name))))
-                .map(header -> header.judgedBy(name)));
+        return contracts.computeIfAbsent(
+                partition,
+                name -> history.header()
+                        .filter(header -> header.topics().stream()
+                                .anyMatch(topic -> topic.name().equals(HeaderTopic.nameOf(name))))
+                        .map(header -> header.judgedBy(name)));
     }
 
     /**

@@ -50,7 +50,8 @@ final class TraceMonitor implements Consumer<TraceEntry> {
         return partitions.values().stream()
                 .flatMap(PartitionMonitor::violations)
                 .filter(unused -> followersFetch)
-                .sorted(Comparator.comparingLong((BrokenInvariant found) -> found.step().sequence())
+                .sorted(Comparator.comparingLong(
+                                (BrokenInvariant found) -> found.step().sequence())
                         .thenComparing(BrokenInvariant::partition))
                 .toList();
     }
@@ -76,8 +77,8 @@ final class TraceMonitor implements Consumer<TraceEntry> {
             }
         } else if (entry instanceof TraceGap missing) {
             // No proof rests on the absence of a client's message.
-            boolean ofClient = missing.from().equals(TraceMessage.CLIENT)
-                    || missing.to().equals(TraceMessage.CLIENT);
+            boolean ofClient =
+                    missing.from().equals(TraceMessage.CLIENT) || missing.to().equals(TraceMessage.CLIENT);
             gap = ofClient ? gap : Optional.of(missing);
         }
     }
@@ -114,7 +115,9 @@ final class TraceMonitor implements Consumer<TraceEntry> {
         } else if (body instanceof ProduceApi.Request produce
                 && produce.acks() == ACKS_ALL
                 && request.handling() == Handling.FORWARDED) {
-            forEach(produce.partitions(), (partition, records) -> partition.progress().onWrite(request));
+            forEach(
+                    produce.partitions(),
+                    (partition, records) -> partition.progress().onWrite(request));
         }
         boolean needed = body instanceof FetchApi.Request
                 || body instanceof EpochEndApi.Request
@@ -141,7 +144,9 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                 }
             });
         } else if (response.body() instanceof ProduceApi.Response produced) {
-            forEach(produced.partitions(), (partition, result) -> partition.progress().onWriteCompleted(response));
+            forEach(
+                    produced.partitions(),
+                    (partition, result) -> partition.progress().onWriteCompleted(response));
         } else if (response.body() instanceof AlterPartitionApi.Response altered && succeeded(altered.error())) {
             forEach(altered.partitions(), (partition, state) -> {
                 if (succeeded(state.error())) {
@@ -160,22 +165,28 @@ final class TraceMonitor implements Consumer<TraceEntry> {
         } else if (request.body() instanceof ListOffsetsApi.Request list
                 && response.body() instanceof ListOffsetsApi.Response listed
                 && list.replicaId() == CONSUMER) {
-            forEach(listed.partitions(), (partition, result) -> partOf(list.partitions(), result)
-                    .filter(query -> succeeded(result.error()) && query.timestamp() == ListOffsetsApi.LATEST)
-                    .ifPresent(query ->
-                            partition.onEndOffset(request, response, result.leaderEpoch(), result.offset(), list.readCommitted())));
+            forEach(
+                    listed.partitions(),
+                    (partition, result) -> partOf(list.partitions(), result)
+                            .filter(query -> succeeded(result.error()) && query.timestamp() == ListOffsetsApi.LATEST)
+                            .ifPresent(query -> partition.onEndOffset(
+                                    request, response, result.leaderEpoch(), result.offset(), list.readCommitted())));
         } else if (request.body() instanceof EpochEndApi.Request queries
                 && response.body() instanceof EpochEndApi.Response ends
                 && isFollower(request, queries.replicaId())) {
-            forEach(ends.partitions(), (partition, result) -> partOf(queries.partitions(), result)
-                    .filter(query -> succeeded(result.error()))
-                    .ifPresent(query -> partition.onEpochEnd(response, query, result)));
+            forEach(
+                    ends.partitions(),
+                    (partition, result) -> partOf(queries.partitions(), result)
+                            .filter(query -> succeeded(result.error()))
+                            .ifPresent(query -> partition.onEpochEnd(response, query, result)));
         }
     }
 
-    private void onFetch(TraceMessage request, TraceMessage response, FetchApi.Request fetch, FetchApi.Response fetched) {
-        forEach(fetched.partitions(), (partition, result) -> partOf(fetch.partitions(), result)
-                .ifPresent(position -> {
+    private void onFetch(
+            TraceMessage request, TraceMessage response, FetchApi.Request fetch, FetchApi.Response fetched) {
+        forEach(
+                fetched.partitions(),
+                (partition, result) -> partOf(fetch.partitions(), result).ifPresent(position -> {
                     boolean consumer = fetch.replicaId() == CONSUMER;
                     if (!succeeded(result.error())) {
                         if (consumer && result.error().equals(OUT_OF_RANGE)) {
@@ -191,14 +202,16 @@ final class TraceMonitor implements Consumer<TraceEntry> {
 
     private void onProduce(
             TraceMessage request, TraceMessage response, ProduceApi.Request produce, ProduceApi.Response produced) {
-        forEach(produced.partitions(), (partition, result) -> partOf(produce.partitions(), result)
-                .filter(records -> succeeded(result.error()) && result.baseOffset() >= 0)
-                .ifPresent(records -> {
-                    long count = records.batches().stream()
-                            .mapToLong(batch -> batch.lastOffset() - batch.baseOffset() + 1)
-                            .sum();
-                    partition.onAcknowledged(request, response, result.baseOffset() + count);
-                }));
+        forEach(
+                produced.partitions(),
+                (partition, result) -> partOf(produce.partitions(), result)
+                        .filter(records -> succeeded(result.error()) && result.baseOffset() >= 0)
+                        .ifPresent(records -> {
+                            long count = records.batches().stream()
+                                    .mapToLong(batch -> batch.lastOffset() - batch.baseOffset() + 1)
+                                    .sum();
+                            partition.onAcknowledged(request, response, result.baseOffset() + count);
+                        }));
     }
 
     private static boolean succeeded(String error) {

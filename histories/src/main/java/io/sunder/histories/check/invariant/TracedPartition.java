@@ -117,13 +117,15 @@ final class TracedPartition {
         }
         TracedReplica replica = replica(leader);
         // Any other election starts with an ISR that has only the leader.
-        boolean candidate = isr.size() > 1 || logged.isr().contains(leader) || logged.elr().contains(leader);
+        boolean candidate =
+                isr.size() > 1 || logged.isr().contains(leader) || logged.elr().contains(leader);
         boolean clean = !elected || (candidate && !mayHaveLostData(replica, entry));
         if (!clean) {
             leaderships.stream().filter(own -> own.leader() == replica).forEach(LeaderTenure::detachLog);
         }
         replica.log().add(newLeaderEpoch, LogBound.UNBOUNDED);
-        Optional<LeaderTenure> continued = latest().filter(last -> last.leader() == replica && clean && !last.hasEnded());
+        Optional<LeaderTenure> continued =
+                latest().filter(last -> last.leader() == replica && clean && !last.hasEnded());
         if (continued.isPresent()) {
             isr.stream()
                     .filter(member -> !continued.get().isr().contains(member))

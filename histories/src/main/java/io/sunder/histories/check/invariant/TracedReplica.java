@@ -106,7 +106,10 @@ final class TracedReplica {
 
     /** Returns the latest response that told the replica to truncate, unless it has fetched since. */
     Optional<Divergence> pendingDivergence() {
-        return divergences.stream().limit(1).filter(found -> found.sequence() > lastFetch.sequence()).findFirst();
+        return divergences.stream()
+                .limit(1)
+                .filter(found -> found.sequence() > lastFetch.sequence())
+                .findFirst();
     }
 
     /** Returns the highest high watermark that it can have from other leaders, or from leaderships that it ended. */

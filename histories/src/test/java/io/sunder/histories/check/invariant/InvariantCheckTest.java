@@ -147,7 +147,9 @@ class InvariantCheckTest extends TracedRun {
         Slicer.SliceException e = assertThrows(
                 Slicer.SliceException.class,
                 () -> Slicer.cut(
-                        write(), new FindingChoice.OfKind(AnomalyKind.PREMATURE_COMMIT, 1), directory.resolve("s.jsonl")));
+                        write(),
+                        new FindingChoice.OfKind(AnomalyKind.PREMATURE_COMMIT, 1),
+                        directory.resolve("s.jsonl")));
         assertTrue(e.getMessage().contains("no protocol trace"));
     }
 }

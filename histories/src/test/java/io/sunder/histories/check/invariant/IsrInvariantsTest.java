@@ -52,11 +52,8 @@ class IsrInvariantsTest extends TracedRun {
     void aJoinIsNotJudgedAgainWhenTheMetadataLogShowsItLate() {
         thirdCatchesUp(7);
         trace.altered(trace.alter(1, 0, 1, 2, 3), MessageBody.NO_ERROR);
-        var shrunk = new AlterPartitionApi.Result(
-                "orders-0", MessageBody.NO_ERROR, 1, 0, 2, List.of(1, 2), false);
-        trace.respond(
-                trace.alter(1, 0, 1, 2),
-                new AlterPartitionApi.Response(MessageBody.NO_ERROR, List.of(shrunk)));
+        var shrunk = new AlterPartitionApi.Result("orders-0", MessageBody.NO_ERROR, 1, 0, 2, List.of(1, 2), false);
+        trace.respond(trace.alter(1, 0, 1, 2), new AlterPartitionApi.Response(MessageBody.NO_ERROR, List.of(shrunk)));
         trace.fetched(trace.fetch(2, 1, 10, 0, 0), 10, batch(10, 19, 0));
         trace.fetched(trace.fetch(2, 1, 20, 0, 0), 20);
         trace.state(1, 0, 1, 2, 3);

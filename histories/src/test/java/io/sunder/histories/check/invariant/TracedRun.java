@@ -67,7 +67,12 @@ abstract class TracedRun {
 
     void assertLegal() {
         Verdict verdict = verdict();
-        assertEquals("", verdict.headline().flatMap(Headline::cause).map(Finding::toString).orElse(""));
+        assertEquals(
+                "",
+                verdict.headline()
+                        .flatMap(Headline::cause)
+                        .map(Finding::toString)
+                        .orElse(""));
         assertEquals(false, verdict.hasUnknown(UnknownReason.Category.HARNESS), verdict::toJson);
     }
 
