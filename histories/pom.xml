@@ -28,6 +28,11 @@
       <groupId>us.bpsm</groupId>
       <artifactId>edn-java</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -1,31 +1,30 @@
 package io.sunder.histories.trace;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 
 /** The recorded fields of a request or response. It never contains record keys, record values or credentials. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
 @JsonSubTypes({
-    @Type(value = ProduceApi.Request.class, name = "produce-request"),
-    @Type(value = ProduceApi.Response.class, name = "produce-response"),
-    @Type(value = FetchApi.Request.class, name = "fetch-request"),
-    @Type(value = FetchApi.Response.class, name = "fetch-response"),
-    @Type(value = ListOffsetsApi.Request.class, name = "list-offsets-request"),
-    @Type(value = ListOffsetsApi.Response.class, name = "list-offsets-response"),
-    @Type(value = EpochEndApi.Request.class, name = "offset-for-leader-epoch-request"),
-    @Type(value = EpochEndApi.Response.class, name = "offset-for-leader-epoch-response"),
-    @Type(value = AlterPartitionApi.Request.class, name = "alter-partition-request"),
-    @Type(value = AlterPartitionApi.Response.class, name = "alter-partition-response"),
-    @Type(value = BrokerApi.HeartbeatRequest.class, name = "broker-heartbeat-request"),
-    @Type(value = BrokerApi.HeartbeatResponse.class, name = "broker-heartbeat-response"),
-    @Type(value = BrokerApi.RegistrationRequest.class, name = "broker-registration-request"),
-    @Type(value = BrokerApi.RegistrationResponse.class, name = "broker-registration-response"),
-    @Type(value = TransactionApi.Request.class, name = "transaction-request"),
-    @Type(value = TransactionApi.Response.class, name = "transaction-response"),
-    @Type(value = GroupApi.Request.class, name = "group-request"),
-    @Type(value = GroupApi.Response.class, name = "group-response")
+    @JsonSubTypes.Type(value = ProduceApi.Request.class, name = "produce-request"),
+    @JsonSubTypes.Type(value = ProduceApi.Response.class, name = "produce-response"),
+    @JsonSubTypes.Type(value = FetchApi.Request.class, name = "fetch-request"),
+    @JsonSubTypes.Type(value = FetchApi.Response.class, name = "fetch-response"),
+    @JsonSubTypes.Type(value = ListOffsetsApi.Request.class, name = "list-offsets-request"),
+    @JsonSubTypes.Type(value = ListOffsetsApi.Response.class, name = "list-offsets-response"),
+    @JsonSubTypes.Type(value = EpochEndApi.Request.class, name = "offset-for-leader-epoch-request"),
+    @JsonSubTypes.Type(value = EpochEndApi.Response.class, name = "offset-for-leader-epoch-response"),
+    @JsonSubTypes.Type(value = AlterPartitionApi.Request.class, name = "alter-partition-request"),
+    @JsonSubTypes.Type(value = AlterPartitionApi.Response.class, name = "alter-partition-response"),
+    @JsonSubTypes.Type(value = BrokerApi.HeartbeatRequest.class, name = "broker-heartbeat-request"),
+    @JsonSubTypes.Type(value = BrokerApi.HeartbeatResponse.class, name = "broker-heartbeat-response"),
+    @JsonSubTypes.Type(value = BrokerApi.RegistrationRequest.class, name = "broker-registration-request"),
+    @JsonSubTypes.Type(value = BrokerApi.RegistrationResponse.class, name = "broker-registration-response"),
+    @JsonSubTypes.Type(value = TransactionApi.Request.class, name = "transaction-request"),
+    @JsonSubTypes.Type(value = TransactionApi.Response.class, name = "transaction-response"),
+    @JsonSubTypes.Type(value = GroupApi.Request.class, name = "group-request"),
+    @JsonSubTypes.Type(value = GroupApi.Response.class, name = "group-response")
 })
 public sealed interface MessageBody permits MessageBody.RequestBody, MessageBody.ResponseBody {
     /** The error of a successful response. */

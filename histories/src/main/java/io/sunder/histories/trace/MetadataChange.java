@@ -2,7 +2,6 @@ package io.sunder.histories.trace;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 
@@ -24,10 +23,10 @@ public record MetadataChange(
     /** The complete state of the changed object after the change. */
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "of")
     @JsonSubTypes({
-        @Type(value = Partition.class, name = "partition"),
-        @Type(value = Broker.class, name = "broker"),
-        @Type(value = Config.class, name = "config"),
-        @Type(value = DeletedTopic.class, name = "deleted-topic")
+        @JsonSubTypes.Type(value = Partition.class, name = "partition"),
+        @JsonSubTypes.Type(value = Broker.class, name = "broker"),
+        @JsonSubTypes.Type(value = Config.class, name = "config"),
+        @JsonSubTypes.Type(value = DeletedTopic.class, name = "deleted-topic")
     })
     public sealed interface State {}
 

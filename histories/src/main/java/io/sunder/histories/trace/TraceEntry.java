@@ -1,7 +1,6 @@
 package io.sunder.histories.trace;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 
 /**
@@ -11,10 +10,10 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({
-    @Type(value = TraceMessage.class, name = "message"),
-    @Type(value = MessageDelivery.class, name = "delivery"),
-    @Type(value = MetadataChange.class, name = "metadata"),
-    @Type(value = TraceGap.class, name = "gap")
+    @JsonSubTypes.Type(value = TraceMessage.class, name = "message"),
+    @JsonSubTypes.Type(value = MessageDelivery.class, name = "delivery"),
+    @JsonSubTypes.Type(value = MetadataChange.class, name = "metadata"),
+    @JsonSubTypes.Type(value = TraceGap.class, name = "gap")
 })
 public sealed interface TraceEntry permits TraceMessage, MessageDelivery, MetadataChange, TraceGap {
     /** Returns the sequence number. It increases from entry to entry, not always by one. */
