@@ -37,7 +37,7 @@ public final class Suggestion {
                         .thenComparing(Comparator.naturalOrder()));
     }
 
-    /** Two edits turn a short word into an unrelated one, such as {@code type} into {@code wipe}. */
+    /** Two edits turn a short word into an unrelated one, such as "type" into "wipe". */
     private static boolean isOtherWord(String typed, String name) {
         return typed.length() <= MAX_SHORT_WORD && !typed.regionMatches(true, 0, name, 0, 1);
     }
