@@ -4,6 +4,7 @@ import io.sunder.histories.check.finding.FindingContext;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
  * @param findings the violations by kind, in the order of their first faulty steps. Each violation is an example,
  *     because a partition has at most three
  * @param unknown the reason why the trace could not be checked, if there is one
- * @param warnings the part of the run that a gap in the trace left unchecked, if there is one
+ * @param warnings the part of the run that a gap in the trace, or its early end, left unchecked, if there is one
  */
 public record InvariantCheck(List<Findings> findings, List<UnknownReason> unknown, List<String> warnings) {
     /**
@@ -36,8 +37,9 @@ public record InvariantCheck(List<Findings> findings, List<UnknownReason> unknow
     public static InvariantCheck of(HistoryIndex history, List<Findings> violations, TraceFile trace) {
         TraceMonitor monitor = new TraceMonitor(history);
         List<UnknownReason> unknown = new ArrayList<>();
+        Optional<TraceSummary> summary = Optional.empty();
         try {
-            trace.read(monitor);
+            summary = Optional.of(trace.read(monitor));
         } catch (HistoryException e) {
             unknown.add(new UnknownReason(
                     UnknownReason.Kind.HISTORY_TRUNCATED, "the protocol trace is damaged: " + e.getMessage()));
@@ -56,10 +58,16 @@ public record InvariantCheck(List<Findings> findings, List<UnknownReason> unknow
                         .map(ofKind -> findings(history, ofKind))
                         .toList(),
                 List.copyOf(unknown),
-                monitor.gap().stream()
-                        .map(gap -> "the replication invariants were checked only until "
-                                + Extent.seconds(gap.timeNanos()) + ", where the trace has a gap: " + gap.detail())
-                        .toList());
+                uncheckedPart(monitor, summary).stream().toList());
+    }
+
+    private static Optional<String> uncheckedPart(TraceMonitor monitor, Optional<TraceSummary> summary) {
+        return monitor.gap()
+                .map(gap -> Extent.seconds(gap.timeNanos()) + ", where the trace has a gap: " + gap.detail())
+                .or(() -> summary.filter(end -> end.status() == TraceSummary.Status.TRUNCATED)
+                        .map(end -> Extent.seconds(end.endNanos()) + ", where the trace ends: " + end.reason()))
+                .filter(unused -> monitor.applies())
+                .map(until -> "the replication invariants were checked only until " + until);
     }
 
     private static Findings findings(HistoryIndex history, List<BrokenInvariant> violations) {

@@ -56,9 +56,14 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                 .toList();
     }
 
-    /** Returns the gap at which the check ended, if the invariants applied until then. */
+    /** Returns whether the trace has shown so far that the target replicates as Kafka does. */
+    boolean applies() {
+        return followersFetch;
+    }
+
+    /** Returns the gap at which the check ended. */
     Optional<TraceGap> gap() {
-        return gap.filter(unused -> followersFetch);
+        return gap;
     }
 
     @Override

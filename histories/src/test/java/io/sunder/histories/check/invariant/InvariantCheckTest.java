@@ -12,8 +12,11 @@ import io.sunder.histories.explain.Slicer;
 import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceBuilder;
+import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceGap;
+import io.sunder.histories.trace.TraceSummary;
+import io.sunder.histories.trace.TraceWriter;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
@@ -77,6 +80,22 @@ class InvariantCheckTest extends TracedRun {
         commitPrematurely();
         assertLegal();
         assertTrue(verdict().warnings().toString().contains("invariants were checked only until 0.0 s"));
+    }
+
+    @Test
+    void aTraceThatEndsBeforeTheRunGivesAWarning() throws IOException {
+        commitTen(2, 3);
+        assertEquals(List.of(), verdict().warnings());
+        Path history = write();
+        try (TraceWriter writer = new TraceWriter(Files.newOutputStream(directory.resolve(TraceFile.NAME)))) {
+            for (TraceEntry entry : trace.entries()) {
+                writer.write(entry);
+            }
+            writer.finish(new TraceSummary(TraceSummary.Status.TRUNCATED, "it is full", 8, 0, 0, 0, 5, 2_000_000_000));
+        }
+        assertEquals(
+                List.of("the replication invariants were checked only until 2.0 s, where the trace ends: it is full"),
+                HistoryCheck.check(history).warnings());
     }
 
     @Test
