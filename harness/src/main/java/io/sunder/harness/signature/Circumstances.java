@@ -2,6 +2,7 @@ package io.sunder.harness.signature;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.Election;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -40,6 +41,15 @@ final class Circumstances {
                         .truncations(fromEvent, violation.lastEvent())
                         .anyMatch(cut -> cut.truncatedTo() <= violation.offset())) {
             facts.add(Fact.AFTER_TRUNCATION);
+        }
+        return facts;
+    }
+
+    /** Returns the circumstances of a node's exit. */
+    static Set<Fact> ofExit(HistoryIndex history) {
+        Set<Fact> facts = ofFaults(history, 0, EventIndex.NEVER);
+        if (history.cluster().incarnations().controllers().size() == 1) {
+            facts.add(Fact.SINGLE_VOTER);
         }
         return facts;
     }

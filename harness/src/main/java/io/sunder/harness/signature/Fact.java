@@ -53,7 +53,8 @@ public enum Fact {
     AFTER_NETWORK_FAULT(true, "messages were lost, held or delayed"),
     AFTER_DATA_LOSS(true, "a node lost data, or its data was corrupted"),
     AFTER_CLOCK_SKEW(true, "a node's clock was wrong"),
-    AFTER_REASSIGNMENT(true, "a partition was reassigned");
+    AFTER_REASSIGNMENT(true, "a partition was reassigned"),
+    SINGLE_VOTER(true, "a node exited in a cluster with one controller");
 
     private final boolean circumstance;
     private final String description;

@@ -76,12 +76,12 @@ public final class Signatures {
                 }
             }
             // The violations of nodes and of the recovery have no place in a partition.
-            Set<Fact> circumstances = Circumstances.ofFaults(checked.history(), 0, EventIndex.NEVER);
             for (Exit exit : exits(found, checked.history())) {
                 unlocated.merge(exit.name(), -1L, Long::sum);
+                Set<Fact> circumstances = Circumstances.ofExit(checked.history());
                 add(groups, new Signature(found.kind(), circumstances, exit.error()), 1, exit.name());
             }
-            Signature general = new Signature(found.kind(), circumstances);
+            Signature general = new Signature(found.kind(), Circumstances.ofFaults(checked.history(), 0, EventIndex.NEVER));
             unlocated.forEach((name, count) -> add(groups, general, count, name));
         }
         for (Findings found : byInvariant.getOrDefault(true, List.of())) {

@@ -44,7 +44,7 @@ findings:
     about: The only voter of a quorum commits metadata before it has fsynced it, and brokers exit if a power failure then loses it.
     versions: {kafka: ..4.4.0}
     anomalies: [node-exit]
-    facts: [after-crash]
+    facts: [after-crash, single-voter]
     error: The leader requested truncation to offset 1, which is below the current high watermark
 
   - ticket: kafka-reorder-without-retries

@@ -53,6 +53,25 @@ class ShippedBaselineTest {
                         checked.verdict().provenance());
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, kafka-commit-before-fsync", "3, new"})
+    void lostCommittedMetadataIsKnownOnlyWithOneVoter(int voters, String expected) {
+        for (int node = 101; node <= 100 + voters; node++) {
+            add("'observer'", "info", "node", "{'node':" + node + ",'role':'controller','state':'started'}");
+        }
+        add("'observer'", "info", "node", "{'node':1,'role':'broker','state':'started'}");
+        add("'nemesis'", "info", "kill", "{'id':'power','phase':'begin','effects':{'crash':['101']}}");
+        add("'nemesis'", "info", "kill", "{'id':'power','phase':'end'}");
+        add(
+                "'observer'",
+                "info",
+                "node",
+                "{'node':1,'role':'broker','state':'exited','cause':'self','exception':'The leader requested truncation"
+                        + " to offset 7, which is below the current high watermark'}");
+
+        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
+    }
+
     /** A batch is {@code value:producerEpoch}, with {@code COMMIT} or {@code ABORT} as the value of a marker. */
     private static DumpedBatch batch(long offset, String text) {
         String[] parts = text.split(":", -1);
