@@ -106,7 +106,7 @@ public final class Main implements Runnable {
 
     @Command(
             name = "setup",
-            description = "Downloads Kafka, builds images, or sets up completion in shells and editors.",
+            description = "Downloads Kafka, builds images, or sets up shells and editors.",
             subcommands = {FetchCommand.class, ImagesCommand.class, CompletionCommand.class, SchemasCommand.class})
     static final class SetupCommand implements Runnable {
         @Spec

@@ -89,7 +89,7 @@ class ArgumentsTest {
             explain x.jsonl --event -1            | an event's index must not be negative
             slice /nowhere.jsonl --around 1       | /nowhere.jsonl: there is no such file
             slice x.jsonl                         | select the finding with exactly one of
-            slice x.jsonl --anomaly lost          | 'lost' is not an anomaly; known: lost-write
+            slice x.jsonl --anomaly lost          | 'lost' is not an anomaly; known: premature-commit
             slice ../histories/examples/lost-write.jsonl --anomaly lost-write -o /nowhere/x.jsonl | there is no directory /nowhere
             slice x.jsonl --anomaly lost-write:0  | does not select a finding
             replay nothing                        | nothing: no such run: neither a directory with a schedule.yaml nor the name of a run in store

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
@@ -73,9 +74,9 @@ class RunHeaderTest {
 
     @Test
     void rejectsAnInvalidClaim() {
-        RunException error = assertThrows(RunException.class, () -> header("claim: {acks: most}"));
+        ScenarioException error = assertThrows(ScenarioException.class, () -> header("claim: {acks: most}"));
 
-        assertTrue(error.getMessage().contains("acks must be one of"), error.getMessage());
+        assertTrue(error.getMessage().contains("0, 1 or all was expected"), error.getMessage());
     }
 
     @Test
