@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 
 /** Summarizes a verdict for the terminal: the cause, its effect, and what was tested. {@link VerdictText} has the rest. */
 public final class TerminalVerdict {
+    private static final int MAX_WARNINGS = 2;
     private static final int MAX_REASONS = 4;
     private static final int MAX_EVIDENCE = 3;
 
@@ -32,7 +33,7 @@ public final class TerminalVerdict {
     public static TerminalSummary of(Verdict verdict) {
         TerminalSummary summary =
                 new TerminalSummary(colour(verdict.outcome()), verdict.outcome().name(), VerdictText.describe(verdict));
-        summary.addAll(Rank.ESSENTIAL, "warning", verdict.warnings(), 1);
+        summary.addAll(Rank.ESSENTIAL, "warning", verdict.warnings(), MAX_WARNINGS);
         verdict.headline().ifPresent(headline -> addHeadline(summary, headline, verdict.violations()));
         if (verdict.outcome() == Outcome.UNKNOWN) {
             summary.addAll(Rank.ESSENTIAL, "because", verdict.unknownMessages(), MAX_REASONS);

@@ -9,6 +9,8 @@ import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.histories.history.PolledRecords;
+import io.sunder.histories.trace.TraceSummary;
+import io.sunder.histories.trace.TraceWriter;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,5 +106,19 @@ class RunReportTest {
                         .max()
                         .orElseThrow())
                 .isBetween(900L, 1000L);
+    }
+
+    @Test
+    void bothSummariesSayWhyARunHasNoInvariantsChecked() throws IOException {
+        Path history = Files.copy(Path.of("../histories/examples/lost-write.jsonl"), folder.resolve("history.jsonl"));
+        assertThat(page(history)).doesNotContain("invariants not checked");
+
+        try (TraceWriter writer = new TraceWriter(Files.newOutputStream(folder.resolve("trace.jsonl")))) {
+            writer.finish(TraceSummary.absent("the limit is 0"));
+        }
+        String warning = "replication invariants not checked: the limit is 0";
+        assertThat(page(history)).containsSubsequence("aria-label=\"Summary\"", warning, "<noscript>");
+        assertThat(TerminalVerdict.of(HistoryCheck.check(history)).lines(80, false))
+                .contains("warning   " + warning);
     }
 }

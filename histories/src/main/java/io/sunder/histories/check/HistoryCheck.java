@@ -193,7 +193,7 @@ public final class HistoryCheck {
                 verdict.faults(),
                 verdict.availability(),
                 verdict.unavailableLimitMs(),
-                concat(verdict.warnings(), invariants.warnings()),
+                concat(invariants.warnings(), verdict.warnings()),
                 verdict.provenance());
     }
 

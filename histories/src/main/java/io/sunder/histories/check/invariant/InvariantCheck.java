@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of checking the replication invariants on the trace of a history.
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
  * @param findings the violations by kind, in the order of their first faulty steps. Each violation is an example,
  *     because a partition has at most three
  * @param unknown the reason why the trace could not be checked, if there is one
- * @param warnings the part of the run that a gap in the trace, or its early end, left unchecked, if there is one
+ * @param warnings what was not checked, because the run recorded no trace, or the trace has a gap or ends early
  */
 public record InvariantCheck(List<Findings> findings, List<UnknownReason> unknown, List<String> warnings) {
     /**
@@ -58,7 +59,14 @@ public record InvariantCheck(List<Findings> findings, List<UnknownReason> unknow
                         .map(ofKind -> findings(history, ofKind))
                         .toList(),
                 List.copyOf(unknown),
-                uncheckedPart(monitor, summary).stream().toList());
+                Stream.concat(notRecorded(trace, summary).stream(), uncheckedPart(monitor, summary).stream())
+                        .toList());
+    }
+
+    /** A run that records nothing leaves a trace file with the reason. A plain history has no file, and no warning. */
+    private static Optional<String> notRecorded(TraceFile trace, Optional<TraceSummary> summary) {
+        return summary.filter(end -> trace.path().isPresent() && end.status() == TraceSummary.Status.ABSENT)
+                .map(end -> "replication invariants not checked: " + end.reason());
     }
 
     private static Optional<String> uncheckedPart(TraceMonitor monitor, Optional<TraceSummary> summary) {
