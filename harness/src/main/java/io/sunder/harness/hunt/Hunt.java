@@ -49,6 +49,7 @@ public final class Hunt implements AutoCloseable {
     static final String NAME = "hunt";
     static final String CLUSTERS = "clusters";
     static final String SHRUNK = "shrunk.yaml";
+    static final String SLICE = "slice.jsonl";
 
     private static final int MAX_KEPT_ERRORS = 5;
     private static final int MAX_KEPT_KNOWN = 5;

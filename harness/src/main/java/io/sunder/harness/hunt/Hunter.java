@@ -216,7 +216,7 @@ final class Hunter implements TrialSource {
         Scenario smallest = original;
         String summary;
         try {
-            anomaly.ifPresent(kind -> new ShrinkDirectory(directory).writeHistory(directory, kind));
+            anomaly.ifPresent(kind -> ShrinkDirectory.writeSlice(directory, kind, directory.resolve(Hunt.SLICE)));
             Rerun rerun = candidate -> rerun(plan, candidate, finding);
             TimeBudget unlimited = new TimeBudget(TimeBudget.UNLIMITED);
             Path trials = directory.resolve("shrink");

@@ -104,8 +104,12 @@ public final class ShrinkDirectory {
      * @return the new file, or the run's complete history if no small part proves the anomaly
      */
     public Path writeHistory(Path run, AnomalyKind kind) {
+        return writeSlice(run, kind, path.resolve(HISTORY));
+    }
+
+    /** Like {@link #writeHistory}, but writes to the file {@code slice}, which may be in any directory. */
+    public static Path writeSlice(Path run, AnomalyKind kind, Path slice) {
         Path complete = RunDirectory.of(run).history();
-        Path slice = path.resolve(HISTORY);
         try {
             Slicer.cut(complete, new FindingChoice.OfKind(kind, 1), slice);
             return slice;

@@ -192,7 +192,7 @@ class HuntTest {
         Path finding = Path.of(results.get(0).runPath());
         Scenario shrunk = ScenarioFile.parse("shrunk", Files.readString(finding.resolve("shrunk.yaml")));
         assertThat(shrunk.faults()).map(FaultSpec::id).containsExactly("f2");
-        assertThat(finding.resolve("history.jsonl")).exists();
+        assertThat(finding.resolve("slice.jsonl")).exists();
         assertThat(results.get(0).details().get(0)).contains("reproduced on a fresh cluster", "shrunk to 1 of");
         assertThat(executed).map(scenario -> scenario.topics().get(0).name()).doesNotHaveDuplicates();
     }

@@ -21,7 +21,6 @@ public final class TraceFile {
     /** The name of the trace in the directory of a run. */
     public static final String NAME = "trace.jsonl.zst";
 
-    private static final String RECORDED_HISTORY = "history.jsonl.zst";
     private static final TraceSummary MISSING = TraceSummary.absent("there is no trace file next to the history");
 
     private final Optional<Path> path;
@@ -32,10 +31,6 @@ public final class TraceFile {
 
     /** Returns the trace of a history file. */
     public static TraceFile of(Path history) {
-        Path recorded = history.resolveSibling(RECORDED_HISTORY);
-        if (history.endsWith("history.jsonl") && Files.exists(recorded)) {
-            return none(); // a hunt leaves the slice of another run next to the history of an episode
-        }
         String stem = String.valueOf(history.getFileName()).replaceFirst("(\\.jsonl)?(\\.zst|\\.gz)?$", "");
         String name = stem.equals("history") ? "trace.jsonl" : stem + ".trace.jsonl";
         return new TraceFile(Stream.of(".zst", "", ".gz")

@@ -55,11 +55,11 @@ class TraceFileTest {
     }
 
     @Test
-    void aSliceNextToTheRecordedHistoryHasNoTrace() throws IOException {
+    void aHistoryThatWasDecompressedInPlaceKeepsItsTrace() throws IOException {
         sample().write(directory.resolve(TraceFile.NAME));
         Files.createFile(directory.resolve("history.jsonl.zst"));
 
-        assertThat(TraceFile.of(directory.resolve("history.jsonl")).path()).isEmpty();
+        assertThat(TraceFile.of(directory.resolve("history.jsonl")).path()).contains(directory.resolve(TraceFile.NAME));
     }
 
     @Test
