@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.trace.TraceFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 public final class RunStore {
     /** The files of a run that summaries link to, the most useful first. */
     private static final List<String> LINKED_FILES =
-            List.of("report.html", "verdict.json", "history.jsonl.zst", "schedule.yaml", "sunder.log");
+            List.of("report.html", "verdict.json", "history.jsonl.zst", TraceFile.NAME, "schedule.yaml", "sunder.log");
 
     private final Path parent;
     private final Path root;
