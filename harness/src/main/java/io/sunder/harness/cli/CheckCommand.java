@@ -46,7 +46,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
             "Examples:",
             "  sunder check latest --verbose",
             "  sunder check --json *.jsonl | jq .verdict",
-            "  ssh ci cat history.jsonl.zst | sunder check -",
+            "  ssh ci cat history.jsonl.zst | sunder check -   # without the trace",
             "  sunder check --follow latest",
             "",
             "Exit code: the most severe of all files; 0 valid, 1 invalid, 2 unknown, 254 unreadable."
@@ -55,7 +55,7 @@ final class CheckCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "HISTORY",
             arity = "0..*",
-            description = "History files, or runs, such as latest; - is standard input.")
+            description = "History files, or runs, such as latest; - is standard input, which has no trace, so no replication invariants are checked.")
     private List<String> histories = new ArrayList<>();
 
     @Mixin
@@ -73,7 +73,7 @@ final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--multi-pass",
             description =
-                    "Check a few partitions at a time, for a history that does not fit in memory. The verdict is the same. A file is checked this way automatically if memory runs out.")
+                    "Check a few partitions at a time, for a history that does not fit in memory. The verdict is the same, except that replica reads do not count for the replication invariants. A file is checked this way automatically if memory runs out.")
     private boolean multiPass;
 
     @Mixin
