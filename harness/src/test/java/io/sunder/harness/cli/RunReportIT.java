@@ -50,7 +50,8 @@ class RunReportIT {
         browser = new Browser();
         server = new StoreServer(Files.createDirectory(folder.resolve("store")), 0);
         browser.driver.get(server.address() + "live");
-        try (SunderProcess sunder = SunderProcess.start(folder, "run", "defect-kip-101", "--defect", "KIP-101")) {
+        try (SunderProcess sunder =
+                SunderProcess.start(folder, "run", "defect-kip-101", "--defect", "KIP-101", "--verbose")) {
             await().atMost(LIMIT)
                     .pollInterval(Duration.ofSeconds(1))
                     .ignoreExceptions()
@@ -88,7 +89,8 @@ class RunReportIT {
 
     @Test
     void namesTheBrokerThatTruncated() {
-        assertThat(browser.text("h1"))
+        assertThat(browser.text("h1")).matches("Broker 3 truncated the committed offsets? .*");
+        assertThat(browser.text("#consequence"))
                 .matches("\\d+ acknowledged records? of orders-0 (is|are) missing: offsets? " + firstLost + ".*");
         assertThat(browser.text("#what"))
                 .containsPattern(TRUNCATED.formatted(firstLost))
