@@ -49,6 +49,12 @@ final class RunOutput {
         return this;
     }
 
+    /** Adds what the user's own programs have appended to the history. */
+    RunOutput appended(String description) {
+        summary.add(Rank.ESSENTIAL, "appended", description);
+        return this;
+    }
+
     /** Adds which violations are known, or resemble a known bug. {@code known} has been applied to the result. */
     RunOutput comparing(TrialResult result, Baseline known) {
         List<String> parts = new ArrayList<>();

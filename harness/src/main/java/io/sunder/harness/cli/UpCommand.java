@@ -92,7 +92,9 @@ final class UpCommand implements Callable<Integer> {
                             + settings.scenario().seed());
             ScenarioRun.Result result =
                     new ScenarioRun(settings, console, stop, Clock.system()).execute(Instant.now(), listener);
-            new RunOutput(console, result.verdict()).print(result.directory());
+            new RunOutput(console, result.verdict())
+                    .appended(listener.describeAppended())
+                    .print(result.directory());
             return shutdown.exitWith(
                     listener.commandFailed()
                             ? ExitCode.INVALID

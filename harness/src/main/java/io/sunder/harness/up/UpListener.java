@@ -236,12 +236,15 @@ public final class UpListener implements RunListener, AutoCloseable {
         Duration timeout =
                 stop.isRequested() ? STOP_TIMEOUT : userScenario.limits().recovery();
         problems.addAll(events.finish(() -> KafkaClients.network().consumer(properties), live.firstOffsets(), timeout));
-        console.print(
-                events.count() == 0
-                        ? "appended  no events: the verdict covers only Sunder's own clients"
-                        : String.format(
-                                Locale.ROOT, "appended  %,d events of yours are in the history", events.count()));
         return problems;
+    }
+
+    /** Describes the events that the user's programs have appended, and thus whether the verdict covers them. */
+    public String describeAppended() {
+        return parts.map(Parts::events)
+                .filter(events -> events.count() > 0)
+                .map(events -> String.format(Locale.ROOT, "%,d events of yours are in the history", events.count()))
+                .orElse("no events: the verdict covers only Sunder's own clients");
     }
 
     /** Returns whether the command exited on its own with a non-zero exit code. */
