@@ -85,6 +85,7 @@ public final class Console implements AutoCloseable {
     private Optional<Phase> phase = Optional.empty();
     private Verbosity verbosity = Verbosity.NORMAL;
     private Optional<Consumer<String>> progressReceiver = Optional.empty();
+    private Optional<Consumer<String>> noteReceiver = Optional.empty();
     private Optional<Consumer<String>> lineEditor = Optional.empty();
     private Optional<ScheduledExecutorService> ticker = Optional.empty();
 
@@ -113,6 +114,12 @@ public final class Console implements AutoCloseable {
     /** Passes progress messages to a receiver instead of showing them, and returns this console. */
     public synchronized Console withProgressTo(Consumer<String> receiver) {
         progressReceiver = Optional.of(receiver);
+        return this;
+    }
+
+    /** Passes the messages of {@link #note(String)} to a receiver instead of printing them, and returns this console. */
+    public synchronized Console withNotesTo(Consumer<String> receiver) {
+        noteReceiver = Optional.of(receiver);
         return this;
     }
 
@@ -201,15 +208,24 @@ public final class Console implements AutoCloseable {
         print(line.colour.paint(line.text, colours));
     }
 
-    /** Prints a permanent line with the label {@code note}. */
-    public void note(String message) {
-        result("note      " + message);
+    /** Prints a permanent line with the label {@code note}, even if the console is quiet. */
+    public synchronized void note(String message) {
+        noteReceiver.ifPresentOrElse(receiver -> receiver.accept(message), () -> result("note      " + message));
+    }
+
+    /** Prints a note in the form of an {@link #event}, even if the console is quiet. */
+    public void note(Duration at, String message) {
+        result(highlighted(at, "note    " + message));
     }
 
     /** Prints a highlighted line with a timestamp, such as for a fault that is injected or healed. */
     public void event(Duration at, String line) {
+        print(highlighted(at, line));
+    }
+
+    private String highlighted(Duration at, String line) {
         String text = String.format(Locale.ROOT, "  %6.1f s  %s", at.toMillis() / 1e3, line);
-        print(Colour.YELLOW.of(text));
+        return Colour.YELLOW.paint(Printable.line(text), colours);
     }
 
     /** Starts a phase, and shows it. On a terminal the next line replaces it; a log gets one every few seconds. */

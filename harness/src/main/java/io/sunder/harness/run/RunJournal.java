@@ -141,7 +141,7 @@ final class RunJournal implements AutoCloseable {
     /** Records that the harness was suspended. */
     void suspended(SuspensionDetector.Gap gap) {
         recorder.nemesis("harness", gap.event());
-        console.event(elapsed(), "note    " + gap.describe());
+        console.note(elapsed(), gap.describe());
     }
 
     /** Records why the run is incomplete, which makes the verdict unknown at best. */

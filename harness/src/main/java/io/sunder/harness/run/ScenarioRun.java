@@ -39,6 +39,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IORunnable;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -155,7 +156,9 @@ public final class ScenarioRun {
             console.progressIfSlow("preparing the cluster and the clients");
             RunClients.checkHandshake(context(directory));
             try (TestBed bed = TestBed.setUp(context(directory))) {
-                console.print("bootstrap " + bed.cluster().bootstrapServers());
+                // External clients need the address, even if the console is quiet.
+                Consumer<String> output = listener.hasExternalClients() ? console::result : console::print;
+                output.accept("bootstrap " + bed.cluster().bootstrapServers());
                 runOn(bed, new RunTopics(bed.brokers()), directory, listener);
             }
         } catch (FailedStartException e) {

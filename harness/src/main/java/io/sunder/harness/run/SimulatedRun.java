@@ -171,10 +171,10 @@ public final class SimulatedRun {
     }
 
     private static void show(WorkerMessage message, Console console) {
-        if (message.kind() == WorkerMessage.Kind.PROGRESS) {
-            console.progress(message.text());
-        } else {
-            console.print(message.text());
+        switch (message.kind()) {
+            case PROGRESS -> console.progress(message.text());
+            case NOTE -> console.note(message.text());
+            default -> console.print(message.text());
         }
     }
 

@@ -5,6 +5,7 @@ import io.sunder.harness.report.Console;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.simulation.WorkerLoop;
+import io.sunder.harness.simulation.WorkerMessage;
 import io.sunder.harness.simulation.WorkerRequest;
 import io.sunder.workloads.client.Clock;
 import java.io.IOException;
@@ -20,7 +21,7 @@ public final class SimulationMain {
         WorkerLoop.serve(SimulationMain::run);
     }
 
-    private static void run(WorkerRequest request, PrintStream out, Consumer<String> progress)
+    private static void run(WorkerRequest request, PrintStream out, Consumer<WorkerMessage> messages)
             throws InterruptedException {
         Scenario scenario = ScenarioFile.parse("scenario.yaml", request.scenario());
         RunSettings settings = new RunSettings(
@@ -30,7 +31,10 @@ public final class SimulationMain {
                 new LinkEngine.Embedded(),
                 Duration.ofMillis(request.readyTimeoutMillis()),
                 new RunSettings.Containers(RunSettings.RuntimeKind.SIMULATION, ImageSettings.none()));
-        Console console = new Console(out, false, false, Integer.MAX_VALUE).withProgressTo(progress);
+        Consumer<String> progress = text -> messages.accept(new WorkerMessage(WorkerMessage.Kind.PROGRESS, text));
+        Console console = new Console(out, false, false, Integer.MAX_VALUE)
+                .withProgressTo(progress)
+                .withNotesTo(text -> messages.accept(new WorkerMessage(WorkerMessage.Kind.NOTE, text)));
         new ScenarioRun(settings, console, new Interruption(), Clock.system())
                 .record(RunDirectory.of(WorkerLoop.RUN_DIRECTORY), new ReportingProgress(scenario, progress));
     }

@@ -114,7 +114,7 @@ public final class SimulationWorker implements AutoCloseable {
     /**
      * Runs a simulation.
      *
-     * @param listener receives the output and the progress
+     * @param listener receives the output, the notes and the progress
      * @return the message that ended the simulation; a worker that exits or is killed gives {@link Kind#FAILED}
      */
     public WorkerMessage simulate(WorkerRequest request, Consumer<WorkerMessage> listener) {
@@ -125,7 +125,7 @@ public final class SimulationWorker implements AutoCloseable {
             requests.flush();
             for (String line = replies.readLine(); line != null; line = replies.readLine()) {
                 WorkerMessage message = parse(line, request.directory());
-                if (message.kind() != Kind.OUTPUT && message.kind() != Kind.PROGRESS) {
+                if (message.kind().endsSimulation()) {
                     reusable = message.kind() == Kind.FINISHED;
                     return message;
                 }

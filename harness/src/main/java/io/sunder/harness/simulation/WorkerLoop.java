@@ -58,7 +58,7 @@ public final class WorkerLoop {
     @FunctionalInterface
     public interface Driver {
         /** Executes a run in {@link #RUN_DIRECTORY}. What it prints to {@code console} is shown to the user. */
-        void run(WorkerRequest request, PrintStream console, Consumer<String> progress) throws InterruptedException;
+        void run(WorkerRequest request, PrintStream console, Consumer<WorkerMessage> messages) throws InterruptedException;
     }
 
     private WorkerLoop(Driver driver) {
@@ -120,7 +120,7 @@ public final class WorkerLoop {
                 simulation.run(
                         ProcessSpec.local("harness", console),
                         Duration.ofMillis(request.timeLimitMillis()),
-                        () -> driver.run(request, console, text -> send(new WorkerMessage(Kind.PROGRESS, text))));
+                        () -> driver.run(request, console, this::send));
             }
             SimulationTotals totals = new SimulationTotals(
                     trace.hash(),

@@ -2,10 +2,12 @@ package io.sunder.harness.simulation;
 
 /** A message from a worker, sent as a line of JSON. */
 public record WorkerMessage(Kind kind, String text) {
-    /** The kinds of messages. The last three end a simulation. */
+    /** The kinds of messages. */
     public enum Kind {
         /** A line for the console. */
         OUTPUT,
+        /** A warning, which a quiet console shows too. */
+        NOTE,
         /** A message that the next one replaces. */
         PROGRESS,
         /** The run is complete. The text is a {@link SimulationTotals} as JSON. */
@@ -13,7 +15,11 @@ public record WorkerMessage(Kind kind, String text) {
         /** The run was refused, because the cluster does not support the scenario. */
         REFUSED,
         /** The harness or the simulator failed. */
-        FAILED
+        FAILED;
+
+        boolean endsSimulation() {
+            return this == FINISHED || this == REFUSED || this == FAILED;
+        }
     }
 
     /**

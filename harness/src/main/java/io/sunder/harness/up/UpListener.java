@@ -171,7 +171,7 @@ public final class UpListener implements RunListener, AutoCloseable {
                 && !live.scenario().faults().isEmpty()) {
             pastLimit = true;
             live.scenario().faults().forEach(fault -> live.nemesis().heal(fault.id()));
-            console.event(elapsed, "note    the scenario's time limit has passed; the cluster stays up");
+            console.note(elapsed, "the scenario's time limit has passed; the cluster stays up");
         }
         boolean done = parts.get().commands().quitRequested()
                 || process.filter(running -> !running.isAlive()).isPresent();

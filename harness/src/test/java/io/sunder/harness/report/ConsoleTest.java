@@ -116,4 +116,14 @@ class ConsoleTest {
         console(false).screen(List.of(Colour.RED.of("a")));
         assertEquals("", printed());
     }
+
+    @Test
+    void aQuietConsolePrintsItsOwnNotesAndThoseOfAWorker() {
+        Console quiet = console(false).withVerbosity(Verbosity.QUIET);
+        quiet.event(Duration.ofSeconds(1), "begin   kill");
+        quiet.note(Duration.ofSeconds(2), "suspended");
+        console(false).withNotesTo(quiet::note).note("ignored property");
+
+        assertEquals("     2.0 s  note    suspended\nnote      ignored property\n", printed());
+    }
 }
