@@ -14,6 +14,7 @@ import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.trial.Trial;
+import io.sunder.harness.trial.TrialKey;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
@@ -161,10 +162,12 @@ final class RunCommand implements Callable<Integer> {
             ScenarioRun.Result result = new ScenarioRun(settings, console, stop, Clock.system())
                     .keepingData(keepData)
                     .execute(Instant.now());
-            TrialResult classified = TrialResult.of(Trial.of(settings).key(), ExpectedVerdict.VALID, result)
-                    .against(known);
+            TrialKey key = Trial.of(settings).key();
+            TrialResult classified =
+                    TrialResult.of(key, ExpectedVerdict.VALID, result).against(known);
             new RunOutput(console, result.verdict())
-                    .expecting(settings.scenario().expect())
+                    .expecting(TrialResult.of(key, settings.scenario().expected(), result)
+                            .against(known))
                     .comparing(classified, known)
                     .print(result.directory());
             return shutdown.exitWith(ExitCode.of(classified.statusWithoutKnown()));

@@ -9,11 +9,15 @@ import io.sunder.harness.report.TerminalVerdict;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.summary.FindingSummary;
 import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.TrialResult.Category;
+import io.sunder.harness.trial.TrialResult.Status;
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Prints the end of a single run: its details if they were requested, and then its verdict. */
 final class RunOutput {
@@ -35,18 +39,26 @@ final class RunOutput {
     }
 
     /** Adds the scenario's expectation, unless that is the usual {@code valid}. */
-    RunOutput expecting(String expected) {
-        if (!expected.equals(Outcome.VALID.json())) {
-            boolean met = expected.equals(verdict.outcome().json());
-            summary.add(
-                    Rank.IMPORTANT,
-                    "expected",
-                    met
-                            ? expected + ": the scenario is meant to have this verdict"
-                            : expected + ", but the verdict is "
-                                    + verdict.outcome().json());
+    RunOutput expecting(TrialResult result) {
+        if (result.expected() != Status.VALID) {
+            summary.add(Rank.IMPORTANT, "expected", describeExpectation(result));
         }
         return this;
+    }
+
+    /** Says whether a campaign would accept the result. */
+    static String describeExpectation(TrialResult result) {
+        String expected = result.expected().json();
+        if (result.category() == Category.AS_EXPECTED) {
+            return expected + ": the scenario is meant to have this verdict";
+        } else if (result.status() != result.expected()) {
+            return expected + ", but the verdict is " + result.status().json();
+        } else if (result.category() == Category.UNKNOWN) {
+            return expected + ", but the run also has reasons for an unknown verdict";
+        }
+        return result.findings().expectedAnomalies().stream()
+                .map(AnomalyKind::json)
+                .collect(Collectors.joining(" or ", "only ", ", but the violations are " + result.anomalies()));
     }
 
     /** Adds what the user's own programs have appended to the history. */
