@@ -1,6 +1,7 @@
 package io.sunder.harness.cli;
 
 import io.sunder.harness.report.HtmlTemplates;
+import io.sunder.harness.report.NextCommand;
 import io.sunder.harness.report.TerminalSummary;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -27,10 +28,10 @@ final class NextCommands {
     static void add(TerminalSummary summary, String name, Outcome outcome) {
         summary.addNext(command("report open " + name), "the HTML report");
         if (outcome == Outcome.INVALID) {
-            summary.addNext(command("explain " + name), "the first violation, step by step");
+            summary.addNext(command(NextCommand.EXPLAIN.arguments(name)), NextCommand.EXPLAIN.why());
         }
         if (outcome != Outcome.INVALID || name.length() <= MAX_SHORT_NAME) {
-            summary.addNext(command("check " + name + " --verbose"), "all details");
+            summary.addNext(command(NextCommand.DETAILS.arguments(name)), NextCommand.DETAILS.why());
         }
     }
 

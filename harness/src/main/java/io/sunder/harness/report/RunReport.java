@@ -288,11 +288,16 @@ public final class RunReport {
         return violations().flatMap(found -> found.examples().stream());
     }
 
-    /** A suggested command of the form {@code sunder VERB RUN REST}. */
-    record NextCommand(String why, String verb, String rest) {}
+    /** Turns the purpose of a command that the terminal suggests too into a sentence. */
+    private static NextCommand showing(NextCommand command) {
+        return new NextCommand("Show " + command.why(), command.verb(), command.rest());
+    }
 
     private List<NextCommand> commands() {
         List<NextCommand> commands = new ArrayList<>();
+        if (verdict.outcome() == Outcome.INVALID) {
+            commands.add(showing(NextCommand.EXPLAIN));
+        }
         violationExamples()
                 .filter(example -> example.offset().isPresent())
                 .findFirst()
@@ -303,7 +308,7 @@ public final class RunReport {
                     run.ifPresent(directory -> commands.add(new NextCommand(
                             "Show each broker's log at that offset", "explain dump", " --partition " + place)));
                 });
-        commands.add(new NextCommand("List all anomalies as text", "check", " --limit 0"));
+        commands.add(showing(NextCommand.DETAILS));
         if (run.isPresent()) {
             commands.add(new NextCommand("Replay the run" + (simulation.isPresent() ? " exactly" : ""), "replay", ""));
             if (simulation.isPresent()) {

@@ -121,4 +121,11 @@ class RunReportTest {
         assertThat(TerminalVerdict.of(HistoryCheck.check(history)).lines(80, false))
                 .contains("warning   " + warning);
     }
+
+    @Test
+    void anInvalidRunOffersExplainFirst() throws IOException {
+        assertThat(page(Path.of("../histories/examples/lost-write.jsonl")))
+                .containsPattern("Next steps</h3>\\s*<p>Show the first violation.*?sunder explain <span[^<]*</span></code>")
+                .containsPattern("sunder check <span[^<]*</span> --verbose");
+    }
 }
