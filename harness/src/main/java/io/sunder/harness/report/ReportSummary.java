@@ -21,16 +21,16 @@ import java.util.stream.Collectors;
 /**
  * The top of the HTML report: what was run, and the verdict's headline.
  *
- * @param heading the cause if there is one, otherwise the consequence or the outcome
+ * @param heading the cause if there is one, otherwise the result or the outcome
  * @param cause the broken invariant, if the heading describes one
- * @param consequence the violation that followed the cause; empty if there is no cause, or nothing followed
+ * @param result the violation that followed the cause; empty if there is no cause, or nothing followed
  * @param facts short texts such as the target and the seed
  */
 record ReportSummary(
         String name,
         String heading,
         List<CauseView> cause,
-        String consequence,
+        String result,
         List<String> facts,
         List<MechanismView> mechanisms) {
     /** The place of a broken invariant. The time is in milliseconds. */

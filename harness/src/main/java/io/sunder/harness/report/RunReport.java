@@ -150,10 +150,10 @@ public final class RunReport {
                 .filter(topic -> !topic.getValue().isEmpty())
                 .map(topic -> Map.of(
                         "topic", topic.getKey(), "fields", topic.getValue().describe()));
-        Optional<String> consequence = verdict.headline().flatMap(Headline::consequence);
+        Optional<String> result = verdict.headline().flatMap(Headline::result);
         var headlineExtent = violations()
                 .flatMap(found -> extents(found).stream())
-                .filter(extent -> consequence.filter(extent.headline()::equals).isPresent())
+                .filter(extent -> result.filter(extent.headline()::equals).isPresent())
                 .limit(1);
         var findingsWithExtents = findings.stream()
                 .map(found -> Map.of(

@@ -21,7 +21,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Summarizes a verdict for the terminal: the cause, its effect, and what was tested. {@link VerdictText} has the rest. */
+/** Summarizes a verdict for the terminal: the cause, its result, and what was tested. {@link VerdictText} has the rest. */
 public final class TerminalVerdict {
     private static final int MAX_WARNINGS = 2;
     private static final int MAX_REASONS = 4;
@@ -63,9 +63,9 @@ public final class TerminalVerdict {
         headline.cause()
                 .ifPresent(cause ->
                         summary.add(Rank.ESSENTIAL, "cause", cause.example().explanation()));
-        headline.consequence()
+        headline.result()
                 .ifPresent(
-                        text -> summary.add(Rank.ESSENTIAL, headline.cause().isPresent() ? "effect" : "found", text));
+                        text -> summary.add(Rank.ESSENTIAL, headline.cause().isPresent() ? "result" : "found", text));
         if (headline.cause().isEmpty()) {
             Findings first = violations.get(0);
             // The headline of a loss says what it is. Other headlines only name the kind.

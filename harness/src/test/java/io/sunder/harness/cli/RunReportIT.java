@@ -90,7 +90,7 @@ class RunReportIT {
     @Test
     void namesTheBrokerThatTruncated() {
         assertThat(browser.text("h1")).matches("Broker 3 truncated the committed offsets? .*");
-        assertThat(browser.text("#consequence"))
+        assertThat(browser.text("#result"))
                 .matches("\\d+ acknowledged records? of orders-0 (is|are) missing: offsets? " + firstLost + ".*");
         assertThat(browser.text("#what"))
                 .containsPattern(TRUNCATED.formatted(firstLost))

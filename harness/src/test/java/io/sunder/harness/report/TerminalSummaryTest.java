@@ -45,14 +45,14 @@ class TerminalSummaryTest {
         List<String> lines = summary()
                 .add(Rank.OPTIONAL, "workload", LONG)
                 .add(Rank.ESSENTIAL, "cause", LONG)
-                .add(Rank.ESSENTIAL, "effect", "x".repeat(500))
+                .add(Rank.ESSENTIAL, "result", "x".repeat(500))
                 .addAll(Rank.IMPORTANT, "also", Collections.nCopies(40, LONG), 40)
                 .addNext(command, "too long for a comment")
                 .lines(width, false);
 
         assertThat(rows(lines, width)).isEqualTo(TerminalSummary.MAX_ROWS);
         assertThat(lines.get(1)).startsWith("cause     the broker").endsWith(" ...");
-        assertThat(lines.get(2)).startsWith("effect    xxx");
+        assertThat(lines.get(2)).startsWith("result    xxx");
         assertThat(lines).noneMatch(line -> line.startsWith("workload")).endsWith("next      " + command);
     }
 
@@ -97,7 +97,7 @@ class TerminalSummaryTest {
     }
 
     @Test
-    void theCausePrecedesItsEffect() {
+    void theCausePrecedesItsResult() {
         Verdict loss = HistoryCheck.check(EXAMPLES.resolve("lost-write.jsonl"));
         Findings lost = loss.violations().get(0);
         AnomalyExample step = new AnomalyExample(
@@ -137,7 +137,7 @@ class TerminalSummaryTest {
         assertThat(TerminalVerdict.of(both).lines(80, false).subList(1, 3))
                 .containsExactly(
                         "cause     broker 1 committed too early",
-                        "effect    1 acknowledged record of orders-0 is missing: offset 1");
+                        "result    1 acknowledged record of orders-0 is missing: offset 1");
         assertThat(TerminalVerdict.of(loss).lines(80, false)).noneMatch(line -> line.startsWith("cause"));
     }
 }

@@ -8,17 +8,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The summary of an invalid verdict: first the cause, then the consequence. At least one of them is present.
+ * The summary of an invalid verdict: first the cause, then the result. At least one of them is present.
  *
  * @param cause the first broken invariant, whose example has a {@link FaultyStep}; empty if the run has no protocol
  *     trace, or if no invariant was broken
- * @param consequence the first other violation, for example {@code 3 acknowledged records of orders-0 are missing:
+ * @param result the first other violation, for example {@code 3 acknowledged records of orders-0 are missing:
  *     offsets 27-29}; if there is a cause, only a violation that was detected later in the same partition
  */
-public record Headline(Optional<Finding> cause, Optional<String> consequence) {
+public record Headline(Optional<Finding> cause, Optional<String> result) {
     public Headline {
-        if (cause.isEmpty() && consequence.isEmpty()) {
-            throw new IllegalArgumentException("a headline needs a cause or a consequence");
+        if (cause.isEmpty() && result.isEmpty()) {
+            throw new IllegalArgumentException("a headline needs a cause or a result");
         }
     }
 
@@ -32,7 +32,7 @@ public record Headline(Optional<Finding> cause, Optional<String> consequence) {
         Predicate<Extent> follows = extent -> cause.isEmpty()
                 || (extent.partition().equals(cause.get().example().partition())
                         && extent.detectedNanos() >= stepOf(cause.get()).timeNanos());
-        Optional<String> consequence = violations.stream()
+        Optional<String> result = violations.stream()
                 .filter(found -> found.examples().stream()
                         .allMatch(example -> example.step().isEmpty()))
                 .flatMap(found -> found.extents().stream().filter(follows).map(extent -> extent.headline(found.kind())))
@@ -41,7 +41,7 @@ public record Headline(Optional<Finding> cause, Optional<String> consequence) {
                         .filter(found -> cause.isEmpty())
                         .map(found -> found.kind().description())
                         .findFirst());
-        return violations.isEmpty() ? Optional.empty() : Optional.of(new Headline(cause, consequence));
+        return violations.isEmpty() ? Optional.empty() : Optional.of(new Headline(cause, result));
     }
 
     private static FaultyStep stepOf(Finding finding) {
@@ -53,9 +53,9 @@ public record Headline(Optional<Finding> cause, Optional<String> consequence) {
         return cause.map(Headline::stepOf);
     }
 
-    /** Returns the explanation of the cause, and then the consequence: one or two sentences without a final period. */
+    /** Returns the explanation of the cause, and then the result: one or two sentences without a final period. */
     public List<String> lines() {
-        return Stream.concat(cause.map(found -> found.example().explanation()).stream(), consequence.stream())
+        return Stream.concat(cause.map(found -> found.example().explanation()).stream(), result.stream())
                 .toList();
     }
 

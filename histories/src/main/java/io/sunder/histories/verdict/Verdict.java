@@ -200,7 +200,7 @@ public record Verdict(
                 .toList();
     }
 
-    /** Returns the cause and the consequence of an invalid verdict; empty if no guarantee was violated. */
+    /** Returns the cause and the result of an invalid verdict; empty if no guarantee was violated. */
     public Optional<Headline> headline() {
         return Headline.of(violations());
     }

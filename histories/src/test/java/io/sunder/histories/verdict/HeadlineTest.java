@@ -21,12 +21,12 @@ class HeadlineTest {
     }
 
     @Test
-    void theEarliestFaultyStepPrecedesTheConsequence() {
+    void theEarliestFaultyStepPrecedesTheResult() {
         assertEquals(List.of("step 7", LOSS), lines(loss("orders-0", 50), broken(9), broken(7)));
     }
 
     @Test
-    void anEarlierViolationOrOneInAnotherPartitionIsNoConsequence() {
+    void anEarlierViolationOrOneInAnotherPartitionIsNoResult() {
         assertEquals(List.of("step 7"), lines(broken(7), loss("orders-1", 50), loss("orders-0", 6)));
     }
 
