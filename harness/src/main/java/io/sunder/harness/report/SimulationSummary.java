@@ -40,7 +40,7 @@ public record SimulationSummary(
         return new SimulationSummary(
                 String.format(
                         Locale.ROOT,
-                        "seed %d, trace %s, network latency %.1f ms",
+                        "seed %d, trace hash %s, network latency %.1f ms",
                         record.seed(),
                         record.totals().traceHash(),
                         record.totals().latencyMicros() / 1e3),

@@ -187,7 +187,7 @@ public final class SimulatedRun {
         run.console()
                 .print(String.format(
                         Locale.ROOT,
-                        "simulated %.1f s in %,d steps, network latency %.1f ms, trace %s",
+                        "simulated %.1f s in %,d steps, network latency %.1f ms, trace hash %s",
                         totals.virtualMillis() / 1e3,
                         totals.steps(),
                         totals.latencyMicros() / 1e3,

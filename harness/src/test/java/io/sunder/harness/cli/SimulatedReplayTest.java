@@ -177,7 +177,7 @@ class SimulatedReplayTest {
         open().on(RuntimeKind.PROCESS)
                 .withProperties(Map.of("num.io.threads", "3"))
                 .recordConfirmation(LOST, new Proportion(1, 1));
-        assertThat(report()).contains("seed 7, trace aaaa, network latency 1.5 ms", "not yet tried on real nodes");
+        assertThat(report()).contains("seed 7, trace hash aaaa, network latency 1.5 ms", "not yet tried on real nodes");
 
         open().on(RuntimeKind.PROCESS).recordConfirmation(LOST, new Proportion(0, 2));
         assertThat(report()).contains("not confirmed on processes: shown in 0 of 2");

@@ -95,7 +95,7 @@ final class ReplayTally {
         verdicts.merge(verdict.outcome().json(), 1, Integer::sum);
         verdict.faults().forEach(fault -> faultKinds.merge(fault.kind(), 1, Integer::sum));
         other.directory().delete();
-        String result = "trace " + hash + ", " + verdict.faults().size() + " faults, " + acknowledged
+        String result = "trace hash " + hash + ", " + verdict.faults().size() + " faults, " + acknowledged
                 + " acknowledged, " + verdict.outcome().json();
         if (verdict.outcome() == Outcome.VALID) {
             one.directory().delete();
