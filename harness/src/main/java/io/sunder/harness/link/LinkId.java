@@ -1,5 +1,6 @@
 package io.sunder.harness.link;
 
+import io.sunder.histories.history.LinkNames;
 import java.util.regex.Pattern;
 
 /**
@@ -47,6 +48,11 @@ public record LinkId(String from, String to) implements Comparable<LinkId> {
     public int compareTo(LinkId other) {
         int byFrom = from.compareTo(other.from);
         return byFrom != 0 ? byFrom : to.compareTo(other.to);
+    }
+
+    /** Returns the notation for messages, such as {@code 2-to-1}. */
+    public String printed() {
+        return LinkNames.printed(toString());
     }
 
     @Override

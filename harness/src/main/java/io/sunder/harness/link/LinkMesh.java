@@ -195,7 +195,8 @@ public final class LinkMesh implements AutoCloseable {
     Link link(LinkId id) {
         Link link = links.get(id);
         if (link == null) {
-            throw new IllegalArgumentException("no link " + id + " in the mesh; there are " + links());
+            throw new IllegalArgumentException("no link " + id.printed() + " in the mesh; there are "
+                    + links().stream().map(LinkId::printed).toList());
         }
         return link;
     }

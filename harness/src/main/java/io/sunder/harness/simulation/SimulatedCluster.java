@@ -63,7 +63,7 @@ public final class SimulatedCluster extends BrokerCluster {
     protected void requireLinks() {
         for (LinkEndpoint link : links()) {
             if (!SimulatedNetwork.of(Simulation.current()).isListening(link.listen())) {
-                throw new ClusterException("nothing listens for the link " + link.id());
+                throw new ClusterException("nothing listens for the link " + link.id().printed());
             }
         }
     }

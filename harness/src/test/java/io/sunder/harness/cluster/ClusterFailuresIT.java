@@ -45,7 +45,7 @@ class ClusterFailuresIT {
         try (ProcessCluster cluster = ProcessCluster.create(SMALL, directory, ClusterProgress.silent())) {
             String message =
                     assertThrows(ClusterException.class, cluster::start).getMessage();
-            assertTrue(message.contains("nothing listens for the link 1>101"), message);
+            assertTrue(message.contains("nothing listens for the link 1-to-101"), message);
             assertEquals(NodeState.STOPPED, cluster.state(1));
         }
     }

@@ -187,7 +187,7 @@ class LinkMeshTest {
     void unknownLinksAreNamedInTheError() {
         IllegalArgumentException error = assertThrows(
                 IllegalArgumentException.class, () -> link.mesh.apply(LinkId.parse("3>1"), new Cut(), Direction.BOTH));
-        assertEquals("no link 3>1 in the mesh; there are [2>1]", error.getMessage());
+        assertEquals("no link 3-to-1 in the mesh; there are [2-to-1]", error.getMessage());
     }
 
     @Test
@@ -241,7 +241,7 @@ class LinkMeshTest {
             AppliedEffect stall = mesh.apply(EchoLink.ID, new Stall(), Direction.BOTH);
             server.close();
             LinkException error = assertThrows(LinkException.class, stall::heal);
-            assertTrue(error.getMessage().contains("cannot heal stall on 2>1"), error.getMessage());
+            assertTrue(error.getMessage().contains("cannot heal stall on 2-to-1"), error.getMessage());
             assertThrows(LinkException.class, mesh::close);
         }
     }
