@@ -1,5 +1,6 @@
 package io.sunder.harness.report;
 
+import static io.sunder.harness.report.HtmlTemplates.counted;
 import static io.sunder.harness.report.ReportSeries.ms;
 
 import io.sunder.harness.baseline.Baseline;
@@ -89,10 +90,6 @@ record ReportSummary(
         }
         facts.add(counted(verdict.events(), "event"));
         return facts;
-    }
-
-    private static String counted(long count, String noun) {
-        return HtmlTemplates.grouped(count) + " " + noun + (count == 1 ? "" : "s");
     }
 
     private static List<MechanismView> mechanisms(Verdict verdict, List<ViolationGroup> signatures) {

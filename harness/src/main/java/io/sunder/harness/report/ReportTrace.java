@@ -73,7 +73,7 @@ final class ReportTrace {
             warnings.add("The protocol trace is incomplete: " + summary.describe() + ".");
         }
         if (gaps > 0) {
-            warnings.add("The protocol trace has " + HtmlTemplates.grouped(gaps) + (gaps == 1 ? " gap" : " gaps")
+            warnings.add("The protocol trace has " + HtmlTemplates.counted(gaps, "gap")
                     + " where traffic could not be decoded. After a gap, the absence of a message proves nothing.");
         }
         return notes("Protocol trace: " + summary.describe() + ".", warnings);

@@ -1,5 +1,7 @@
 package io.sunder.harness.report;
 
+import static io.sunder.harness.report.HtmlTemplates.counted;
+
 import io.sunder.harness.report.Console.Colour;
 import io.sunder.harness.report.TerminalSummary.Rank;
 import io.sunder.histories.history.OperationKind;
@@ -139,9 +141,5 @@ public final class TerminalVerdict {
 
     private static String name(Provenance.Software program) {
         return program.name() + program.version().map(version -> " " + version).orElse("");
-    }
-
-    private static String counted(long count, String noun) {
-        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
     }
 }
