@@ -54,7 +54,7 @@ class Lanes {
         const record = report.data.anomalies.find(each => each.findings.includes(finding) && isIn(each, extent));
         if (report.data.partitions.some(({key}) => key === extent.key)) report.select({partition: extent.key});
         if (record) report.select({record});
-        this.timeline.pick(extent.from, description, record && ['Show a record', '#story']);
+        this.timeline.pick(extent.from, description, record && ['Show a record', '#record-events']);
       };
     });
   }

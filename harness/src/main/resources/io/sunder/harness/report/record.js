@@ -12,10 +12,10 @@ const isIn = (record, extent) => extent.key === record.key && extent.first <= re
 function showRecord(record) {
   const drawn = report.data.partitions.some(partition => partition.key === record.key);
   report.select({record, time: (record.completed ?? record.sent ?? record.firstRead)?.at ?? report.selection.time, ...drawn && {partition: record.key}});
-  report.open('story');
+  report.open('record-events');
 }
 
-report.tab('story', () => {
+report.tab('record-events', () => {
   const trace = new RecordTrace();
   return changed => changed.has('record') && report.selection.record && trace.trace(report.selection.record);
 });

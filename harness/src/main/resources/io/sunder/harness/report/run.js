@@ -43,7 +43,7 @@ function offerCommands() {
   });
 }
 
-report.tab('who', panel => changed => changed.has('partition')
+report.tab('replicas', panel => changed => changed.has('partition')
   && panel.querySelectorAll('details').forEach(table => table.open = table.dataset.partition === report.selection.partition));
 
 offerCommands();

@@ -131,10 +131,10 @@ class ReportLayoutIT {
 
     @Test
     void hidingTheLanesGivesTheirRoomToTheTab() {
-        browser.tab("who");
-        int before = browser.one("#who").getSize().height;
+        browser.tab("replicas");
+        int before = browser.one("#replicas").getSize().height;
         browser.one("#collapse").click();
-        await().pollInSameThread().until(() -> browser.one("#who").getSize().height > before + 100);
+        await().pollInSameThread().until(() -> browser.one("#replicas").getSize().height > before + 100);
         assertThat(isOnTop("#axis")).isTrue();
     }
 
@@ -170,6 +170,6 @@ class ReportLayoutIT {
         assertThat(browser.all("[role=tabpanel]"))
                 .filteredOn(WebElement::isDisplayed)
                 .extracting(panel -> panel.getDomAttribute("id"))
-                .containsExactly("who");
+                .containsExactly("replicas");
     }
 }

@@ -95,8 +95,8 @@ class RunReportIT {
         assertThat(browser.text("#what"))
                 .containsPattern(TRUNCATED.formatted(firstLost))
                 .containsPattern("broker 3 became leader of orders-0 in epoch \\d+");
-        browser.tab("who");
-        assertThat(browser.text(".who tbody tr:last-child")).contains("\u2192 " + firstLost, "another record");
+        browser.tab("replicas");
+        assertThat(browser.text(".replicas tbody tr:last-child")).contains("\u2192 " + firstLost, "another record");
         assertThat(browser.text("#timeline"))
                 .containsPattern("leader \\d, epoch \\d")
                 .contains("ISR 1,2,3", "kill broker-2", "down");
@@ -119,7 +119,7 @@ class RunReportIT {
 
     @Test
     void aClickOnALostRecordShowsItsEventsAndLogLines() {
-        browser.tab("story");
+        browser.tab("record-events");
         browser.one("#record").clear();
         browser.one("#record").sendKeys(Long.toString(firstLost + 200), Keys.ENTER);
         assertThat(browser.text("#traced")).doesNotContain("lost-write");
@@ -184,8 +184,8 @@ class RunReportIT {
                                     Matcher.quoteReplacement(name)));
         }
         browser.open(ReportFile.write(history, ReportFile.of(history)));
-        browser.tab("story");
-        assertThat(List.of("header", "h1", "#who", "#traced", "#steps"))
+        browser.tab("record-events");
+        assertThat(List.of("header", "h1", "#replicas", "#traced", "#steps"))
                 .allMatch(
                         part -> browser.one(part).getDomProperty("textContent").contains("</script><script>"));
         assertThat(browser.all("#broken, img")).isEmpty();
