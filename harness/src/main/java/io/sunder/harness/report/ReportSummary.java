@@ -1,5 +1,6 @@
 package io.sunder.harness.report;
 
+import static io.sunder.harness.report.HtmlTemplates.counted;
 import static io.sunder.harness.report.ReportSeries.ms;
 
 import io.sunder.harness.baseline.Baseline;
@@ -21,16 +22,16 @@ import java.util.stream.Collectors;
 /**
  * The top of the HTML report: what was run, and the verdict's headline.
  *
- * @param heading the cause if there is one, otherwise the consequence or the outcome
+ * @param heading the cause if there is one, otherwise the result or the outcome
  * @param cause the broken invariant, if the heading describes one
- * @param consequence the violation that followed the cause; empty if there is no cause, or nothing followed
+ * @param result the violation that followed the cause; empty if there is no cause, or nothing followed
  * @param facts short texts such as the target and the seed
  */
 record ReportSummary(
         String name,
         String heading,
         List<CauseView> cause,
-        String consequence,
+        String result,
         List<String> facts,
         List<MechanismView> mechanisms) {
     /** The place of a broken invariant. The time is in milliseconds. */
@@ -89,10 +90,6 @@ record ReportSummary(
         }
         facts.add(counted(verdict.events(), "event"));
         return facts;
-    }
-
-    private static String counted(long count, String noun) {
-        return HtmlTemplates.grouped(count) + " " + noun + (count == 1 ? "" : "s");
     }
 
     private static List<MechanismView> mechanisms(Verdict verdict, List<ViolationGroup> signatures) {

@@ -1,5 +1,7 @@
 package io.sunder.harness.report;
 
+import static io.sunder.harness.report.HtmlTemplates.counted;
+
 import io.sunder.harness.report.Console.Colour;
 import io.sunder.harness.report.TerminalSummary.Rank;
 import io.sunder.histories.history.OperationKind;
@@ -21,8 +23,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Summarizes a verdict for the terminal: the cause, its effect, and what was tested. {@link VerdictText} has the rest. */
+/** Summarizes a verdict for the terminal: the cause, its result, and what was tested. {@link VerdictText} has the rest. */
 public final class TerminalVerdict {
+    private static final int MAX_WARNINGS = 2;
     private static final int MAX_REASONS = 4;
     private static final int MAX_EVIDENCE = 3;
 
@@ -32,7 +35,7 @@ public final class TerminalVerdict {
     public static TerminalSummary of(Verdict verdict) {
         TerminalSummary summary =
                 new TerminalSummary(colour(verdict.outcome()), verdict.outcome().name(), VerdictText.describe(verdict));
-        summary.addAll(Rank.ESSENTIAL, "warning", verdict.warnings(), 1);
+        summary.addAll(Rank.ESSENTIAL, "warning", verdict.warnings(), MAX_WARNINGS);
         verdict.headline().ifPresent(headline -> addHeadline(summary, headline, verdict.violations()));
         if (verdict.outcome() == Outcome.UNKNOWN) {
             summary.addAll(Rank.ESSENTIAL, "because", verdict.unknownMessages(), MAX_REASONS);
@@ -62,9 +65,9 @@ public final class TerminalVerdict {
         headline.cause()
                 .ifPresent(cause ->
                         summary.add(Rank.ESSENTIAL, "cause", cause.example().explanation()));
-        headline.consequence()
+        headline.result()
                 .ifPresent(
-                        text -> summary.add(Rank.ESSENTIAL, headline.cause().isPresent() ? "effect" : "found", text));
+                        text -> summary.add(Rank.ESSENTIAL, headline.cause().isPresent() ? "result" : "found", text));
         if (headline.cause().isEmpty()) {
             Findings first = violations.get(0);
             // The headline of a loss says what it is. Other headlines only name the kind.
@@ -138,9 +141,5 @@ public final class TerminalVerdict {
 
     private static String name(Provenance.Software program) {
         return program.name() + program.version().map(version -> " " + version).orElse("");
-    }
-
-    private static String counted(long count, String noun) {
-        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
     }
 }

@@ -171,10 +171,10 @@ public final class SimulatedRun {
     }
 
     private static void show(WorkerMessage message, Console console) {
-        if (message.kind() == WorkerMessage.Kind.PROGRESS) {
-            console.progress(message.text());
-        } else {
-            console.print(message.text());
+        switch (message.kind()) {
+            case PROGRESS -> console.progress(message.text());
+            case NOTE -> console.note(message.text());
+            default -> console.print(message.text());
         }
     }
 
@@ -187,7 +187,7 @@ public final class SimulatedRun {
         run.console()
                 .print(String.format(
                         Locale.ROOT,
-                        "simulated %.1f s in %,d steps, network latency %.1f ms, trace %s",
+                        "simulated %.1f s in %,d steps, network latency %.1f ms, trace hash %s",
                         totals.virtualMillis() / 1e3,
                         totals.steps(),
                         totals.latencyMicros() / 1e3,

@@ -50,7 +50,8 @@ class RunReportIT {
         browser = new Browser();
         server = new StoreServer(Files.createDirectory(folder.resolve("store")), 0);
         browser.driver.get(server.address() + "live");
-        try (SunderProcess sunder = SunderProcess.start(folder, "run", "defect-kip-101", "--defect", "KIP-101")) {
+        try (SunderProcess sunder =
+                SunderProcess.start(folder, "run", "defect-kip-101", "--defect", "KIP-101", "--verbose")) {
             await().atMost(LIMIT)
                     .pollInterval(Duration.ofSeconds(1))
                     .ignoreExceptions()
@@ -88,13 +89,14 @@ class RunReportIT {
 
     @Test
     void namesTheBrokerThatTruncated() {
-        assertThat(browser.text("h1"))
+        assertThat(browser.text("h1")).matches("Broker 3 truncated the committed offsets? .*");
+        assertThat(browser.text("#result"))
                 .matches("\\d+ acknowledged records? of orders-0 (is|are) missing: offsets? " + firstLost + ".*");
         assertThat(browser.text("#what"))
                 .containsPattern(TRUNCATED.formatted(firstLost))
                 .containsPattern("broker 3 became leader of orders-0 in epoch \\d+");
-        browser.tab("who");
-        assertThat(browser.text(".who tbody tr:last-child")).contains("\u2192 " + firstLost, "another record");
+        browser.tab("replicas");
+        assertThat(browser.text(".replicas tbody tr:last-child")).contains("\u2192 " + firstLost, "another record");
         assertThat(browser.text("#timeline"))
                 .containsPattern("leader \\d, epoch \\d")
                 .contains("ISR 1,2,3", "kill broker-2", "down");
@@ -117,7 +119,7 @@ class RunReportIT {
 
     @Test
     void aClickOnALostRecordShowsItsEventsAndLogLines() {
-        browser.tab("story");
+        browser.tab("record-events");
         browser.one("#record").clear();
         browser.one("#record").sendKeys(Long.toString(firstLost + 200), Keys.ENTER);
         assertThat(browser.text("#traced")).doesNotContain("lost-write");
@@ -182,8 +184,8 @@ class RunReportIT {
                                     Matcher.quoteReplacement(name)));
         }
         browser.open(ReportFile.write(history, ReportFile.of(history)));
-        browser.tab("story");
-        assertThat(List.of("header", "h1", "#who", "#traced", "#steps"))
+        browser.tab("record-events");
+        assertThat(List.of("header", "h1", "#replicas", "#traced", "#steps"))
                 .allMatch(
                         part -> browser.one(part).getDomProperty("textContent").contains("</script><script>"));
         assertThat(browser.all("#broken, img")).isEmpty();
