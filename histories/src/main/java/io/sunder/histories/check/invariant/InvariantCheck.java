@@ -4,6 +4,7 @@ import io.sunder.histories.check.finding.FindingContext;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
@@ -12,12 +13,14 @@ import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.UnknownReason;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of checking the replication invariants on the trace of a history.
@@ -25,7 +28,7 @@ import java.util.stream.Collectors;
  * @param findings the violations by kind, in the order of their first faulty steps. Each violation is an example,
  *     because a partition has at most three
  * @param unknown the reason why the trace could not be checked, if there is one
- * @param warnings the part of the run that a gap in the trace, or its early end, left unchecked, if there is one
+ * @param warnings the parts of the run that an incomplete trace left unchecked
  */
 public record InvariantCheck(List<Findings> findings, List<UnknownReason> unknown, List<String> warnings) {
     /**
@@ -58,7 +61,9 @@ public record InvariantCheck(List<Findings> findings, List<UnknownReason> unknow
                         .map(ofKind -> findings(history, ofKind))
                         .toList(),
                 List.copyOf(unknown),
-                uncheckedPart(monitor, summary).stream().toList());
+                Stream.of(uncheckedPart(monitor, summary), uncheckedPartitions(monitor))
+                        .flatMap(Optional::stream)
+                        .toList());
     }
 
     private static Optional<String> uncheckedPart(TraceMonitor monitor, Optional<TraceSummary> summary) {
@@ -66,8 +71,17 @@ public record InvariantCheck(List<Findings> findings, List<UnknownReason> unknow
                 .map(gap -> Extent.seconds(gap.timeNanos()) + ", where the trace has a gap: " + gap.detail())
                 .or(() -> summary.filter(end -> end.status() == TraceSummary.Status.TRUNCATED)
                         .map(end -> Extent.seconds(end.endNanos()) + ", where the trace ends: " + end.reason()))
-                .filter(unused -> monitor.applies())
+                .filter(unused -> monitor.mayApply())
                 .map(until -> "the replication invariants were checked only until " + until);
+    }
+
+    private static Optional<String> uncheckedPartitions(TraceMonitor monitor) {
+        Map<String, TraceMessage> fetches = monitor.unexplainedFetches();
+        return fetches.values().stream()
+                .min(Comparator.comparingLong(TraceMessage::sequence))
+                .map(first -> "the replication invariants of " + String.join(", ", fetches.keySet())
+                        + " were checked only until " + Extent.seconds(first.timeNanos())
+                        + ", where a follower fetched in a leader epoch that the trace does not show");
     }
 
     private static Findings findings(HistoryIndex history, List<BrokenInvariant> violations) {

@@ -31,7 +31,8 @@ final class PartitionMonitor {
     private Optional<BrokenInvariant> broken = Optional.empty();
     private Optional<BrokenInvariant> lowEndOffset = Optional.empty();
     private int lowEndOffsetEpoch;
-    private boolean abandoned;
+    private Optional<TraceMessage> unexplainedFetch = Optional.empty();
+    private boolean deleted;
     private boolean hasTransactions;
     /** The trace has shown batches for all offsets below this one. */
     private long tracedEndOffset;
@@ -46,12 +47,17 @@ final class PartitionMonitor {
     }
 
     boolean isActive() {
-        return broken.isEmpty() && !abandoned;
+        return broken.isEmpty() && unexplainedFetch.isEmpty() && !deleted;
     }
 
-    /** Ends the check, because the model no longer describes the partition. */
-    void abandon() {
-        abandoned = true;
+    /** Ends the check, because the topic was deleted. */
+    void onDeleted() {
+        deleted = true;
+    }
+
+    /** Returns the fetch that ended the check, because the model does not have its leader epoch. */
+    Optional<TraceMessage> unexplainedFetch() {
+        return unexplainedFetch;
     }
 
     Stream<BrokenInvariant> violations() {
@@ -99,7 +105,8 @@ final class PartitionMonitor {
     void onFollowerFetch(TraceMessage request, FetchApi.Request fetch, FetchApi.Position position) {
         int epoch = position.currentLeaderEpoch();
         if (epoch < 0 || epoch > partition.leaderEpoch()) {
-            abandon(); // the follower predates KIP-320, or has metadata that the trace lacks
+            // The follower predates KIP-320, or has metadata that the trace lacks.
+            unexplainedFetch = Optional.of(request);
             return;
         }
         TracedReplica follower = partition.replica(fetch.replicaId());

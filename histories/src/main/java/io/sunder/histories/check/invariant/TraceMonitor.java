@@ -12,6 +12,7 @@ import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.ProduceApi;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceGap;
+import io.sunder.histories.trace.TraceGap.Kind;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceMessage.Handling;
 import java.util.Comparator;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -36,6 +38,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private final Map<Long, TraceMessage> requests = new LinkedHashMap<>();
     private Optional<TraceGap> gap = Optional.empty();
     private boolean followersFetch;
+    private boolean mayApply;
 
     TraceMonitor(HistoryIndex history) {
         this.run = new RunFacts(history);
@@ -56,9 +59,20 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                 .toList();
     }
 
-    /** Returns whether the trace has shown so far that the target replicates as Kafka does. */
-    boolean applies() {
-        return followersFetch;
+    /**
+     * Returns whether the target may replicate as Kafka does: it has a KRaft metadata log, or a frame of the Kafka
+     * protocol between its nodes could not be parsed. An incomplete trace can end before any follower has fetched.
+     */
+    boolean mayApply() {
+        return mayApply;
+    }
+
+    /** Returns, for each partition whose check it ended, the fetch in a leader epoch that the trace does not show. */
+    Map<String, TraceMessage> unexplainedFetches() {
+        Map<String, TraceMessage> fetches = new TreeMap<>();
+        partitions.forEach(
+                (name, partition) -> partition.unexplainedFetch().ifPresent(fetch -> fetches.put(name, fetch)));
+        return fetches;
     }
 
     /** Returns the gap at which the check ended. */
@@ -68,6 +82,8 @@ final class TraceMonitor implements Consumer<TraceEntry> {
 
     @Override
     public void accept(TraceEntry entry) {
+        mayApply |= entry instanceof MetadataChange
+                || (entry instanceof TraceGap missing && !isOfClient(missing) && missing.kind() != Kind.CONNECTION);
         // A history that is still being written may lack the faults that explain a later entry.
         if (gap.isPresent() || entry.eventsBefore() > events) {
             return;
@@ -80,12 +96,14 @@ final class TraceMonitor implements Consumer<TraceEntry> {
             } else {
                 onResponse(Optional.ofNullable(requests.remove(message.request())), message);
             }
-        } else if (entry instanceof TraceGap missing) {
-            // No proof rests on the absence of a client's message.
-            boolean ofClient =
-                    missing.from().equals(TraceMessage.CLIENT) || missing.to().equals(TraceMessage.CLIENT);
-            gap = ofClient ? gap : Optional.of(missing);
+        } else if (entry instanceof TraceGap missing && !isOfClient(missing)) {
+            gap = Optional.of(missing);
         }
+    }
+
+    /** No proof rests on the absence of a client's message. */
+    private static boolean isOfClient(TraceGap gap) {
+        return gap.from().equals(TraceMessage.CLIENT) || gap.to().equals(TraceMessage.CLIENT);
     }
 
     private void onMetadata(MetadataChange change) {
@@ -102,7 +120,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
             // Messages name topics, not topic ids, so those of a topic with the same name cannot be told apart.
             partitions.forEach((name, partition) -> {
                 if (HeaderTopic.nameOf(name).equals(deleted.topic())) {
-                    partition.abandon();
+                    partition.onDeleted();
                 }
             });
         }

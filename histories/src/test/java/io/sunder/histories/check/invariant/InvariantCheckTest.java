@@ -26,6 +26,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the invariants enter a verdict, and when they do not apply. */
 class InvariantCheckTest extends TracedRun {
@@ -83,6 +85,32 @@ class InvariantCheckTest extends TracedRun {
     }
 
     @Test
+    void aGapBeforeTheFirstFetchOfAFollowerGivesAWarning() {
+        assertEquals(List.of(), verdict().warnings());
+        trace.gap(TraceGap.Kind.CONNECTION, 2, 1);
+        assertTrue(verdict().warnings().toString().contains("invariants were checked only until 0.0 s"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"METADATA, 1", "FRAME, 1", "CONNECTION, 0"})
+    void aGapWithoutMetadataGivesAWarningIfTheNodesUseTheKafkaProtocol(TraceGap.Kind kind, int warnings) {
+        Path history = write();
+        TraceBuilder onlyGap = new TraceBuilder();
+        onlyGap.gap(kind, 2, 1);
+        onlyGap.write(directory.resolve(TraceFile.NAME));
+        assertEquals(warnings, HistoryCheck.check(history).warnings().size());
+    }
+
+    @Test
+    void aFetchInAnEpochThatTheTraceLacksGivesAWarning() {
+        trace.fetch(2, 1, 0, 1, -1);
+        assertEquals(
+                List.of("the replication invariants of orders-0 were checked only until 0.0 s, where a follower fetched"
+                        + " in a leader epoch that the trace does not show"),
+                verdict().warnings());
+    }
+
+    @Test
     void aTraceThatEndsBeforeTheRunGivesAWarning() throws IOException {
         commitTen(2, 3);
         assertEquals(List.of(), verdict().warnings());
@@ -116,7 +144,9 @@ class InvariantCheckTest extends TracedRun {
     void aDeletedTopicIsNoLongerChecked() {
         trace.metadata(new MetadataChange.DeletedTopic("orders"));
         commitPrematurely();
+        trace.fetch(2, 1, 0, 1, -1);
         assertLegal();
+        assertEquals(List.of(), verdict().warnings());
     }
 
     @Test
