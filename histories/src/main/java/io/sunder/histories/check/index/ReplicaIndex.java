@@ -26,11 +26,15 @@ public final class ReplicaIndex {
     private final Set<EpochStart> droppedAt = new HashSet<>();
     private final RisingOffsets highWatermarks = new RisingOffsets();
     private final Map<Integer, RisingOffsets> highWatermarksByReplica = new HashMap<>(0);
+    private final List<HighWatermarkRead> highWatermarkReads = new ArrayList<>(0);
     private final List<LogEnd> logEnds = new ArrayList<>(0);
     private final Map<Integer, LongList> fullReadEvents = new HashMap<>(0);
 
     /** A replica's log end offset at some moment between two events. */
     public record LogEnd(int replica, long endOffset, long requestEvent, long event) {}
+
+    /** The high watermark that the read of a replica returned, and the event that completed the read. */
+    private record HighWatermarkRead(int replica, long offset, long event) {}
 
     /** The start offset of an epoch in a replica's log. */
     private record EpochStart(int replica, long start) {}
@@ -88,6 +92,7 @@ public final class ReplicaIndex {
         highWatermarksByReplica
                 .computeIfAbsent(replica, unused -> new RisingOffsets())
                 .addLater(highWatermark, event.index());
+        highWatermarkReads.add(new HighWatermarkRead(replica, highWatermark, event.index()));
         if (event.replicaLogs().start(log) == 0) {
             fullReadEvents
                     .computeIfAbsent(replica, unused -> new LongArrayList())
@@ -194,6 +199,15 @@ public final class ReplicaIndex {
         return highWatermarksByReplica
                 .getOrDefault(replica, new RisingOffsets())
                 .highestBefore(event);
+    }
+
+    /** Returns the highest high watermark that reads of one replica returned from one event until another, or 0. */
+    public long highWatermarkBetween(int replica, long fromEvent, long toEvent) {
+        return highWatermarkReads.stream()
+                .filter(read -> read.replica == replica && fromEvent <= read.event && read.event < toEvent)
+                .mapToLong(HighWatermarkRead::offset)
+                .max()
+                .orElse(0);
     }
 
     /** Returns whether a replica's log was read from offset 0 between two events. */

@@ -173,7 +173,7 @@ final class CommitInvariants {
 
     /**
      * Checks a follower that fetches again after a diverging epoch. Replica reads bypass the links, so only the history
-     * shows the high watermark that it had in between.
+     * shows the high watermark that it had in between. An earlier read may precede a permitted loss of records.
      */
     Optional<BrokenInvariant> ofReplicaReads(TracedReplica follower, LeaderTenure leadership, TraceMessage request) {
         return follower.pendingDivergence()
@@ -182,7 +182,13 @@ final class CommitInvariants {
                         Kind.HIGH_WATERMARK,
                         follower.id(),
                         divergence.response(),
-                        partition.run().readHighWatermark(partition.name(), follower.id(), request.eventsBefore())))
+                        partition
+                                .run()
+                                .readHighWatermark(
+                                        partition.name(),
+                                        follower.id(),
+                                        divergence.response().eventsBefore(),
+                                        request.eventsBefore())))
                 .filter(claim -> claim.offset > partition.highWatermarkBound(follower, Integer.MAX_VALUE))
                 .flatMap(claim -> ofFollower(follower, leadership, claim));
     }

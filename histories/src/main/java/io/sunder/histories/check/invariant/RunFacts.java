@@ -96,12 +96,12 @@ final class RunFacts {
         return false;
     }
 
-    /** Returns the highest high watermark that the history's reads of a replica returned before an event, or 0. */
-    long readHighWatermark(String partition, int replica, long event) {
+    /** Returns the highest high watermark that the history's reads of a replica returned between two events, or 0. */
+    long readHighWatermark(String partition, int replica, long fromEvent, long toEvent) {
         return IntStream.range(0, history.partitionCount())
                 .mapToObj(history::partition)
                 .filter(index -> index.name().equals(partition))
-                .mapToLong(index -> index.replicas().highWatermarkBefore(replica, event))
+                .mapToLong(index -> index.replicas().highWatermarkBetween(replica, fromEvent, toEvent))
                 .findFirst()
                 .orElse(0);
     }

@@ -237,6 +237,26 @@ class CommitInvariantsTest extends TracedRun {
     }
 
     @Test
+    void aReplicaReadFromBeforeALossOfDataSaysNothingAboutALaterDivergence() {
+        history = """
+                header unclean-leader-election=true
+                5: replica 1 orders-0 start=14 hw=15 14=1
+                nemesis: wipe f begin 1
+                nemesis: wipe f end 1
+                """;
+        trace.state(1, 0, 1);
+        trace.at(100, 4).state(2, 1, 2);
+        trace.fetched(trace.fetch(3, 2, 0, 1, -1), 0, batch(0, 9, 1));
+        trace.fetched(trace.fetch(1, 2, 0, 1, -1), 0, batch(0, 19, 1));
+        trace.fetch(1, 2, 20, 1, 1);
+        trace.state(2, 1, 1, 2, 3);
+        trace.state(3, 2, 1, 3);
+        trace.diverged(trace.fetch(1, 3, 20, 2, 1), 0, 1, 10);
+        trace.fetch(1, 3, 10, 2, 1);
+        assertLegal();
+    }
+
+    @Test
     void aNewLeaderReturnsNoEndOffsetBelowACommittedRecord() {
         trace.state(1, 0, 1, 2, 3);
         commitTen(2, 3);
