@@ -36,6 +36,7 @@ public final class TraceBuilder {
     private long eventsBefore;
     private long metadataOffset;
     private int partitionEpoch = -1;
+    private int version;
     private Handling handling = Handling.FORWARDED;
 
     /** Sets the partition of the following entries. */
@@ -48,6 +49,12 @@ public final class TraceBuilder {
     public TraceBuilder at(long millis, long events) {
         timeNanos = (millis - 1) * 1_000_000;
         eventsBefore = events;
+        return this;
+    }
+
+    /** Sets the API version of the following messages. */
+    public TraceBuilder version(int apiVersion) {
+        version = apiVersion;
         return this;
     }
 
@@ -190,7 +197,7 @@ public final class TraceBuilder {
         Handling handled = handling;
         handling = Handling.FORWARDED;
         return add(new TraceMessage(
-                entries.size(), tick(), eventsBefore, from, to, connection, id, 0, request, 100, handled, 0, body));
+                entries.size(), tick(), eventsBefore, from, to, connection, id, version, request, 100, handled, 0, body));
     }
 
     private static String name(int node) {

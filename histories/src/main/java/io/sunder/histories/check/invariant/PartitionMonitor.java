@@ -117,6 +117,9 @@ final class PartitionMonitor {
             Optional<BrokenInvariant> truncated =
                     leadership.flatMap(current -> logs.ofLatestFetch(current, follower, request, position));
             partition.onLatestFetch(follower, request, position);
+            if (partition.run().isRegistered(request, fetch)) {
+                follower.onRegisteredFetch(request);
+            }
             report(commits.ofUnconfirmed(follower.id()));
             report(truncated);
             report(epochs.ofFetch(follower.id(), request, position));

@@ -7,7 +7,9 @@ import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
+import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.TraceMessage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ final class RunFacts {
     record Registration(MetadataChange.Broker state, long sequence) {}
 
     private static final String ALL_TOPICS = "";
+    private static final int FIRST_FETCH_VERSION_WITH_BROKER_EPOCH = 15;
 
     private final HistoryIndex history;
     private final List<RecordedFault> diskFaults;
@@ -42,6 +45,17 @@ final class RunFacts {
 
     Optional<Registration> registration(int broker) {
         return Optional.ofNullable(brokers.get(broker));
+    }
+
+    /**
+     * Returns whether a fetch has the registered broker epoch (KIP-903), or a version that cannot tell. A restarted
+     * broker can fetch before it has registered.
+     */
+    boolean isRegistered(TraceMessage request, FetchApi.Request fetch) {
+        return request.version() < FIRST_FETCH_VERSION_WITH_BROKER_EPOCH
+                || registration(fetch.replicaId())
+                        .filter(broker -> broker.state().brokerEpoch() == fetch.brokerEpoch())
+                        .isPresent();
     }
 
     void onConfig(MetadataChange.Config config) {

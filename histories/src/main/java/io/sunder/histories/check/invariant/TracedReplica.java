@@ -25,7 +25,7 @@ final class TracedReplica {
     private int fetchEpoch = -1;
     private long fetchConnection = -1;
     private Sighting lastFetch = Sighting.NONE;
-    private long lastFetchEvent = -1;
+    private long registeredFetchEvent = -1;
     private int knownEpoch = -1;
     private long knownEpochSequence = -1;
     private long joinedEvent = -1;
@@ -64,7 +64,6 @@ final class TracedReplica {
     void onFetch(TraceMessage request, FetchApi.Position position) {
         fetchEpoch = position.currentLeaderEpoch();
         fetchConnection = request.connection();
-        lastFetchEvent = request.eventsBefore();
         lastFetch = new Sighting(position.fetchOffset(), request.sequence());
         if (position.fetchOffset() > log.endOffsetUpTo(fetchEpoch)) {
             log.addUnknown(fetchEpoch, position.fetchOffset());
@@ -74,6 +73,11 @@ final class TracedReplica {
         }
         log.limit(fetchEpoch, position.fetchOffset());
         boundUnknownHighWatermark(position.fetchOffset());
+    }
+
+    /** Records that the latest fetch came from the incarnation of the broker that the controller has registered. */
+    void onRegisteredFetch(TraceMessage request) {
+        registeredFetchEvent = request.eventsBefore();
     }
 
     /** Records a successful response that may reach the replica. */
@@ -146,11 +150,11 @@ final class TracedReplica {
     }
 
     /**
-     * Records that the replica joined the ISR. That vouches for its log only as of its last fetch: the controller can
-     * accept a late request for a broker that has just lost its disk, until the broker's session expires.
+     * Records that the replica joined the ISR. That vouches for its log only as of its last registered fetch: the
+     * controller can accept a late request for a broker that has just lost its disk, until the broker registers again.
      */
     void onJoined() {
-        joinedEvent = lastFetchEvent;
+        joinedEvent = registeredFetchEvent;
         removed = false;
     }
 

@@ -81,6 +81,25 @@ class IsrInvariantsTest extends TracedRun {
     }
 
     @Test
+    void aFetchBeforeTheRegistrationDoesNotVouchForAWipedLog() {
+        history = "header\nnemesis: wipe f begin 3\nnemesis: wipe f end 3";
+        trace.version(15);
+        trace.fetched(fetchOfThird(7, 0), 10, batch(0, 9, 0));
+        trace.fetched(fetchOfThird(7, 10), 10);
+        trace.at(100, 2);
+        fetchOfThird(-1, 0);
+        trace.state(1, 0, 1, 2, 3); // the controller accepts a held request
+        fetchOfThird(-1, 0);
+        assertLegal();
+
+        trace.state(1, 0, 1, 2);
+        register(8, Status.ACTIVE);
+        thirdCatchesUp(8);
+        trace.state(1, 0, 1, 2, 3);
+        assertBroken(fetchOfThird(8, 0), "unsafe-truncation: broker 3 truncated the committed offsets 0-9 of orders-0");
+    }
+
+    @Test
     void aRestartedBrokerJoinsAfterItHasFetchedAgain() {
         thirdCatchesUp(7);
         register(8, Status.ACTIVE);
