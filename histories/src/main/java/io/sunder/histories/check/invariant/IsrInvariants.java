@@ -1,6 +1,7 @@
 package io.sunder.histories.check.invariant;
 
 import static io.sunder.histories.check.invariant.BrokenInvariant.offsets;
+import static io.sunder.histories.check.invariant.TracedPartition.joiners;
 
 import io.sunder.histories.check.invariant.RunFacts.Registration;
 import io.sunder.histories.check.invariant.TracedPartition.Commit;
@@ -12,7 +13,6 @@ import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The invariants on the replicas that join the ISR. A proposal proves nothing by itself, because the controller rejects
@@ -37,18 +37,14 @@ final class IsrInvariants {
     }
 
     /** Checks a state before the partition applies it, at the first entry that shows it. */
-    Optional<BrokenInvariant> ofState(TraceEntry entry, int leader, List<Integer> isr) {
-        return partition.latest().filter(current -> current.leader().id() == leader).stream()
-                .flatMap(leadership -> joiners(leader, leadership.isr(), isr)
+    Optional<BrokenInvariant> ofState(TraceEntry entry, List<Integer> isr) {
+        return partition.latest().stream()
+                .flatMap(leadership -> joiners(leadership.isr(), isr)
                         .flatMap(member ->
                                 ofIncarnation(leadership, entry, member)
                                         .or(() -> ofPrefix(leadership, entry, member))
                                         .stream()))
                 .findFirst();
-    }
-
-    private static Stream<Integer> joiners(int leader, List<Integer> before, List<Integer> after) {
-        return after.stream().filter(member -> member != leader && !before.contains(member));
     }
 
     /**
@@ -93,9 +89,7 @@ final class IsrInvariants {
 
     /** A fenced broker, or one that shuts down, does not join (KIP-841). Only the metadata log gives that order. */
     Optional<BrokenInvariant> ofLoggedState(MetadataChange change, MetadataChange.Partition state) {
-        MetadataChange.Partition before = partition.logged();
-        return joiners(state.leader(), before.isr(), state.isr())
-                .filter(member -> state.leader() >= 0 && state.leader() == before.leader())
+        return joiners(partition.logged().isr(), state.isr())
                 .flatMap(member -> partition.run().registration(member).stream())
                 .filter(broker -> broker.state().status() != Status.ACTIVE)
                 .map(broker -> ineligible(

@@ -90,7 +90,7 @@ final class PartitionMonitor {
     /** Applies a committed state, which the metadata log and an AlterPartition response can both show. */
     private void onState(TraceEntry entry, int leader, int leaderEpoch, int partitionEpoch, List<Integer> members) {
         if (partitionEpoch > partition.partitionEpoch()) {
-            report(isr.ofState(entry, leader, members));
+            report(isr.ofState(entry, members));
             partition.onState(entry, leader, leaderEpoch, partitionEpoch, members);
         }
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What the trace proves about one partition: its replicas, its latest leaderships and the committed offsets. */
 final class TracedPartition {
@@ -115,6 +116,8 @@ final class TracedPartition {
         if (leader < 0) {
             return;
         }
+        latest().ifPresent(last ->
+                joiners(last.isr(), isr).forEach(member -> replica(member).onJoined()));
         TracedReplica replica = replica(leader);
         // Any other election starts with an ISR that has only the leader.
         boolean candidate =
@@ -127,9 +130,6 @@ final class TracedPartition {
         Optional<LeaderTenure> continued =
                 latest().filter(last -> last.leader() == replica && clean && !last.hasEnded());
         if (continued.isPresent()) {
-            isr.stream()
-                    .filter(member -> !continued.get().isr().contains(member))
-                    .forEach(member -> replica(member).onJoined());
             continued.get().onState(newLeaderEpoch, isr);
             return;
         }
@@ -140,6 +140,14 @@ final class TracedPartition {
                 oldest.leader().admitHighWatermark(oldest.permittedOffset());
             }
         }
+    }
+
+    /**
+     * Returns the members that a leader has added to the ISR. The record that completes a reassignment can also change
+     * the leader. The only member of an ISR may have been elected from outside it, so it does not count.
+     */
+    static Stream<Integer> joiners(List<Integer> before, List<Integer> after) {
+        return after.stream().filter(member -> after.size() > 1 && !before.contains(member));
     }
 
     /** Returns whether a fault or a reassignment may have removed records that the replica has not fetched again. */

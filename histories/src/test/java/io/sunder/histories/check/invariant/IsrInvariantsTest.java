@@ -49,6 +49,32 @@ class IsrInvariantsTest extends TracedRun {
     }
 
     @Test
+    void aJoinIsCheckedIfTheSameRecordChangesTheLeader() {
+        TraceMessage proposal = trace.alter(1, 0, 1, 2, 3);
+        trace.state(3, 1, 2, 3);
+        assertBroken(
+                proposal,
+                "premature-isr-join: broker 1 added broker 3 to the ISR of orders-0, although it lacked the committed"
+                        + " offsets 0-9");
+    }
+
+    @Test
+    void theRecordThatCompletesAReassignmentEndsTheExcuseOfAFormerReplica() {
+        trace.metadata(new MetadataChange.Partition(
+                "orders-0", 1, 0, 0, List.of(1, 2), List.of(1, 2), List.of(), List.of(), false));
+        trace.state(1, 0, 1, 2);
+        trace.fetched(fetchOfThird(7, 0), 10, batch(0, 9, 0));
+        trace.fetched(fetchOfThird(7, 10), 10);
+        trace.state(2, 1, 2, 3);
+        trace.fetch(3, 2, 10, 1, 0);
+        assertLegal();
+
+        assertBroken(
+                trace.fetch(3, 2, 0, 1, -1),
+                "unsafe-truncation: broker 3 truncated the committed offsets 0-9 of orders-0");
+    }
+
+    @Test
     void aJoinIsNotJudgedAgainWhenTheMetadataLogShowsItLate() {
         thirdCatchesUp(7);
         trace.altered(trace.alter(1, 0, 1, 2, 3), MessageBody.NO_ERROR);
