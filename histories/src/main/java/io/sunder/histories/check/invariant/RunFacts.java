@@ -2,16 +2,13 @@ package io.sunder.histories.check.invariant;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.rule.LossyElections;
-import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.RecordRetention;
-import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceMessage;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,16 +24,12 @@ final class RunFacts {
     private static final int FIRST_FETCH_VERSION_WITH_BROKER_EPOCH = 15;
 
     private final HistoryIndex history;
-    private final List<RecordedFault> diskFaults;
     private final Map<Integer, Registration> brokers = new HashMap<>();
     private final Map<String, Integer> lowestMinIsr = new HashMap<>();
     private final Map<String, Optional<Contract>> contracts = new HashMap<>();
 
     RunFacts(HistoryIndex history) {
         this.history = history;
-        this.diskFaults = history.faults().all().stream()
-                .filter(fault -> fault.effects().any(Effect.DATA_LOSS, Effect.CORRUPTION))
-                .toList();
     }
 
     void onBroker(MetadataChange.Broker state, long sequence) {
@@ -96,18 +89,11 @@ final class RunFacts {
                         .map(header -> header.judgedBy(name)));
     }
 
-    /**
-     * Returns whether a node may have lost data between two events. Corrupt data can remain unnoticed until any later
-     * log recovery.
-     */
-    boolean mayHaveLostData(int node, long fromEvent, long toEvent) {
-        for (RecordedFault fault : diskFaults) {
-            boolean lost = fault.effects().on(node, Effect.DATA_LOSS) && fault.endEventOrNever() >= fromEvent;
-            if (fault.beginIndex() <= toEvent && (lost || fault.effects().on(node, Effect.CORRUPTION))) {
-                return true;
-            }
-        }
-        return false;
+    /** Returns whether a node may have lost records of a partition between two events. */
+    boolean mayHaveLostData(String partition, int node, long fromEvent, long toEvent) {
+        return history.faults().all().stream()
+                .filter(fault -> fault.beginIndex() <= toEvent && fault.endEventOrNever() >= fromEvent)
+                .anyMatch(fault -> LossyElections.mayDestroyData(history, partition, node, fault));
     }
 
     /** Returns the highest high watermark that the history's reads of a replica returned between two events, or 0. */

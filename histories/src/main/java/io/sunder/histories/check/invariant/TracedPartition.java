@@ -152,7 +152,8 @@ final class TracedPartition {
 
     /** Returns whether a fault or a reassignment may have removed records that the replica has not fetched again. */
     boolean mayHaveLostData(TracedReplica replica, TraceEntry entry) {
-        return replica.wasRemoved() || run.mayHaveLostData(replica.id(), replica.joinedEvent(), entry.eventsBefore());
+        return replica.wasRemoved()
+                || run.mayHaveLostData(name(), replica.id(), replica.joinedEvent(), entry.eventsBefore());
     }
 
     /** Applies the latest fetch of a follower, which also ends its earlier leaderships. */

@@ -243,21 +243,26 @@ public final class LossyElections {
     Optional<RecordedFault> lostData(int node, Election election) {
         return nodes.faultsOn(node, Effect.DATA_LOSS, Effect.CORRUPTION, Effect.CRASH).stream()
                 .filter(fault -> fault.beginIndex() < election.observedEvent())
-                .filter(fault ->
-                        fault.effects().on(node, Effect.DATA_LOSS, Effect.CORRUPTION) || mayStillBeCorrupt(node, fault))
+                .filter(fault -> mayDestroyData(history, timeline.name(), node, fault))
                 .reduce((earlier, later) -> later)
                 .filter(fault -> !recovered(node, fault, election));
+    }
+
+    /** Returns whether a fault may remove records from a node's replica of a partition. */
+    public static boolean mayDestroyData(HistoryIndex history, String partition, int node, RecordedFault fault) {
+        return fault.effects().on(node, Effect.DATA_LOSS, Effect.CORRUPTION)
+                || (fault.effects().on(node, Effect.CRASH) && mayStillBeCorrupt(history, partition, node, fault));
     }
 
     /**
      * A broker may restart with a corrupt segment unnoticed, and cut it off only in the log recovery after a later crash
      * ({@code LogSegment.recover}). A successful read of the replica rules that out.
      */
-    private boolean mayStillBeCorrupt(int node, RecordedFault crash) {
-        return nodes.faultsOn(node, Effect.CORRUPTION).stream()
+    private static boolean mayStillBeCorrupt(HistoryIndex history, String partition, int node, RecordedFault crash) {
+        return history.cluster().nodes().faultsOn(node, Effect.CORRUPTION).stream()
                 .anyMatch(corruption -> corruption.beginIndex() < crash.beginIndex()
                         && !history.wasReplicaReadFully(
-                                timeline.name(), node, corruption.endEventOrNever(), crash.beginIndex()));
+                                partition, node, corruption.endEventOrNever(), crash.beginIndex()));
     }
 
     private boolean crashed(int node, Election election, long beforeEvent) {

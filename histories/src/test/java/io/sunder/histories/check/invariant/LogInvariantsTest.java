@@ -72,6 +72,28 @@ class LogInvariantsTest extends TracedRun {
     }
 
     @Test
+    void afterARejoinOnlyACrashWithAnUnreadLogRevealsCorruption() {
+        String corrupt = "header\nnemesis: corrupt f begin 3\nnemesis: corrupt f end 3\n";
+        String kills = "nemesis: kill g begin 3\nnemesis: kill g end 3\n";
+        String read = "5: replica 3 orders-0 start=0 hw=1 0=1\n";
+        String truncated = "unsafe-truncation: broker 3 truncated the committed offsets 0-9 of orders-0";
+        commitOnAll();
+        trace.at(100, 2).state(1, 0, 1, 2);
+        trace.fetch(3, 1, 10, 0, 0);
+        trace.state(1, 0, 1, 2, 3);
+        TraceMessage fetch = trace.at(200, 6).fetch(3, 1, 0, 0, -1);
+
+        history = corrupt + kills + read;
+        assertLegal();
+
+        history = corrupt + read + kills;
+        assertBroken(fetch, truncated);
+
+        history = corrupt + kills.replace('3', '2') + read;
+        assertBroken(fetch, truncated);
+    }
+
+    @Test
     void aJoinByAFetchFromBeforeAWipeDoesNotEndTheExcuse() {
         history = "header\nnemesis: wipe f begin 3\nnemesis: wipe f end 3";
         trace.state(1, 0, 1, 2);
