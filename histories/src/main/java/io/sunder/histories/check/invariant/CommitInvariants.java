@@ -249,12 +249,11 @@ final class CommitInvariants {
                         .on(endOffset, commit.offset()));
     }
 
-    /** An offset between a lagging high watermark and the log end offset is not out of range (KIP-392). */
+    /** An offset up to the log end offset is not out of range, unless it was deleted (KIP-392). */
     Optional<BrokenInvariant> ofOutOfRange(LeaderTenure leadership, TraceMessage response, long fetchOffset) {
         return committedBefore(leadership)
                 .filter(commit -> 0 <= fetchOffset && fetchOffset <= commit.offset())
-                .filter(commit -> partition.run().keepsAllOffsets(partition.name())
-                        && leadership.log().commonEndOffset(commit.leadership().log()) >= commit.offset()
+                .filter(commit -> leadership.log().commonEndOffset(commit.leadership().log()) >= commit.offset()
                         && !partition.mayHaveLostData(leadership.leader(), response))
                 .map(commit -> BrokenInvariant.at(
                         response,

@@ -63,23 +63,33 @@ final class EpochInvariants {
     }
 
     /**
-     * A leader returns the largest epoch in its own log that is not above the requested one (KIP-279). It knows the
-     * end of every earlier epoch, because it records the start of its own when it is elected (KAFKA-7415).
+     * A leader returns the largest epoch in its own log that is not above the requested one (KIP-279). This holds only
+     * without deletions: for an epoch whose records were all deleted, it returns its log start offset.
      */
-    Optional<BrokenInvariant> ofEpochEnd(
-            LeaderTenure leadership, TraceMessage response, EpochEndApi.Query query, int epoch, long endOffset) {
-        String problem;
-        if (endOffset < 0 && 0 <= query.leaderEpoch() && query.leaderEpoch() <= query.currentLeaderEpoch()) {
-            problem = " that it does not know where leader epoch " + query.leaderEpoch() + " of " + partition.name()
-                    + " ends, although it leads epoch " + query.currentLeaderEpoch();
-        } else if (endOffset > leadership.log().endOffset(epoch)
-                // For an epoch whose records were all deleted, a leader returns its log start offset.
-                && partition.run().keepsAllOffsets(partition.name())) {
-            problem = " that leader epoch " + epoch + " of " + partition.name() + " ends at offset " + endOffset
-                    + ", although its log has no record of that epoch there";
-        } else {
+    Optional<BrokenInvariant> ofEpochEnd(LeaderTenure leadership, TraceMessage response, int epoch, long endOffset) {
+        if (endOffset <= leadership.log().endOffset(epoch)) {
             return Optional.empty();
         }
+        return wrongEpochEnd(
+                leadership,
+                response,
+                " that leader epoch " + epoch + " of " + partition.name() + " ends at offset " + endOffset
+                        + ", although its log has no record of that epoch there");
+    }
+
+    /** A leader knows the end of every earlier epoch, because it records the start of its own (KAFKA-7415). */
+    Optional<BrokenInvariant> ofUndefinedEnd(LeaderTenure leadership, TraceMessage response, EpochEndApi.Query query) {
+        if (query.leaderEpoch() < 0 || query.leaderEpoch() > query.currentLeaderEpoch()) {
+            return Optional.empty();
+        }
+        return wrongEpochEnd(
+                leadership,
+                response,
+                " that it does not know where leader epoch " + query.leaderEpoch() + " of " + partition.name()
+                        + " ends, although it leads epoch " + query.currentLeaderEpoch());
+    }
+
+    private Optional<BrokenInvariant> wrongEpochEnd(LeaderTenure leadership, TraceMessage response, String problem) {
         return Optional.of(BrokenInvariant.at(
                 response,
                 AnomalyKind.WRONG_EPOCH_END,

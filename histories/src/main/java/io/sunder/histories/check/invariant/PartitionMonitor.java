@@ -29,6 +29,9 @@ final class PartitionMonitor {
     private final StalledHighWatermark progress;
     private Optional<BrokenInvariant> stalled = Optional.empty();
     private Optional<BrokenInvariant> broken = Optional.empty();
+    /** A violation before {@link #broken} that a deletion of records would explain. It does not end the check. */
+    private Optional<BrokenInvariant> brokenUnlessDeleted = Optional.empty();
+
     private Optional<BrokenInvariant> lowEndOffset = Optional.empty();
     private int lowEndOffsetEpoch;
     private Optional<TraceMessage> unexplainedFetch = Optional.empty();
@@ -61,7 +64,22 @@ final class PartitionMonitor {
     }
 
     Stream<BrokenInvariant> violations() {
-        return Stream.of(lowEndOffset, stalled, broken).flatMap(Optional::stream);
+        Optional<BrokenInvariant> confirmed = brokenUnlessDeleted.filter(unused -> partition.keepsAllOffsets());
+        long endSequence = confirmed.map(found -> found.step().sequence()).orElse(Long.MAX_VALUE);
+        return Stream.of(lowEndOffset, stalled, confirmed.or(() -> broken))
+                .flatMap(Optional::stream)
+                .filter(found -> found.step().sequence() <= endSequence);
+    }
+
+    /** Records a log start offset, also after the check has ended. */
+    void onLogStart(long offset) {
+        partition.onLogStart(offset);
+    }
+
+    private void reportUnlessDeleted(Optional<BrokenInvariant> found) {
+        if (broken.isEmpty()) {
+            brokenUnlessDeleted = brokenUnlessDeleted.or(() -> found);
+        }
     }
 
     private void report(Optional<BrokenInvariant> found) {
@@ -176,12 +194,10 @@ final class PartitionMonitor {
 
     private void onEpochEnd(
             LeaderTenure leadership, TraceMessage response, EpochEndApi.Query query, int epoch, long endOffset) {
-        report(epochs.ofEpochEnd(leadership, response, query, epoch, endOffset)
-                .map(wrong -> endOffset < 0
-                        ? logs.ofLostEpoch(leadership, response, query.currentLeaderEpoch())
-                                .orElse(wrong)
-                        : wrong));
-        if (endOffset >= 0) {
+        if (endOffset < 0) {
+            report(ofUndefinedEnd(leadership, response, query));
+        } else {
+            reportUnlessDeleted(epochs.ofEpochEnd(leadership, response, epoch, endOffset));
             // The current epoch still grows.
             leadership.log().limit(Math.min(query.leaderEpoch(), query.currentLeaderEpoch() - 1), endOffset);
             partition
@@ -190,6 +206,13 @@ final class PartitionMonitor {
             report(commits.ofUnconfirmed(leadership.leader().id()));
         }
         onServed(leadership, response, query.currentLeaderEpoch());
+    }
+
+    private Optional<BrokenInvariant> ofUndefinedEnd(
+            LeaderTenure leadership, TraceMessage response, EpochEndApi.Query query) {
+        return epochs.ofUndefinedEnd(leadership, response, query)
+                .map(wrong -> logs.ofLostEpoch(leadership, response, query.currentLeaderEpoch())
+                        .orElse(wrong));
     }
 
     /** Checks a successful Fetch response to a client. Only a consumer is limited to committed records. */
@@ -240,7 +263,8 @@ final class PartitionMonitor {
     void onOutOfRange(TraceMessage response, FetchApi.Position position) {
         partition
                 .leadership(position.currentLeaderEpoch(), response.fromNode())
-                .ifPresent(leadership -> report(commits.ofOutOfRange(leadership, response, position.fetchOffset())));
+                .ifPresent(leadership ->
+                        reportUnlessDeleted(commits.ofOutOfRange(leadership, response, position.fetchOffset())));
     }
 
     private void onServed(LeaderTenure leadership, TraceMessage response, int epoch) {

@@ -72,8 +72,8 @@ final class RunFacts {
         return limitMs.isPresent() ? OptionalLong.of(TimeUnit.MILLISECONDS.toNanos(limitMs.getAsLong())) : limitMs;
     }
 
-    /** Returns whether the log start offset of a partition is certainly 0. */
-    boolean keepsAllOffsets(String partition) {
+    /** Returns whether the contract of a partition rules out that retention deletes records. */
+    boolean hasUnlimitedRetention(String partition) {
         return contract(partition)
                 .filter(contract -> contract.retention() == RecordRetention.UNLIMITED)
                 .isPresent();

@@ -159,6 +159,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     }
 
     private void onResponse(Optional<TraceMessage> request, TraceMessage response) {
+        onLogStarts(request, response);
         request.ifPresent(known -> onExchange(known, response));
         if (response.body() instanceof FetchApi.Response fetched && response.toNode() >= 0) {
             forEach(fetched.partitions(), (partition, result) -> {
@@ -177,6 +178,26 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                 }
             });
         }
+    }
+
+    private void onLogStarts(Optional<TraceMessage> request, TraceMessage response) {
+        if (response.body() instanceof FetchApi.Response fetched) {
+            fetched.partitions().forEach(result -> onLogStart(result, result.logStartOffset()));
+        } else if (response.body() instanceof ProduceApi.Response produced) {
+            produced.partitions().forEach(result -> onLogStart(result, result.logStartOffset()));
+        } else if (response.body() instanceof ListOffsetsApi.Response listed
+                && request.isPresent()
+                && request.get().body() instanceof ListOffsetsApi.Request list) {
+            for (ListOffsetsApi.Result result : listed.partitions()) {
+                partOf(list.partitions(), result)
+                        .filter(query -> query.timestamp() == ListOffsetsApi.EARLIEST)
+                        .ifPresent(query -> onLogStart(result, result.offset()));
+            }
+        }
+    }
+
+    private void onLogStart(Part part, long offset) {
+        Optional.ofNullable(partitions.get(part.partition())).ifPresent(partition -> partition.onLogStart(offset));
     }
 
     private void onExchange(TraceMessage request, TraceMessage response) {

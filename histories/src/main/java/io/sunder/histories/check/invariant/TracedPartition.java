@@ -27,6 +27,7 @@ final class TracedPartition {
     private int leaderEpoch;
     private int partitionEpoch = -1;
     private int minReplicas;
+    private boolean logStartMoved;
 
     /** Creates a partition from its first state, which {@link #onState} must then receive. */
     TracedPartition(RunFacts run, MetadataChange.Partition first, boolean existedBefore) {
@@ -61,6 +62,19 @@ final class TracedPartition {
     /** Returns the smallest size that the assignment has had. */
     int minReplicas() {
         return minReplicas;
+    }
+
+    /** Records the log start offset of any replica. */
+    void onLogStart(long offset) {
+        logStartMoved |= offset > 0;
+    }
+
+    /**
+     * Returns whether the log start offset has remained 0. A user can delete records whatever the contract says, and
+     * the trace shows that only afterwards, so the answer is final only at its end.
+     */
+    boolean keepsAllOffsets() {
+        return !logStartMoved && run.hasUnlimitedRetention(name());
     }
 
     TracedReplica replica(int id) {

@@ -302,6 +302,23 @@ class CommitInvariantsTest extends TracedRun {
     }
 
     @Test
+    void aDeletedOffsetIsOutOfRangeBeforeTheTraceShowsTheDeletion() {
+        trace.state(1, 0, 1, 2, 3);
+        commitTen(2, 3);
+        trace.state(2, 1, 1, 2, 3);
+        trace.fetchFailed(trace.fetch(CLIENT, 2, 3, 1, -1), "OFFSET_OUT_OF_RANGE");
+        reportLogStart(2, 0);
+        assertEquals(1, verdict().count(AnomalyKind.PREMATURE_END_OFFSET));
+
+        reportLogStart(2, 5);
+        assertLegal();
+
+        assertBroken(
+                trace.fetch(3, 2, 7, 1, 0),
+                "unsafe-truncation: broker 3 truncated the committed offsets 7-9 of orders-0");
+    }
+
+    @Test
     void aStalledHighWatermarkIsReportedOnlyAsTheCauseOfUnavailability() {
         trace.state(1, 0, 1, 2, 3);
         commitTen(2, 3);

@@ -72,6 +72,10 @@ class EpochInvariantsTest extends TracedRun {
 
         history = "header retention=limited"; // 12 may be the log start offset
         assertLegal();
+
+        history = "header";
+        reportLogStart(1, 12);
+        assertLegal();
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.notation.HistoryText;
+import io.sunder.histories.trace.FetchApi;
+import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.TraceBuilder;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceFile;
@@ -47,6 +49,15 @@ abstract class TracedRun {
     /** Adds a consumer's fetch, and a response without records. */
     TraceMessage reportHighWatermark(int broker, int epoch, long highWatermark) {
         return trace.fetched(trace.fetch(TraceBuilder.CLIENT, broker, 0, epoch, -1), highWatermark);
+    }
+
+    /** Adds a response to a consumer that shows a log start offset. */
+    void reportLogStart(int broker, long logStartOffset) {
+        var result = new FetchApi.Result(
+                "orders-0", MessageBody.NO_ERROR, -1, -1, logStartOffset, -1, -1, -1, -1, -1, 0, List.of(), List.of());
+        trace.respond(
+                trace.fetch(TraceBuilder.CLIENT, broker, logStartOffset, -1, -1),
+                new FetchApi.Response(MessageBody.NO_ERROR, 0, List.of(result)));
     }
 
     Path write() {
