@@ -125,8 +125,19 @@ final class CommitInvariants {
         return Optional.empty();
     }
 
-    /** Checks an earlier unjustified claim again, after a message has shown more of a replica's log. */
-    Optional<BrokenInvariant> ofUnconfirmed(int member) {
+    /**
+     * Checks an earlier unjustified claim again, after a message has shown more of a replica's log. The claim expires
+     * once the replica may have lost the records legally.
+     *
+     * @param current the leadership in which the replica sent the message, as the leader or as a follower
+     */
+    Optional<BrokenInvariant> ofUnconfirmed(TracedReplica replica, LeaderTenure current, TraceMessage message) {
+        int member = replica.id();
+        Unconfirmed claim = unconfirmed.get(member);
+        if (claim != null
+                && (partition.mayHaveLostData(replica, message) || partition.startsAfresh(current, claim.leadership))) {
+            unconfirmed.remove(member);
+        }
         return Optional.ofNullable(unconfirmed.get(member))
                 .filter(earlier -> isPending(member, earlier))
                 .flatMap(earlier -> ofMember(

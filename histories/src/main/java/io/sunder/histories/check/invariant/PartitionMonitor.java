@@ -138,7 +138,7 @@ final class PartitionMonitor {
             if (partition.run().isRegistered(request, fetch)) {
                 follower.onRegisteredFetch(request);
             }
-            report(commits.ofUnconfirmed(follower.id()));
+            report(leadership.flatMap(current -> commits.ofUnconfirmed(follower, current, request)));
             report(truncated);
             report(epochs.ofFetch(follower.id(), request, position));
         }
@@ -203,7 +203,7 @@ final class PartitionMonitor {
             partition
                     .replica(response.toNode())
                     .onDivergence(new Divergence(query.currentLeaderEpoch(), endOffset, response));
-            report(commits.ofUnconfirmed(leadership.leader().id()));
+            report(commits.ofUnconfirmed(leadership.leader(), leadership, response));
         }
         onServed(leadership, response, query.currentLeaderEpoch());
     }

@@ -211,6 +211,11 @@ final class TracedPartition {
         return leaderships.subList(first, last + 1);
     }
 
+    /** Returns whether a leadership comes after another one, and need not have the records that it committed. */
+    boolean startsAfresh(LeaderTenure leadership, LeaderTenure other) {
+        return lineage(leadership).get(0).firstEpoch() > other.firstEpoch();
+    }
+
     /** Returns the leadership before the given one. */
     Optional<LeaderTenure> predecessor(LeaderTenure leadership) {
         int position = leaderships.indexOf(leadership);

@@ -188,6 +188,34 @@ class CommitInvariantsTest extends TracedRun {
                         + " relied on a fetch of epoch 0");
     }
 
+    private void firstCommitsWithoutAConfirmationOfTheSecond() {
+        thirdIsElectedWithAShorterLog();
+        trace.state(1, 2, 1, 2, 3);
+        firstCommitsWithTheThird();
+    }
+
+    @Test
+    void aLaterLossOfDataDoesNotRefuteAnUnconfirmedCommit() {
+        firstCommitsWithoutAConfirmationOfTheSecond();
+        trace.at(100, 2).fetch(2, 1, 0, 2, -1);
+
+        history = "header\nnemesis: wipe f begin 2\nnemesis: wipe f end 2";
+        assertLegal();
+
+        history = history.replace('2', '3');
+        assertEquals(1, verdict().count(AnomalyKind.PREMATURE_COMMIT));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 0", "3, 1"})
+    void onlyALeaderInTheLineageRefutesAnUnconfirmedCommit(int leader, long violations) {
+        history = "header unclean-leader-election=true";
+        firstCommitsWithoutAConfirmationOfTheSecond();
+        trace.state(leader, 3, leader);
+        trace.fetch(2, leader, 10, 3, 0);
+        assertEquals(violations, verdict().count(AnomalyKind.PREMATURE_COMMIT));
+    }
+
     @Test
     void aDivergingFetchIsNoAcknowledgement() {
         trace.state(1, 0, 1, 2);
