@@ -208,6 +208,19 @@ final class PartitionMonitor {
         onServed(leadership, response, query.currentLeaderEpoch());
     }
 
+    /**
+     * Checks the error OFFSET_OUT_OF_RANGE in a response to a follower. For a fetch with a last fetched epoch, an offset
+     * beyond the log gives a diverging epoch instead. So the offset was deleted, or the end of that epoch is undefined
+     * ({@code Partition.readRecords}).
+     */
+    void onFollowerOutOfRange(TraceMessage response, FetchApi.Position position) {
+        int epoch = position.currentLeaderEpoch();
+        var query = new EpochEndApi.Query(position.partition(), position.lastFetchedEpoch(), epoch);
+        reportUnlessDeleted(partition
+                .leadership(epoch, response.fromNode())
+                .flatMap(leadership -> ofUndefinedEnd(leadership, response, query)));
+    }
+
     private Optional<BrokenInvariant> ofUndefinedEnd(
             LeaderTenure leadership, TraceMessage response, EpochEndApi.Query query) {
         return epochs.ofUndefinedEnd(leadership, response, query)

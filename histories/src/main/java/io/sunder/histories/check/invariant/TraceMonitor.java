@@ -235,6 +235,9 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                     if (!succeeded(result.error())) {
                         if (consumer && result.error().equals(OUT_OF_RANGE)) {
                             partition.onOutOfRange(response, position);
+                        } else if (isFollower(request, fetch.replicaId())
+                                && result.error().equals(OUT_OF_RANGE)) {
+                            partition.onFollowerOutOfRange(response, position);
                         }
                     } else if (isFollower(request, fetch.replicaId())) {
                         partition.onFollowerFetched(request, response, position, result);

@@ -87,6 +87,20 @@ class EpochInvariantsTest extends TracedRun {
     }
 
     @Test
+    void outOfRangeForAFollowerIsAnUndefinedEpochEndUnlessItHasAnotherCause() {
+        trace.fetchFailed(trace.fetch(2, 1, 12, 2, -1), "OFFSET_OUT_OF_RANGE"); // beyond the log end offset
+        assertLegal();
+
+        assertBroken(
+                trace.fetchFailed(trace.fetch(2, 1, 12, 2, 1), "OFFSET_OUT_OF_RANGE"),
+                "wrong-epoch-end: broker 1 told broker 2 that it does not know where leader epoch 1 of orders-0 ends,"
+                        + " although it leads epoch 2");
+
+        reportLogStart(1, 13);
+        assertLegal();
+    }
+
+    @Test
     void aFollowerActsOnADivergingEpoch() {
         trace.diverged(trace.fetch(2, 1, 10, 2, 1), 10, 0, 10);
         trace.diverged(trace.fetch(2, 1, 10, 2, 1), 10, 0, 10);

@@ -166,6 +166,24 @@ class LogInvariantsTest extends TracedRun {
     }
 
     @Test
+    void aFollowerIsNotBlamedForTruncatingAfterItsLeaderHasLostTheEpoch() {
+        trace.state(1, 0, 1, 2);
+        trace.state(2, 1, 1, 2);
+        TraceMessage fetch = trace.fetch(1, 2, 10, 1, 0);
+        trace.next(Handling.HELD).diverged(fetch, 0, 0, 0);
+        trace.state(1, 2, 1, 2);
+        trace.fetched(trace.fetch(2, 1, 0, 2, -1), 0, batch(0, 9, 0));
+        trace.fetched(trace.fetch(2, 1, 10, 2, 0), 10);
+        TraceMessage outOfRange = trace.fetchFailed(trace.fetch(2, 1, 10, 2, 0), "OFFSET_OUT_OF_RANGE");
+        trace.fetch(2, 1, 0, 2, -1);
+
+        assertBroken(
+                outOfRange,
+                "unsafe-truncation: broker 1 truncated the committed offsets 0-9 of orders-0 while it was the leader:"
+                        + " it applied a Fetch response of leader epoch 1 in epoch 2");
+    }
+
+    @Test
     void aTruncationThatNoFetchShowsIsFoundAfterTheElection() {
         commitOnAll();
         MetadataChange election = trace.state(3, 1, 2, 3);
