@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs episodes on one cluster, and replaces it after many episodes or if it cannot run the next one. */
+/** Runs episodes on one cluster, and replaces it after many episodes or if it cannot run and trace the next one. */
 final class ReusedClusterExecutor implements EpisodeExecutor {
     /** Bounds the disk space of a cluster. */
     private static final int MAX_EPISODES_PER_CLUSTER = 40;
@@ -35,7 +35,10 @@ final class ReusedClusterExecutor implements EpisodeExecutor {
     public CheckedHistory execute(RunSettings episode, RunDirectory directory, Supplier<Optional<Scenario>> next)
             throws InterruptedException {
         checked = Optional.empty();
-        if (cluster != null && (episodes >= MAX_EPISODES_PER_CLUSTER || !cluster.supports(episode.scenario()))) {
+        if (cluster != null
+                && (episodes >= MAX_EPISODES_PER_CLUSTER
+                        || !cluster.supports(episode.scenario())
+                        || cluster.hasTraceFailed())) {
             close();
         }
         if (cluster == null) {

@@ -83,6 +83,11 @@ public final class ReusableCluster implements AutoCloseable {
                 && provided.and(RunSettings.faultSupport(scenario)).equals(provided);
     }
 
+    /** Returns whether the protocol trace has failed for good, so that later runs would not check the invariants. */
+    public boolean hasTraceFailed() {
+        return bed.trace().hasFailed();
+    }
+
     /** Starts creating the next scenario's topics in the background, while the previous run finishes. */
     public void prepare(Scenario next) {
         FutureTask<RunTopics> creation = new FutureTask<>(() -> {

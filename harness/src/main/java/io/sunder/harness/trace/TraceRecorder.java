@@ -65,6 +65,7 @@ public final class TraceRecorder implements AutoCloseable {
     private String stopReason = "the scenario's trace-limit-mb is 0";
     private volatile LongSupplier nextEvent = () -> 0;
     private long originNanos;
+    private boolean failed;
 
     /** Creates a recorder that records nothing until it is started. {@code nanoTime} is the clock of the histories. */
     public TraceRecorder(LongSupplier nanoTime) {
@@ -144,6 +145,11 @@ public final class TraceRecorder implements AutoCloseable {
         return () -> end(out);
     }
 
+    /** Returns whether the recorder has stopped or lost the metadata log. No later trace can then be checked. */
+    public synchronized boolean hasFailed() {
+        return failed || decoder.filter(TrafficDecoder::hasLostMetadata).isPresent();
+    }
+
     private synchronized void end(TraceOutput out) {
         nextEvent = () -> 0;
         poll();
@@ -176,6 +182,7 @@ public final class TraceRecorder implements AutoCloseable {
     /** Stops for good: without the lost frames, fetch sessions and metadata cannot be followed. */
     private void fail(Throwable problem) {
         LOG.warn("the protocol trace has stopped", problem);
+        failed = true;
         stopReason = "the recording failed: " + (problem instanceof IOException ? problem.getMessage() : problem);
         decoder = Optional.empty();
         merger = Optional.empty();
