@@ -1,5 +1,6 @@
 package io.sunder.harness.toxiproxy;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -35,9 +36,14 @@ final class ApiEndpoint extends SimpleChannelInboundHandler<FullHttpRequest> {
      * An HTTP response.
      *
      * @param contentType empty for a response without a body
+     * @param body released when the response has been written
      */
-    record Response(int status, String contentType, String body) {
+    record Response(int status, String contentType, ByteBuf body) {
         private static final String TEXT = "text/plain; charset=utf-8";
+
+        Response(int status, String contentType, String body) {
+            this(status, contentType, Unpooled.copiedBuffer(body, StandardCharsets.UTF_8));
+        }
 
         static Response json(int status, Object value) {
             return new Response(status, "application/json", ApiJson.write(value));
@@ -85,9 +91,7 @@ final class ApiEndpoint extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private static void respond(ChannelHandlerContext context, Response result, boolean keepAlive) {
         FullHttpResponse response = new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1,
-                HttpResponseStatus.valueOf(result.status()),
-                Unpooled.copiedBuffer(result.body(), StandardCharsets.UTF_8));
+                HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(result.status()), result.body());
         if (!result.contentType().isEmpty()) {
             response.headers().set(HttpHeaderNames.CONTENT_TYPE, result.contentType());
         }

@@ -1,5 +1,9 @@
 package io.sunder.harness.toxiproxy;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufOutputStream;
+import io.netty.buffer.Unpooled;
+import java.io.OutputStream;
 import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -13,12 +17,21 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record CaptureBatch(
         long number, long nowNanos, long untilNanos, boolean overflowed, List<CapturedEvent> events) {
+    /** An estimate of the JSON of an event without its frame. The buffer grows if that is too low. */
+    private static final int EVENT_FIELDS_BYTES = 256;
+
     /** Parses the body of {@code GET /capture}. */
     public static CaptureBatch parse(String json) {
         return JsonMapper.shared().readValue(json, CaptureBatch.class);
     }
 
-    String toJson() {
-        return JsonMapper.shared().writeValueAsString(this);
+    /** Writes the body of {@code GET /capture} outside the heap, from where it is sent without a further copy. */
+    ByteBuf toJson() {
+        int eventBytes = events.stream()
+                .mapToInt(event -> event.bytes().remaining() / 3 * 4 + EVENT_FIELDS_BYTES)
+                .sum();
+        ByteBuf json = Unpooled.directBuffer(EVENT_FIELDS_BYTES + eventBytes);
+        JsonMapper.shared().writeValue((OutputStream) new ByteBufOutputStream(json), this);
+        return json;
     }
 }

@@ -1,6 +1,7 @@
 package io.sunder.harness.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 import io.sunder.harness.link.AppliedEffect;
@@ -31,10 +32,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -114,6 +117,12 @@ class TraceRecorderTest {
         recorder = closing(new TraceRecorder(System::nanoTime));
         recorder.start(mesh, Optional.empty(), TraceRecorder.Mode.BACKGROUND);
         recorder.registerTopicIds(Map.of("orders", ORDERS.toString()));
+    }
+
+    private void startWithRemoteEngines() throws IOException {
+        ToxiproxyServer ofFollower = closing(ToxiproxyServer.start(new InetSocketAddress(LOOPBACK, 0), 1));
+        ToxiproxyServer ofClients = closing(ToxiproxyServer.start(new InetSocketAddress(LOOPBACK, 0), 1));
+        start(LinkMesh.connect(Map.of("2", ofFollower.address(), "client", ofClients.address()), Map.of()));
     }
 
     private void begin(long limitBytes) {
@@ -381,10 +390,23 @@ class TraceRecorderTest {
     }
 
     @Test
+    void readsALargeFrameThroughTheApiOfAnEngine() throws IOException {
+        startWithRemoteEngines();
+        begin(NO_LIMIT);
+        Wire wire = connect(CLIENT);
+        byte[] padded = Arrays.copyOf(produce(), 10 << 20);
+        ByteBuffer.wrap(padded).putInt(padded.length - Integer.BYTES);
+        var received = CompletableFuture.runAsync(
+                () -> assertThatNoException().isThrownBy(() -> skipFrame(wire.server())));
+        wire.client().getOutputStream().write(padded);
+        received.join();
+
+        assertThat(finish()).containsExactly(PRODUCE);
+    }
+
+    @Test
     void mergesEnginesThatAreReadThroughTheirApisInCausalOrder() throws IOException {
-        ToxiproxyServer ofFollower = closing(ToxiproxyServer.start(new InetSocketAddress(LOOPBACK, 0), 1));
-        ToxiproxyServer ofClients = closing(ToxiproxyServer.start(new InetSocketAddress(LOOPBACK, 0), 1));
-        start(LinkMesh.connect(Map.of("2", ofFollower.address(), "client", ofClients.address()), Map.of()));
+        startWithRemoteEngines();
         begin(NO_LIMIT);
         Wire follower = connect(FOLLOWER);
         Wire client = connect(CLIENT);
