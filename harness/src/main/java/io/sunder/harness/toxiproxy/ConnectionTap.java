@@ -18,6 +18,7 @@ final class ConnectionTap {
     private final ArrayDeque<Integer> inFlight = new ArrayDeque<>();
 
     private long frames;
+    private long reservedBytes;
     private boolean stopped;
     private boolean open;
 
@@ -60,6 +61,18 @@ final class ConnectionTap {
         return inFlight.removeLastOccurrence(correlationId);
     }
 
+    /** Reserves memory for the copy of a frame, until {@link #free} is called or the connection is closed. */
+    boolean reserve(int bytes) {
+        boolean reserved = capture.reserve(bytes);
+        reservedBytes += reserved ? bytes : 0;
+        return reserved;
+    }
+
+    void free(long bytes) {
+        reservedBytes -= bytes;
+        capture.free(bytes);
+    }
+
     /** Reports a frame, and returns its number. */
     long frame(boolean request, Handling handling, int size, ByteBuffer bytes) {
         capture.add(request ? Kind.REQUEST : Kind.RESPONSE, proxy, connection, ++frames, handling, size, bytes);
@@ -74,6 +87,7 @@ final class ConnectionTap {
         if (open) {
             open = false;
             stopped = true;
+            free(reservedBytes);
             report(Kind.CLOSED);
         }
     }

@@ -116,6 +116,8 @@ final class FlowTap {
     }
 
     private final class Incoming implements FrameSplitter.Listener {
+        private int reservedBytes;
+
         @Override
         public boolean selects(ByteBuffer head) {
             return requests
@@ -125,8 +127,16 @@ final class FlowTap {
         }
 
         @Override
+        public boolean reserve(int bytes) {
+            reservedBytes = connection.reserve(bytes) ? bytes : 0;
+            return reservedBytes > 0;
+        }
+
+        @Override
         public void complete(int size, ByteBuffer copy) {
             if (copy.hasRemaining()) {
+                connection.free(reservedBytes);
+                reservedBytes = 0;
                 unreported.add(new Arrived(received, size, copy));
             }
             received++;
@@ -136,6 +146,11 @@ final class FlowTap {
     private final class Outgoing implements FrameSplitter.Listener {
         @Override
         public boolean selects(ByteBuffer head) {
+            return false;
+        }
+
+        @Override
+        public boolean reserve(int bytes) {
             return false;
         }
 

@@ -14,7 +14,12 @@ import java.util.function.LongSupplier;
  * delayed. Thread-safe.
  */
 public final class FrameCapture {
+    /**
+     * Bounds the queue together with the copies of frames that are still arriving. With one batch of at most 18 MiB that
+     * is being sent, the capture takes at most 50 MiB of the 128 MiB heap of an engine in a container.
+     */
     private static final long CAPACITY_BYTES = 32L << 20;
+
     private static final long BATCH_BYTES = 2L << 20;
     private static final int EVENT_OVERHEAD_BYTES = 160;
 
@@ -42,6 +47,7 @@ public final class FrameCapture {
     private volatile Selection selection = Selection.NOTHING;
     private volatile Context context = Context.REMOTE;
     private long queuedBytes;
+    private long reservedBytes;
     private long connections;
     private long batches;
     private boolean overflowed;
@@ -64,6 +70,27 @@ public final class FrameCapture {
         return connections++;
     }
 
+    /** Reserves memory for the copy of a frame that is arriving. Returns false if capturing has stopped instead. */
+    synchronized boolean reserve(int bytes) {
+        if (!admits(bytes)) {
+            return false;
+        }
+        reservedBytes += bytes;
+        return true;
+    }
+
+    synchronized void free(long bytes) {
+        reservedBytes -= bytes;
+    }
+
+    private synchronized boolean admits(long bytes) {
+        overflowed |= queuedBytes + reservedBytes + bytes > CAPACITY_BYTES;
+        if (overflowed) {
+            selection = Selection.NOTHING;
+        }
+        return !overflowed;
+    }
+
     void add(
             CapturedEvent.Kind kind,
             String proxy,
@@ -73,9 +100,7 @@ public final class FrameCapture {
             int size,
             ByteBuffer bytes) {
         synchronized (this) {
-            overflowed |= queuedBytes + cost(bytes) > CAPACITY_BYTES;
-            if (overflowed) {
-                selection = Selection.NOTHING;
+            if (!admits(cost(bytes))) {
                 return;
             }
             long marker = context.marker().getAsLong();

@@ -17,6 +17,9 @@ final class FrameSplitter {
         /** Returns whether to copy the frame that starts with these bytes: eight, unless the frame is shorter. */
         boolean selects(ByteBuffer head);
 
+        /** Returns whether there is memory to copy a selected frame. Otherwise, only its start is copied. */
+        boolean reserve(int bytes);
+
         /** Called after the last byte of each frame. {@code copy} is empty unless the frame was selected. */
         void complete(int size, ByteBuffer copy);
     }
@@ -54,16 +57,15 @@ final class FrameSplitter {
         boolean copying = position < wanted;
         int step = Math.min(chunk.writerIndex() - at, (copying ? wanted : length) - position);
         if (copying) {
-            if (position + step > bytes.length) {
-                // The size prefix is not trusted: memory is taken only as bytes arrive.
-                bytes = Arrays.copyOf(bytes, Math.min(wanted, 2 * (position + step)));
-            }
             chunk.getBytes(at, bytes, position, step);
         }
         position += step;
         if (copying && !selected && position == wanted) {
             selected = listener.selects(ByteBuffer.wrap(bytes, 0, position));
-            wanted = selected && length <= MAX_COPIED_BYTES ? length : position;
+            if (selected && length <= MAX_COPIED_BYTES && listener.reserve(length)) {
+                wanted = length;
+                bytes = Arrays.copyOf(bytes, length);
+            }
         }
         if (position == length) {
             endFrame();

@@ -381,6 +381,23 @@ class TraceRecorderTest {
     }
 
     @Test
+    void failsForGoodIfArrivingFramesExceedTheMemoryOfTheCapture() throws IOException {
+        start(LinkMesh.embedded());
+        begin(NO_LIMIT);
+        byte[] incomplete = produce();
+        ByteBuffer.wrap(incomplete).putInt(12 << 20);
+        connect(CLIENT).request(incomplete);
+        connect(CLIENT).request(incomplete);
+        connect(CLIENT).request(produce());
+        assertThat(finish()).containsExactly(PRODUCE);
+        assertThat(recorder.hasFailed()).isFalse();
+
+        connect(CLIENT).request(incomplete);
+
+        await().until(recorder::hasFailed);
+    }
+
+    @Test
     void trafficPassesIfTheTraceCannotBeCreated() throws IOException {
         Files.createDirectory(directory.resolve("trace.jsonl"));
 
