@@ -125,8 +125,19 @@ final class CommitInvariants {
         return Optional.empty();
     }
 
-    /** Checks an earlier unjustified claim again, after a message has shown more of a replica's log. */
-    Optional<BrokenInvariant> ofUnconfirmed(int member) {
+    /**
+     * Checks an earlier unjustified claim again, after a message has shown more of a replica's log. The claim expires
+     * once the replica may have lost the records legally.
+     *
+     * @param current the leadership in which the replica sent the message, as the leader or as a follower
+     */
+    Optional<BrokenInvariant> ofUnconfirmed(TracedReplica replica, LeaderTenure current, TraceMessage message) {
+        int member = replica.id();
+        Unconfirmed claim = unconfirmed.get(member);
+        if (claim != null
+                && (partition.mayHaveLostData(replica, message) || partition.startsAfresh(current, claim.leadership))) {
+            unconfirmed.remove(member);
+        }
         return Optional.ofNullable(unconfirmed.get(member))
                 .filter(earlier -> isPending(member, earlier))
                 .flatMap(earlier -> ofMember(
@@ -173,7 +184,7 @@ final class CommitInvariants {
 
     /**
      * Checks a follower that fetches again after a diverging epoch. Replica reads bypass the links, so only the history
-     * shows the high watermark that it had in between.
+     * shows the high watermark that it had in between. An earlier read may precede a permitted loss of records.
      */
     Optional<BrokenInvariant> ofReplicaReads(TracedReplica follower, LeaderTenure leadership, TraceMessage request) {
         return follower.pendingDivergence()
@@ -182,7 +193,13 @@ final class CommitInvariants {
                         Kind.HIGH_WATERMARK,
                         follower.id(),
                         divergence.response(),
-                        partition.run().readHighWatermark(partition.name(), follower.id(), request.eventsBefore())))
+                        partition
+                                .run()
+                                .readHighWatermark(
+                                        partition.name(),
+                                        follower.id(),
+                                        divergence.response().eventsBefore(),
+                                        request.eventsBefore())))
                 .filter(claim -> claim.offset > partition.highWatermarkBound(follower, Integer.MAX_VALUE))
                 .flatMap(claim -> ofFollower(follower, leadership, claim));
     }
@@ -243,12 +260,11 @@ final class CommitInvariants {
                         .on(endOffset, commit.offset()));
     }
 
-    /** An offset between a lagging high watermark and the log end offset is not out of range (KIP-392). */
+    /** An offset up to the log end offset is not out of range, unless it was deleted (KIP-392). */
     Optional<BrokenInvariant> ofOutOfRange(LeaderTenure leadership, TraceMessage response, long fetchOffset) {
         return committedBefore(leadership)
                 .filter(commit -> 0 <= fetchOffset && fetchOffset <= commit.offset())
-                .filter(commit -> partition.run().keepsAllOffsets(partition.name())
-                        && leadership.log().commonEndOffset(commit.leadership().log()) >= commit.offset()
+                .filter(commit -> leadership.log().commonEndOffset(commit.leadership().log()) >= commit.offset()
                         && !partition.mayHaveLostData(leadership.leader(), response))
                 .map(commit -> BrokenInvariant.at(
                         response,

@@ -4,6 +4,7 @@ import io.sunder.histories.check.finding.FindingContext;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
@@ -12,6 +13,7 @@ import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.UnknownReason;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
  * @param findings the violations by kind, in the order of their first faulty steps. Each violation is an example,
  *     because a partition has at most three
  * @param unknown the reason why the trace could not be checked, if there is one
- * @param warnings what was not checked, because the run recorded no trace, or the trace has a gap or ends early
+ * @param warnings what was not checked, because the run recorded no trace, or the trace is incomplete
  */
 public record InvariantCheck(List<Findings> findings, List<UnknownReason> unknown, List<String> warnings) {
     /**
@@ -59,7 +61,8 @@ public record InvariantCheck(List<Findings> findings, List<UnknownReason> unknow
                         .map(ofKind -> findings(history, ofKind))
                         .toList(),
                 List.copyOf(unknown),
-                Stream.concat(notRecorded(trace, summary).stream(), uncheckedPart(monitor, summary).stream())
+                Stream.of(notRecorded(trace, summary), uncheckedPart(monitor, summary), uncheckedPartitions(monitor))
+                        .flatMap(Optional::stream)
                         .toList());
     }
 
@@ -74,8 +77,17 @@ public record InvariantCheck(List<Findings> findings, List<UnknownReason> unknow
                 .map(gap -> Extent.seconds(gap.timeNanos()) + ", where the trace has a gap: " + gap.detail())
                 .or(() -> summary.filter(end -> end.status() == TraceSummary.Status.TRUNCATED)
                         .map(end -> Extent.seconds(end.endNanos()) + ", where the trace ends: " + end.reason()))
-                .filter(unused -> monitor.applies())
+                .filter(unused -> monitor.mayApply())
                 .map(until -> "the replication invariants were checked only until " + until);
+    }
+
+    private static Optional<String> uncheckedPartitions(TraceMonitor monitor) {
+        Map<String, TraceMessage> fetches = monitor.unexplainedFetches();
+        return fetches.values().stream()
+                .min(Comparator.comparingLong(TraceMessage::sequence))
+                .map(first -> "the replication invariants of " + String.join(", ", fetches.keySet())
+                        + " were checked only until " + Extent.seconds(first.timeNanos())
+                        + ", where a follower fetched in a leader epoch that the trace does not show");
     }
 
     private static Findings findings(HistoryIndex history, List<BrokenInvariant> violations) {

@@ -29,9 +29,13 @@ final class PartitionMonitor {
     private final StalledHighWatermark progress;
     private Optional<BrokenInvariant> stalled = Optional.empty();
     private Optional<BrokenInvariant> broken = Optional.empty();
+    /** A violation before {@link #broken} that a deletion of records would explain. It does not end the check. */
+    private Optional<BrokenInvariant> brokenUnlessDeleted = Optional.empty();
+
     private Optional<BrokenInvariant> lowEndOffset = Optional.empty();
     private int lowEndOffsetEpoch;
-    private boolean abandoned;
+    private Optional<TraceMessage> unexplainedFetch = Optional.empty();
+    private boolean deleted;
     private boolean hasTransactions;
     /** The trace has shown batches for all offsets below this one. */
     private long tracedEndOffset;
@@ -46,16 +50,36 @@ final class PartitionMonitor {
     }
 
     boolean isActive() {
-        return broken.isEmpty() && !abandoned;
+        return broken.isEmpty() && unexplainedFetch.isEmpty() && !deleted;
     }
 
-    /** Ends the check, because the model no longer describes the partition. */
-    void abandon() {
-        abandoned = true;
+    /** Ends the check, because the topic was deleted. */
+    void onDeleted() {
+        deleted = true;
+    }
+
+    /** Returns the fetch that ended the check, because the model does not have its leader epoch. */
+    Optional<TraceMessage> unexplainedFetch() {
+        return unexplainedFetch;
     }
 
     Stream<BrokenInvariant> violations() {
-        return Stream.of(lowEndOffset, stalled, broken).flatMap(Optional::stream);
+        Optional<BrokenInvariant> confirmed = brokenUnlessDeleted.filter(unused -> partition.keepsAllOffsets());
+        long endSequence = confirmed.map(found -> found.step().sequence()).orElse(Long.MAX_VALUE);
+        return Stream.of(lowEndOffset, stalled, confirmed.or(() -> broken))
+                .flatMap(Optional::stream)
+                .filter(found -> found.step().sequence() <= endSequence);
+    }
+
+    /** Records a log start offset, also after the check has ended. */
+    void onLogStart(long offset) {
+        partition.onLogStart(offset);
+    }
+
+    private void reportUnlessDeleted(Optional<BrokenInvariant> found) {
+        if (broken.isEmpty()) {
+            brokenUnlessDeleted = brokenUnlessDeleted.or(() -> found);
+        }
     }
 
     private void report(Optional<BrokenInvariant> found) {
@@ -84,7 +108,7 @@ final class PartitionMonitor {
     /** Applies a committed state, which the metadata log and an AlterPartition response can both show. */
     private void onState(TraceEntry entry, int leader, int leaderEpoch, int partitionEpoch, List<Integer> members) {
         if (partitionEpoch > partition.partitionEpoch()) {
-            report(isr.ofState(entry, leader, members));
+            report(isr.ofState(entry, members));
             partition.onState(entry, leader, leaderEpoch, partitionEpoch, members);
         }
     }
@@ -99,7 +123,8 @@ final class PartitionMonitor {
     void onFollowerFetch(TraceMessage request, FetchApi.Request fetch, FetchApi.Position position) {
         int epoch = position.currentLeaderEpoch();
         if (epoch < 0 || epoch > partition.leaderEpoch()) {
-            abandon(); // the follower predates KIP-320, or has metadata that the trace lacks
+            // The follower predates KIP-320, or has metadata that the trace lacks.
+            unexplainedFetch = Optional.of(request);
             return;
         }
         TracedReplica follower = partition.replica(fetch.replicaId());
@@ -110,7 +135,10 @@ final class PartitionMonitor {
             Optional<BrokenInvariant> truncated =
                     leadership.flatMap(current -> logs.ofLatestFetch(current, follower, request, position));
             partition.onLatestFetch(follower, request, position);
-            report(commits.ofUnconfirmed(follower.id()));
+            if (partition.run().isRegistered(request, fetch)) {
+                follower.onRegisteredFetch(request);
+            }
+            report(leadership.flatMap(current -> commits.ofUnconfirmed(follower, current, request)));
             report(truncated);
             report(epochs.ofFetch(follower.id(), request, position));
         }
@@ -166,20 +194,38 @@ final class PartitionMonitor {
 
     private void onEpochEnd(
             LeaderTenure leadership, TraceMessage response, EpochEndApi.Query query, int epoch, long endOffset) {
-        report(epochs.ofEpochEnd(leadership, response, query, epoch, endOffset)
-                .map(wrong -> endOffset < 0
-                        ? logs.ofLostEpoch(leadership, response, query.currentLeaderEpoch())
-                                .orElse(wrong)
-                        : wrong));
-        if (endOffset >= 0) {
+        if (endOffset < 0) {
+            report(ofUndefinedEnd(leadership, response, query));
+        } else {
+            reportUnlessDeleted(epochs.ofEpochEnd(leadership, response, epoch, endOffset));
             // The current epoch still grows.
             leadership.log().limit(Math.min(query.leaderEpoch(), query.currentLeaderEpoch() - 1), endOffset);
             partition
                     .replica(response.toNode())
                     .onDivergence(new Divergence(query.currentLeaderEpoch(), endOffset, response));
-            report(commits.ofUnconfirmed(leadership.leader().id()));
+            report(commits.ofUnconfirmed(leadership.leader(), leadership, response));
         }
         onServed(leadership, response, query.currentLeaderEpoch());
+    }
+
+    /**
+     * Checks the error OFFSET_OUT_OF_RANGE in a response to a follower. For a fetch with a last fetched epoch, an offset
+     * beyond the log gives a diverging epoch instead. So the offset was deleted, or the end of that epoch is undefined
+     * ({@code Partition.readRecords}).
+     */
+    void onFollowerOutOfRange(TraceMessage response, FetchApi.Position position) {
+        int epoch = position.currentLeaderEpoch();
+        var query = new EpochEndApi.Query(position.partition(), position.lastFetchedEpoch(), epoch);
+        reportUnlessDeleted(partition
+                .leadership(epoch, response.fromNode())
+                .flatMap(leadership -> ofUndefinedEnd(leadership, response, query)));
+    }
+
+    private Optional<BrokenInvariant> ofUndefinedEnd(
+            LeaderTenure leadership, TraceMessage response, EpochEndApi.Query query) {
+        return epochs.ofUndefinedEnd(leadership, response, query)
+                .map(wrong -> logs.ofLostEpoch(leadership, response, query.currentLeaderEpoch())
+                        .orElse(wrong));
     }
 
     /** Checks a successful Fetch response to a client. Only a consumer is limited to committed records. */
@@ -230,7 +276,8 @@ final class PartitionMonitor {
     void onOutOfRange(TraceMessage response, FetchApi.Position position) {
         partition
                 .leadership(position.currentLeaderEpoch(), response.fromNode())
-                .ifPresent(leadership -> report(commits.ofOutOfRange(leadership, response, position.fetchOffset())));
+                .ifPresent(leadership ->
+                        reportUnlessDeleted(commits.ofOutOfRange(leadership, response, position.fetchOffset())));
     }
 
     private void onServed(LeaderTenure leadership, TraceMessage response, int epoch) {

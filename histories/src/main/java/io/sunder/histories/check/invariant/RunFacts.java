@@ -2,14 +2,13 @@ package io.sunder.histories.check.invariant;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.rule.LossyElections;
-import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.RecordRetention;
-import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
+import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.TraceMessage;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -22,18 +21,15 @@ final class RunFacts {
     record Registration(MetadataChange.Broker state, long sequence) {}
 
     private static final String ALL_TOPICS = "";
+    private static final int FIRST_FETCH_VERSION_WITH_BROKER_EPOCH = 15;
 
     private final HistoryIndex history;
-    private final List<RecordedFault> diskFaults;
     private final Map<Integer, Registration> brokers = new HashMap<>();
     private final Map<String, Integer> lowestMinIsr = new HashMap<>();
     private final Map<String, Optional<Contract>> contracts = new HashMap<>();
 
     RunFacts(HistoryIndex history) {
         this.history = history;
-        this.diskFaults = history.faults().all().stream()
-                .filter(fault -> fault.effects().any(Effect.DATA_LOSS, Effect.CORRUPTION))
-                .toList();
     }
 
     void onBroker(MetadataChange.Broker state, long sequence) {
@@ -42,6 +38,17 @@ final class RunFacts {
 
     Optional<Registration> registration(int broker) {
         return Optional.ofNullable(brokers.get(broker));
+    }
+
+    /**
+     * Returns whether a fetch has the registered broker epoch (KIP-903), or a version that cannot tell. A restarted
+     * broker can fetch before it has registered.
+     */
+    boolean isRegistered(TraceMessage request, FetchApi.Request fetch) {
+        return request.version() < FIRST_FETCH_VERSION_WITH_BROKER_EPOCH
+                || registration(fetch.replicaId())
+                        .filter(broker -> broker.state().brokerEpoch() == fetch.brokerEpoch())
+                        .isPresent();
     }
 
     void onConfig(MetadataChange.Config config) {
@@ -65,8 +72,8 @@ final class RunFacts {
         return limitMs.isPresent() ? OptionalLong.of(TimeUnit.MILLISECONDS.toNanos(limitMs.getAsLong())) : limitMs;
     }
 
-    /** Returns whether the log start offset of a partition is certainly 0. */
-    boolean keepsAllOffsets(String partition) {
+    /** Returns whether the contract of a partition rules out that retention deletes records. */
+    boolean hasUnlimitedRetention(String partition) {
         return contract(partition)
                 .filter(contract -> contract.retention() == RecordRetention.UNLIMITED)
                 .isPresent();
@@ -82,26 +89,19 @@ final class RunFacts {
                         .map(header -> header.judgedBy(name)));
     }
 
-    /**
-     * Returns whether a node may have lost data between two events. Corrupt data can remain unnoticed until any later
-     * log recovery.
-     */
-    boolean mayHaveLostData(int node, long fromEvent, long toEvent) {
-        for (RecordedFault fault : diskFaults) {
-            boolean lost = fault.effects().on(node, Effect.DATA_LOSS) && fault.endEventOrNever() >= fromEvent;
-            if (fault.beginIndex() <= toEvent && (lost || fault.effects().on(node, Effect.CORRUPTION))) {
-                return true;
-            }
-        }
-        return false;
+    /** Returns whether a node may have lost records of a partition between two events. */
+    boolean mayHaveLostData(String partition, int node, long fromEvent, long toEvent) {
+        return history.faults().all().stream()
+                .filter(fault -> fault.beginIndex() <= toEvent && fault.endEventOrNever() >= fromEvent)
+                .anyMatch(fault -> LossyElections.mayDestroyData(history, partition, node, fault));
     }
 
-    /** Returns the highest high watermark that the history's reads of a replica returned before an event, or 0. */
-    long readHighWatermark(String partition, int replica, long event) {
+    /** Returns the highest high watermark that the history's reads of a replica returned between two events, or 0. */
+    long readHighWatermark(String partition, int replica, long fromEvent, long toEvent) {
         return IntStream.range(0, history.partitionCount())
                 .mapToObj(history::partition)
                 .filter(index -> index.name().equals(partition))
-                .mapToLong(index -> index.replicas().highWatermarkBefore(replica, event))
+                .mapToLong(index -> index.replicas().highWatermarkBetween(replica, fromEvent, toEvent))
                 .findFirst()
                 .orElse(0);
     }

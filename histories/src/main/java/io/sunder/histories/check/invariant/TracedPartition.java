@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What the trace proves about one partition: its replicas, its latest leaderships and the committed offsets. */
 final class TracedPartition {
@@ -26,6 +27,7 @@ final class TracedPartition {
     private int leaderEpoch;
     private int partitionEpoch = -1;
     private int minReplicas;
+    private boolean logStartMoved;
 
     /** Creates a partition from its first state, which {@link #onState} must then receive. */
     TracedPartition(RunFacts run, MetadataChange.Partition first, boolean existedBefore) {
@@ -60,6 +62,19 @@ final class TracedPartition {
     /** Returns the smallest size that the assignment has had. */
     int minReplicas() {
         return minReplicas;
+    }
+
+    /** Records the log start offset of any replica. */
+    void onLogStart(long offset) {
+        logStartMoved |= offset > 0;
+    }
+
+    /**
+     * Returns whether the log start offset has remained 0. A user can delete records whatever the contract says, and
+     * the trace shows that only afterwards, so the answer is final only at its end.
+     */
+    boolean keepsAllOffsets() {
+        return !logStartMoved && run.hasUnlimitedRetention(name());
     }
 
     TracedReplica replica(int id) {
@@ -115,6 +130,8 @@ final class TracedPartition {
         if (leader < 0) {
             return;
         }
+        latest().ifPresent(last ->
+                joiners(last.isr(), isr).forEach(member -> replica(member).onJoined()));
         TracedReplica replica = replica(leader);
         // Any other election starts with an ISR that has only the leader.
         boolean candidate =
@@ -127,9 +144,6 @@ final class TracedPartition {
         Optional<LeaderTenure> continued =
                 latest().filter(last -> last.leader() == replica && clean && !last.hasEnded());
         if (continued.isPresent()) {
-            isr.stream()
-                    .filter(member -> !continued.get().isr().contains(member))
-                    .forEach(member -> replica(member).onJoined());
             continued.get().onState(newLeaderEpoch, isr);
             return;
         }
@@ -142,9 +156,18 @@ final class TracedPartition {
         }
     }
 
+    /**
+     * Returns the members that a leader has added to the ISR. The record that completes a reassignment can also change
+     * the leader. The only member of an ISR may have been elected from outside it, so it does not count.
+     */
+    static Stream<Integer> joiners(List<Integer> before, List<Integer> after) {
+        return after.stream().filter(member -> after.size() > 1 && !before.contains(member));
+    }
+
     /** Returns whether a fault or a reassignment may have removed records that the replica has not fetched again. */
     boolean mayHaveLostData(TracedReplica replica, TraceEntry entry) {
-        return replica.wasRemoved() || run.mayHaveLostData(replica.id(), replica.joinedEvent(), entry.eventsBefore());
+        return replica.wasRemoved()
+                || run.mayHaveLostData(name(), replica.id(), replica.joinedEvent(), entry.eventsBefore());
     }
 
     /** Applies the latest fetch of a follower, which also ends its earlier leaderships. */
@@ -186,6 +209,11 @@ final class TracedPartition {
             first--;
         }
         return leaderships.subList(first, last + 1);
+    }
+
+    /** Returns whether a leadership comes after another one, and need not have the records that it committed. */
+    boolean startsAfresh(LeaderTenure leadership, LeaderTenure other) {
+        return lineage(leadership).get(0).firstEpoch() > other.firstEpoch();
     }
 
     /** Returns the leadership before the given one. */

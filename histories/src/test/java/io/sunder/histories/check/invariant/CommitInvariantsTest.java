@@ -188,6 +188,34 @@ class CommitInvariantsTest extends TracedRun {
                         + " relied on a fetch of epoch 0");
     }
 
+    private void firstCommitsWithoutAConfirmationOfTheSecond() {
+        thirdIsElectedWithAShorterLog();
+        trace.state(1, 2, 1, 2, 3);
+        firstCommitsWithTheThird();
+    }
+
+    @Test
+    void aLaterLossOfDataDoesNotRefuteAnUnconfirmedCommit() {
+        firstCommitsWithoutAConfirmationOfTheSecond();
+        trace.at(100, 2).fetch(2, 1, 0, 2, -1);
+
+        history = "header\nnemesis: wipe f begin 2\nnemesis: wipe f end 2";
+        assertLegal();
+
+        history = history.replace('2', '3');
+        assertEquals(1, verdict().count(AnomalyKind.PREMATURE_COMMIT));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 0", "3, 1"})
+    void onlyALeaderInTheLineageRefutesAnUnconfirmedCommit(int leader, long violations) {
+        history = "header unclean-leader-election=true";
+        firstCommitsWithoutAConfirmationOfTheSecond();
+        trace.state(leader, 3, leader);
+        trace.fetch(2, leader, 10, 3, 0);
+        assertEquals(violations, verdict().count(AnomalyKind.PREMATURE_COMMIT));
+    }
+
     @Test
     void aDivergingFetchIsNoAcknowledgement() {
         trace.state(1, 0, 1, 2);
@@ -237,6 +265,26 @@ class CommitInvariantsTest extends TracedRun {
     }
 
     @Test
+    void aReplicaReadFromBeforeALossOfDataSaysNothingAboutALaterDivergence() {
+        history = """
+                header unclean-leader-election=true
+                5: replica 1 orders-0 start=14 hw=15 14=1
+                nemesis: wipe f begin 1
+                nemesis: wipe f end 1
+                """;
+        trace.state(1, 0, 1);
+        trace.at(100, 4).state(2, 1, 2);
+        trace.fetched(trace.fetch(3, 2, 0, 1, -1), 0, batch(0, 9, 1));
+        trace.fetched(trace.fetch(1, 2, 0, 1, -1), 0, batch(0, 19, 1));
+        trace.fetch(1, 2, 20, 1, 1);
+        trace.state(2, 1, 1, 2, 3);
+        trace.state(3, 2, 1, 3);
+        trace.diverged(trace.fetch(1, 3, 20, 2, 1), 0, 1, 10);
+        trace.fetch(1, 3, 10, 2, 1);
+        assertLegal();
+    }
+
+    @Test
     void aNewLeaderReturnsNoEndOffsetBelowACommittedRecord() {
         trace.state(1, 0, 1, 2, 3);
         commitTen(2, 3);
@@ -279,6 +327,23 @@ class CommitInvariantsTest extends TracedRun {
                 trace.fetchFailed(trace.fetch(CLIENT, 2, 10, 1, -1), "OFFSET_OUT_OF_RANGE"),
                 "premature-end-offset: broker 2, the new leader of orders-0, told a consumer that offset 10 is out of"
                         + " range, although an earlier leader had raised the high watermark to 10");
+    }
+
+    @Test
+    void aDeletedOffsetIsOutOfRangeBeforeTheTraceShowsTheDeletion() {
+        trace.state(1, 0, 1, 2, 3);
+        commitTen(2, 3);
+        trace.state(2, 1, 1, 2, 3);
+        trace.fetchFailed(trace.fetch(CLIENT, 2, 3, 1, -1), "OFFSET_OUT_OF_RANGE");
+        reportLogStart(2, 0);
+        assertEquals(1, verdict().count(AnomalyKind.PREMATURE_END_OFFSET));
+
+        reportLogStart(2, 5);
+        assertLegal();
+
+        assertBroken(
+                trace.fetch(3, 2, 7, 1, 0),
+                "unsafe-truncation: broker 3 truncated the committed offsets 7-9 of orders-0");
     }
 
     @Test

@@ -72,6 +72,10 @@ class EpochInvariantsTest extends TracedRun {
 
         history = "header retention=limited"; // 12 may be the log start offset
         assertLegal();
+
+        history = "header";
+        reportLogStart(1, 12);
+        assertLegal();
     }
 
     @Test
@@ -80,6 +84,20 @@ class EpochInvariantsTest extends TracedRun {
                 epochEnd(-1, -1),
                 "wrong-epoch-end: broker 1 told broker 2 that it does not know where leader epoch 1 of orders-0 ends,"
                         + " although it leads epoch 2");
+    }
+
+    @Test
+    void outOfRangeForAFollowerIsAnUndefinedEpochEndUnlessItHasAnotherCause() {
+        trace.fetchFailed(trace.fetch(2, 1, 12, 2, -1), "OFFSET_OUT_OF_RANGE"); // beyond the log end offset
+        assertLegal();
+
+        assertBroken(
+                trace.fetchFailed(trace.fetch(2, 1, 12, 2, 1), "OFFSET_OUT_OF_RANGE"),
+                "wrong-epoch-end: broker 1 told broker 2 that it does not know where leader epoch 1 of orders-0 ends,"
+                        + " although it leads epoch 2");
+
+        reportLogStart(1, 13);
+        assertLegal();
     }
 
     @Test

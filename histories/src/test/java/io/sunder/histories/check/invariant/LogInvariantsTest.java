@@ -72,6 +72,28 @@ class LogInvariantsTest extends TracedRun {
     }
 
     @Test
+    void afterARejoinOnlyACrashWithAnUnreadLogRevealsCorruption() {
+        String corrupt = "header\nnemesis: corrupt f begin 3\nnemesis: corrupt f end 3\n";
+        String kills = "nemesis: kill g begin 3\nnemesis: kill g end 3\n";
+        String read = "5: replica 3 orders-0 start=0 hw=1 0=1\n";
+        String truncated = "unsafe-truncation: broker 3 truncated the committed offsets 0-9 of orders-0";
+        commitOnAll();
+        trace.at(100, 2).state(1, 0, 1, 2);
+        trace.fetch(3, 1, 10, 0, 0);
+        trace.state(1, 0, 1, 2, 3);
+        TraceMessage fetch = trace.at(200, 6).fetch(3, 1, 0, 0, -1);
+
+        history = corrupt + kills + read;
+        assertLegal();
+
+        history = corrupt + read + kills;
+        assertBroken(fetch, truncated);
+
+        history = corrupt + kills.replace('3', '2') + read;
+        assertBroken(fetch, truncated);
+    }
+
+    @Test
     void aJoinByAFetchFromBeforeAWipeDoesNotEndTheExcuse() {
         history = "header\nnemesis: wipe f begin 3\nnemesis: wipe f end 3";
         trace.state(1, 0, 1, 2);
@@ -139,6 +161,24 @@ class LogInvariantsTest extends TracedRun {
                 trace.respond(
                         trace.request(2, 1, new EpochEndApi.Request(2, List.of(query))),
                         new EpochEndApi.Response(List.of(undefined))),
+                "unsafe-truncation: broker 1 truncated the committed offsets 0-9 of orders-0 while it was the leader:"
+                        + " it applied a Fetch response of leader epoch 1 in epoch 2");
+    }
+
+    @Test
+    void aFollowerIsNotBlamedForTruncatingAfterItsLeaderHasLostTheEpoch() {
+        trace.state(1, 0, 1, 2);
+        trace.state(2, 1, 1, 2);
+        TraceMessage fetch = trace.fetch(1, 2, 10, 1, 0);
+        trace.next(Handling.HELD).diverged(fetch, 0, 0, 0);
+        trace.state(1, 2, 1, 2);
+        trace.fetched(trace.fetch(2, 1, 0, 2, -1), 0, batch(0, 9, 0));
+        trace.fetched(trace.fetch(2, 1, 10, 2, 0), 10);
+        TraceMessage outOfRange = trace.fetchFailed(trace.fetch(2, 1, 10, 2, 0), "OFFSET_OUT_OF_RANGE");
+        trace.fetch(2, 1, 0, 2, -1);
+
+        assertBroken(
+                outOfRange,
                 "unsafe-truncation: broker 1 truncated the committed offsets 0-9 of orders-0 while it was the leader:"
                         + " it applied a Fetch response of leader epoch 1 in epoch 2");
     }
