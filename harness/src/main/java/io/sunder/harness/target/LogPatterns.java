@@ -10,10 +10,11 @@ import java.util.regex.Pattern;
  * @param role a replica changes role: groups {@code role} (Leader or Follower), {@code partition}, {@code epoch},
  *     {@code leo}, {@code hw}
  * @param truncation a log is truncated: groups {@code partition}, {@code to}, and optionally {@code from}
- * @param important other lines that are always kept
+ * @param important other lines that are always kept. These are separate patterns, because one that starts with literal
+ *     text is found much faster than an alternation
  * @param warning lines that are kept at most once a second if they differ only in numbers
  */
-public record LogPatterns(Pattern timestamp, Pattern role, Pattern truncation, Pattern important, Pattern warning) {
+public record LogPatterns(Pattern timestamp, Pattern role, Pattern truncation, List<Pattern> important, Pattern warning) {
     private static final List<String> IMPORTANT_IN_KAFKA = List.of(
             "Truncating (?!to \\d+ has no effect)",
             "Truncate and start at offset",
@@ -26,7 +27,8 @@ public record LogPatterns(Pattern timestamp, Pattern role, Pattern truncation, P
             "unclean election",
             "Fencing broker",
             "to unfence has been granted",
-            "[Ss]erver started",
+            "Server started",
+            "server started",
             "controlled shutdown",
             "Corruption found",
             "Elected as the (?:txn|group) coordinator",
@@ -43,7 +45,7 @@ public record LogPatterns(Pattern timestamp, Pattern role, Pattern truncation, P
                     "(?<role>Leader|Follower) (?<partition>\\S+) (?:with topic id \\S+ )?starts at leader epoch (?<epoch>\\d{1,9}) from offset (?<leo>\\d{1,18}) .*?high watermark (?<hw>\\d{1,18})"),
             Pattern.compile(
                     "[Pp]artition[= ](?<partition>[\\w.-]+)[, ].*\\] Truncating to offset (?<to>\\d{1,18})(?: from log end offset (?<from>\\d{1,18}))?"),
-            Pattern.compile(String.join("|", IMPORTANT_IN_KAFKA)),
+            IMPORTANT_IN_KAFKA.stream().map(Pattern::compile).toList(),
             Pattern.compile("\\] (?:WARN|ERROR) "));
 
     /** The patterns for an unknown program: warnings and errors in lines with a UTC timestamp. */
@@ -51,6 +53,6 @@ public record LogPatterns(Pattern timestamp, Pattern role, Pattern truncation, P
             Pattern.compile("(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d{1,9})?Z)\\]?\\s*"),
             Pattern.compile("(?!)"),
             Pattern.compile("(?!)"),
-            Pattern.compile("\\bFATAL\\b"),
+            List.of(Pattern.compile("\\bFATAL\\b")),
             Pattern.compile("\\b(?:WARN|WARNING|ERROR)\\b"));
 }
