@@ -55,7 +55,8 @@ final class CheckCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "HISTORY",
             arity = "0..*",
-            description = "History files, or runs, such as latest; - is standard input, which has no trace, so no replication invariants are checked.")
+            description =
+                    "History files, or runs, such as latest; - is standard input, which has no trace, so no replication invariants are checked.")
     private List<String> histories = new ArrayList<>();
 
     @Mixin

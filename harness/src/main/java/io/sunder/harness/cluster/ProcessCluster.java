@@ -103,9 +103,10 @@ public final class ProcessCluster extends BrokerCluster {
     protected void requireLinks() {
         for (LinkEndpoint link : links()) {
             if (!AddressClaim.isInUse(link.listen())) {
-                throw new ClusterException("nothing listens for the link " + link.id().printed() + " at "
-                        + Addresses.format(link.listen())
-                        + "; all links must be in the mesh before the cluster starts");
+                throw new ClusterException(
+                        "nothing listens for the link " + link.id().printed() + " at "
+                                + Addresses.format(link.listen())
+                                + "; all links must be in the mesh before the cluster starts");
             }
         }
     }

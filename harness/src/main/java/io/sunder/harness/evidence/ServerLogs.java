@@ -176,7 +176,8 @@ public final class ServerLogs {
         long ms = skewed && (loggedMs < lastPollMs || loggedMs > nowMs) ? nowMs : loggedMs;
         String text = line.substring(stamp.end());
         boolean kept = reportReplicaEvent(node, line, ms)
-                || patterns.important().stream().anyMatch(pattern -> pattern.matcher(line).find())
+                || patterns.important().stream()
+                        .anyMatch(pattern -> pattern.matcher(line).find())
                 || (seenWarnings.size() < MAX_WARNINGS
                         && patterns.warning().matcher(line).find()
                         && seenWarnings.add(

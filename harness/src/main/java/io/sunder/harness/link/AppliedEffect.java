@@ -199,7 +199,8 @@ public final class AppliedEffect implements AutoCloseable {
 
     @Override
     public String toString() {
-        return effect.kind() + " on " + link().printed() + " (" + direction.name().toLowerCase(Locale.ROOT) + ")";
+        return effect.kind() + " on " + link().printed() + " ("
+                + direction.name().toLowerCase(Locale.ROOT) + ")";
     }
 
     /** Same as {@link #heal()}. */

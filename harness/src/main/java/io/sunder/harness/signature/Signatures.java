@@ -81,7 +81,8 @@ public final class Signatures {
                 Set<Fact> circumstances = Circumstances.ofExit(checked.history());
                 add(groups, new Signature(found.kind(), circumstances, exit.error()), 1, exit.name());
             }
-            Signature general = new Signature(found.kind(), Circumstances.ofFaults(checked.history(), 0, EventIndex.NEVER));
+            Signature general =
+                    new Signature(found.kind(), Circumstances.ofFaults(checked.history(), 0, EventIndex.NEVER));
             unlocated.forEach((name, count) -> add(groups, general, count, name));
         }
         for (Findings found : byInvariant.getOrDefault(true, List.of())) {

@@ -63,7 +63,8 @@ public final class SimulatedCluster extends BrokerCluster {
     protected void requireLinks() {
         for (LinkEndpoint link : links()) {
             if (!SimulatedNetwork.of(Simulation.current()).isListening(link.listen())) {
-                throw new ClusterException("nothing listens for the link " + link.id().printed());
+                throw new ClusterException(
+                        "nothing listens for the link " + link.id().printed());
             }
         }
     }

@@ -58,7 +58,8 @@ public final class WorkerLoop {
     @FunctionalInterface
     public interface Driver {
         /** Executes a run in {@link #RUN_DIRECTORY}. What it prints to {@code console} is shown to the user. */
-        void run(WorkerRequest request, PrintStream console, Consumer<WorkerMessage> messages) throws InterruptedException;
+        void run(WorkerRequest request, PrintStream console, Consumer<WorkerMessage> messages)
+                throws InterruptedException;
     }
 
     private WorkerLoop(Driver driver) {

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
  *     text is found much faster than an alternation
  * @param warning lines that are kept at most once a second if they differ only in numbers
  */
-public record LogPatterns(Pattern timestamp, Pattern role, Pattern truncation, List<Pattern> important, Pattern warning) {
+public record LogPatterns(
+        Pattern timestamp, Pattern role, Pattern truncation, List<Pattern> important, Pattern warning) {
     private static final List<String> IMPORTANT_IN_KAFKA = List.of(
             "Truncating (?!to \\d+ has no effect)",
             "Truncate and start at offset",

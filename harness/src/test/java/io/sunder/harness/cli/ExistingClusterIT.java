@@ -130,7 +130,14 @@ class ExistingClusterIT {
                 """.formatted(
                         port, port == tls ? "SASL_SSL" : "SASL_PLAINTEXT", LOGIN, password, rest));
         return SunderProcess.run(
-                folder, Duration.ofMinutes(4), "run", "s.yaml", "--verbose", "--adapt", "--producers=1", SunderProcess.LIGHT);
+                folder,
+                Duration.ofMinutes(4),
+                "run",
+                "s.yaml",
+                "--verbose",
+                "--adapt",
+                "--producers=1",
+                SunderProcess.LIGHT);
     }
 
     @Test

@@ -42,8 +42,8 @@ class TargetFileIT {
     @EnabledIfEnvironmentVariable(named = "KFAKE", matches = ".+")
     void theQuickstartFindsNoLossInKfakeUntilOneIsPlanted() throws Exception {
         scenario("{when: {acked: 30}, kill: any, for: 1s}");
-        try (SunderProcess quickstart =
-                SunderProcess.start(folder, "run", "--verbose", "--target=kfake", "--adapt", "--rate=150", "--store=quick")) {
+        try (SunderProcess quickstart = SunderProcess.start(
+                folder, "run", "--verbose", "--target=kfake", "--adapt", "--rate=150", "--store=quick")) {
             Ended planted = run("s.yaml --target=kfake --property=lose=true");
             assertEquals(ExitCode.INVALID, planted.exitCode(), planted.output());
             assertThat(planted.output()).containsPattern("lost-write +\\d+ +violation");

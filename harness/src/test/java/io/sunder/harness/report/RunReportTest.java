@@ -125,7 +125,8 @@ class RunReportTest {
     @Test
     void anInvalidRunOffersExplainFirst() throws IOException {
         assertThat(page(Path.of("../histories/examples/lost-write.jsonl")))
-                .containsPattern("Next steps</h3>\\s*<p>Show the first violation.*?sunder explain <span[^<]*</span></code>")
+                .containsPattern(
+                        "Next steps</h3>\\s*<p>Show the first violation.*?sunder explain <span[^<]*</span></code>")
                 .containsPattern("sunder check <span[^<]*</span> --verbose");
     }
 }

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.CleanupPolicy;

@@ -413,8 +413,8 @@ class TraceRecorderTest {
         Wire wire = connect(CLIENT);
         byte[] padded = Arrays.copyOf(produce(), 10 << 20);
         ByteBuffer.wrap(padded).putInt(padded.length - Integer.BYTES);
-        var received = CompletableFuture.runAsync(
-                () -> assertThatNoException().isThrownBy(() -> skipFrame(wire.server())));
+        var received =
+                CompletableFuture.runAsync(() -> assertThatNoException().isThrownBy(() -> skipFrame(wire.server())));
         wire.client().getOutputStream().write(padded);
         received.join();
 

@@ -197,7 +197,19 @@ public final class TraceBuilder {
         Handling handled = handling;
         handling = Handling.FORWARDED;
         return add(new TraceMessage(
-                entries.size(), tick(), eventsBefore, from, to, connection, id, version, request, 100, handled, 0, body));
+                entries.size(),
+                tick(),
+                eventsBefore,
+                from,
+                to,
+                connection,
+                id,
+                version,
+                request,
+                100,
+                handled,
+                0,
+                body));
     }
 
     private static String name(int node) {

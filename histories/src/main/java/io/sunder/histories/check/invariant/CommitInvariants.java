@@ -264,8 +264,9 @@ final class CommitInvariants {
     Optional<BrokenInvariant> ofOutOfRange(LeaderTenure leadership, TraceMessage response, long fetchOffset) {
         return committedBefore(leadership)
                 .filter(commit -> 0 <= fetchOffset && fetchOffset <= commit.offset())
-                .filter(commit -> leadership.log().commonEndOffset(commit.leadership().log()) >= commit.offset()
-                        && !partition.mayHaveLostData(leadership.leader(), response))
+                .filter(commit ->
+                        leadership.log().commonEndOffset(commit.leadership().log()) >= commit.offset()
+                                && !partition.mayHaveLostData(leadership.leader(), response))
                 .map(commit -> BrokenInvariant.at(
                         response,
                         AnomalyKind.PREMATURE_END_OFFSET,
