@@ -17,6 +17,7 @@ final class TraceJson {
             .enable(MapperFeature.SORT_CREATOR_PROPERTIES_FIRST)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
             .changeDefaultNullHandling(old -> JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
+            .addModule(RecordInstantiator.module())
             .build();
 
     private TraceJson() {}

@@ -4,41 +4,59 @@ import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
-import tools.jackson.databind.ObjectWriter;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.SequenceWriter;
+import tools.jackson.databind.SerializationFeature;
 
 /** Writes a trace as JSON Lines. Not thread-safe. */
 public final class TraceWriter implements Closeable {
     private static final int BUFFER_BYTES = 1 << 16;
 
-    private final ObjectWriter entries = TraceJson.MAPPER.writerFor(TraceEntry.class);
-    private final OutputStream out;
+    private final JsonGenerator json;
+    private final SequenceWriter lines;
 
     /** Writes the header to a stream, which this writer closes. The caller adds any compression. */
     public TraceWriter(OutputStream out) throws IOException {
-        this.out = new BufferedOutputStream(out, BUFFER_BYTES);
-        line(TraceJson.MAPPER.writeValueAsBytes(new TraceJson.Header(TraceJson.FORMAT)));
+        var writer = TraceJson.MAPPER
+                .writer()
+                .withRootValueSeparator("")
+                .without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
+        this.json = writer.createGenerator(new BufferedOutputStream(out, BUFFER_BYTES));
+        this.lines = writer.writeValues(json);
+        line(new TraceJson.Header(TraceJson.FORMAT));
     }
 
     public void write(TraceEntry entry) throws IOException {
-        line(entries.writeValueAsBytes(entry));
+        line(entry);
     }
 
     /** Writes the last line. */
     public void finish(TraceSummary summary) throws IOException {
-        line(TraceJson.MAPPER.writeValueAsBytes(new TraceJson.Trailer(summary)));
+        line(new TraceJson.Trailer(summary));
     }
 
     public void flush() throws IOException {
-        out.flush();
+        checked(json::flush);
     }
 
     @Override
     public void close() throws IOException {
-        out.close();
+        checked(json::close);
     }
 
-    private void line(byte[] json) throws IOException {
-        out.write(json);
-        out.write('\n');
+    private void line(Object value) throws IOException {
+        checked(() -> {
+            lines.write(value);
+            json.writeRaw('\n');
+        });
+    }
+
+    private static void checked(Runnable output) throws IOException {
+        try {
+            output.run();
+        } catch (JacksonIOException e) {
+            throw e.getCause();
+        }
     }
 }
