@@ -12,7 +12,6 @@ import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
-import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import java.io.IOException;
@@ -38,14 +37,16 @@ public final class Signatures {
     private static final ReplicaDump NO_DUMP = new ReplicaDump(0, 0, 0, List.of(), List.of(), List.of());
 
     private final ViolatedPartition partition;
+    private final TraceFacts trace;
     private final ProducerFacts producers;
     private final ReplicationFacts replication;
     private final TransactionFacts transactions;
     private final Function<String, Signatures> partitions;
 
-    private Signatures(ViolatedPartition partition, Function<String, Signatures> partitions) {
+    private Signatures(ViolatedPartition partition, TraceFacts trace, Function<String, Signatures> partitions) {
         this.partitions = partitions;
         this.partition = partition;
+        this.trace = trace;
         this.producers = new ProducerFacts(partition);
         this.replication = new ReplicationFacts(partition);
         this.transactions = new TransactionFacts(partition);
@@ -63,12 +64,13 @@ public final class Signatures {
         Map<String, Signatures> opened = new HashMap<>();
         Map<Boolean, List<Findings>> byInvariant = checked.verdict().violations().stream()
                 .collect(Collectors.partitioningBy(found -> found.kind().isInvariant()));
+        TraceFacts trace = new TraceFacts(byInvariant.getOrDefault(true, List.of()));
         for (Findings found : byInvariant.getOrDefault(false, List.of())) {
             Map<String, Long> unlocated = new TreeMap<>(found.byPartition());
             for (AnomalyLocations locations : checked.locations()) {
                 if (locations.kind() == found.kind() && locations.anomalyClass() == AnomalyClass.VIOLATION) {
                     String name = locations.partition();
-                    Signatures signatures = open(checked.history(), name, run, opened);
+                    Signatures signatures = open(checked.history(), trace, name, run, opened);
                     locations.places().forEach(place -> {
                         unlocated.merge(name, -1L, Long::sum);
                         signatures.derive(found.kind(), place).forEach(signature -> add(groups, signature, 1, name));
@@ -85,32 +87,14 @@ public final class Signatures {
                     new Signature(found.kind(), Circumstances.ofFaults(checked.history(), 0, EventIndex.NEVER));
             unlocated.forEach((name, count) -> add(groups, general, count, name));
         }
-        for (Findings found : byInvariant.getOrDefault(true, List.of())) {
+        for (Findings found : trace.invariants()) {
             for (AnomalyExample example : found.examples()) {
-                add(
-                        groups,
-                        new Signature(found.kind(), ofInvariant(example, checked.history())),
-                        1,
-                        example.partition());
+                Set<Fact> facts = TraceFacts.ofInvariant(example)
+                        .orElseGet(() -> Circumstances.ofFaults(checked.history(), 0, example.events().get(0) + 1));
+                add(groups, new Signature(found.kind(), facts), 1, example.partition());
             }
         }
         return List.copyOf(groups.values());
-    }
-
-    /** The verdict has an example of every broken invariant, with the mechanism that the trace shows. */
-    private static Set<Fact> ofInvariant(AnomalyExample example, HistoryIndex history) {
-        return example.step()
-                .flatMap(FaultyStep::mechanism)
-                .map(mechanism -> switch (mechanism) {
-                    case MISSED_EPOCH -> Set.of(Fact.LEADER_MISSED_EPOCH);
-                    case STALE_DIVERGENCE -> Set.of(Fact.TRUNCATED_TO_EARLIER_EPOCH);
-                    case HIGH_WATERMARK_CAUGHT_UP ->
-                        Set.of(Fact.END_OFFSET_BELOW_EPOCH_START, Fact.HIGH_WATERMARK_CAUGHT_UP);
-                    case HIGH_WATERMARK_STILL_BEHIND ->
-                        Set.of(Fact.END_OFFSET_BELOW_EPOCH_START, Fact.HIGH_WATERMARK_STILL_BEHIND);
-                })
-                .orElseGet(() ->
-                        Circumstances.ofFaults(history, 0, example.events().get(0) + 1));
     }
 
     /** The verdict has an example of every exit. */
@@ -132,12 +116,13 @@ public final class Signatures {
     }
 
     private static Signatures open(
-            HistoryIndex history, String name, Optional<Path> run, Map<String, Signatures> opened) {
+            HistoryIndex history, TraceFacts trace, String name, Optional<Path> run, Map<String, Signatures> opened) {
         return opened.computeIfAbsent(
                 name,
                 unused -> new Signatures(
                         ViolatedPartition.of(history, name, longestDump(name, run)),
-                        other -> open(history, other, run, opened)));
+                        trace,
+ other -> open(history, trace, other, run, opened)));
     }
 
     private static ReplicaDump longestDump(String name, Optional<Path> run) {
@@ -192,7 +177,8 @@ public final class Signatures {
         if (violation.hasRecord() && violation.kind() == AnomalyKind.PHANTOM) {
             return List.of(producers.ofPhantom(violation));
         }
-        Set<Fact> loss = replication.ofLoss(violation);
+        // The trace proves a cause, which the replicas' role changes only suggest.
+        Set<Fact> loss = trace.ofLoss(partition.index().name(), violation).orElseGet(() -> replication.ofLoss(violation));
         if (!loss.isEmpty()) {
             return List.of(loss);
         }

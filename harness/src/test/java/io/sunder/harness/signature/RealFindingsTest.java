@@ -1,11 +1,14 @@
 package io.sunder.harness.signature;
 
+import static io.sunder.histories.trace.TraceBuilder.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.trace.TraceBuilder;
+import io.sunder.histories.trace.TraceFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,5 +71,32 @@ class RealFindingsTest {
         assertThat(tickets(HistoryCheck.examine(file), Optional.empty()))
                 .as(name)
                 .containsExactly(expected.split(" ", -1));
+    }
+
+    /** The history loses the offsets 27 to 29. Its role changes are removed, so that only the trace can show why. */
+    @ParameterizedTest
+    @CsvSource({"27, 30, kafka-missed-epoch", "27, 29, kafka-missed-epoch new", "10, 15, new kafka-missed-epoch"})
+    void aLossHasTheCauseThatTheTraceShowsForItsOffset(long from, long to, String expected, @TempDir Path directory)
+            throws IOException {
+        TraceBuilder trace = new TraceBuilder();
+        trace.state(1, 0, 1, 2, 3);
+        trace.fetched(trace.fetch(2, 1, 0, 0, -1), 0, batch(0, from - 1, 0), batch(from, to - 1, 0));
+        trace.fetched(trace.fetch(3, 1, 0, 0, -1), 0, batch(0, from - 1, 0));
+        trace.fetch(3, 1, from, 0, 0);
+        trace.fetched(trace.fetch(2, 1, to, 0, 0), from);
+        trace.state(3, 1, 1, 2, 3);
+        trace.diverged(trace.fetch(2, 3, to, 1, 0), from, 0, from);
+        trace.fetch(2, 3, from, 1, 0);
+        trace.state(1, 2, 1, 2, 3);
+        trace.fetched(trace.fetch(3, 1, from, 2, 0), from, batch(from, to - 1, 0));
+        trace.fetched(trace.fetch(3, 1, to, 2, 0), to);
+        trace.write(directory.resolve(TraceFile.NAME));
+        String history = Files.readString(Path.of("../histories/examples/kafka-missed-epoch.jsonl"));
+        String tested = "{'tested':{'broker':{'name':'kafka','version':'4.4.0'}},".replace('\'', '"');
+        Path file = Files.writeString(
+                directory.resolve("history.jsonl"),
+                tested + history.substring(1).replace("\"role\":\"leader\",", ""));
+
+        assertThat(tickets(HistoryCheck.examine(file), Optional.empty())).containsExactly(expected.split(" ", -1));
     }
 }

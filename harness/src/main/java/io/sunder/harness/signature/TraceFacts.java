@@ -1,0 +1,55 @@
+package io.sunder.harness.signature;
+
+import io.sunder.histories.verdict.FaultyStep;
+import io.sunder.histories.verdict.FaultyStep.Mechanism;
+import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.Findings.AnomalyExample;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Derives facts from the broken replication invariants of a run. Each has an example with its faulty step, and an extent
+ * at the same position with its offsets.
+ */
+record TraceFacts(List<Findings> invariants) {
+    /** The mechanisms by which a replica comes to lack committed records. */
+    private static final Set<Mechanism> LOSING = Set.of(Mechanism.MISSED_EPOCH, Mechanism.STALE_DIVERGENCE);
+
+    /** Returns the facts of a broken invariant, if the trace shows its mechanism. */
+    static Optional<Set<Fact>> ofInvariant(AnomalyExample example) {
+        return mechanism(example).map(TraceFacts::facts);
+    }
+
+    /** Returns the facts of the faulty step that left a replica without the offset of a later violation. */
+    Optional<Set<Fact>> ofLoss(String partition, Violation violation) {
+        for (Findings found : invariants) {
+            for (int i = 0; i < found.examples().size(); i++) {
+                AnomalyExample example = found.examples().get(i);
+                if (example.partition().equals(partition)
+                        && mechanism(example).filter(LOSING::contains).isPresent()
+                        && example.events().get(0) <= violation.lastEvent()
+                        && found.extents().get(i).offsets().stream()
+                                .anyMatch(range ->
+                                        range.first() <= violation.offset() && violation.offset() <= range.last())) {
+                    return ofInvariant(example);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Mechanism> mechanism(AnomalyExample example) {
+        return example.step().flatMap(FaultyStep::mechanism);
+    }
+
+    private static Set<Fact> facts(Mechanism mechanism) {
+        return switch (mechanism) {
+            case MISSED_EPOCH -> Set.of(Fact.LEADER_MISSED_EPOCH);
+            case STALE_DIVERGENCE -> Set.of(Fact.TRUNCATED_TO_EARLIER_EPOCH);
+            case HIGH_WATERMARK_CAUGHT_UP -> Set.of(Fact.END_OFFSET_BELOW_EPOCH_START, Fact.HIGH_WATERMARK_CAUGHT_UP);
+            case HIGH_WATERMARK_STILL_BEHIND ->
+                Set.of(Fact.END_OFFSET_BELOW_EPOCH_START, Fact.HIGH_WATERMARK_STILL_BEHIND);
+        };
+    }
+}
