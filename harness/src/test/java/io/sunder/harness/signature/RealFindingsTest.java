@@ -88,8 +88,8 @@ class RealFindingsTest {
         trace.diverged(trace.fetch(2, 3, to, 1, 0), from, 0, from);
         trace.fetch(2, 3, from, 1, 0);
         trace.state(1, 2, 1, 2, 3);
-        trace.fetched(trace.fetch(3, 1, from, 2, 0), from, batch(from, to - 1, 0));
-        trace.fetched(trace.fetch(3, 1, to, 2, 0), to);
+        trace.fetched(trace.fetch(3, 1, from, 2, 0), from, batch(from, from, 0));
+        trace.fetched(trace.fetch(3, 1, from + 1, 2, 0), from + 1);
         trace.write(directory.resolve(TraceFile.NAME));
         String history = Files.readString(Path.of("../histories/examples/kafka-missed-epoch.jsonl"));
         String tested = "{'tested':{'broker':{'name':'kafka','version':'4.4.0'}},".replace('\'', '"');

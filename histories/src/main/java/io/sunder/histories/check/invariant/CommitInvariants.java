@@ -175,7 +175,8 @@ final class CommitInvariants {
                         stale.map(own -> own.accepted(member).sequence()).orElse(-1L),
                         stale.map(own -> leadership.election().sequence()).orElse(-1L))
                 .on(commonOffset, claim.offset);
-        return Optional.of(stale.map(own -> broken.by(
+        // The leader goes on to commit everything that the stale fetch covers.
+        return Optional.of(stale.map(own -> broken.on(commonOffset, own.acknowledgedOffset(member)).by(
                         Mechanism.MISSED_EPOCH,
                         "; the leader had missed epoch " + (own.lastEpoch() + 1) + " and relied on a fetch of epoch "
                                 + own.lastEpoch()))
