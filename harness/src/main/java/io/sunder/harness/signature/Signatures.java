@@ -90,7 +90,8 @@ public final class Signatures {
         for (Findings found : trace.invariants()) {
             for (AnomalyExample example : found.examples()) {
                 Set<Fact> facts = TraceFacts.ofInvariant(example)
-                        .orElseGet(() -> Circumstances.ofFaults(checked.history(), 0, example.events().get(0) + 1));
+                        .orElseGet(() -> Circumstances.ofFaults(
+                                checked.history(), 0, example.events().get(0) + 1));
                 add(groups, new Signature(found.kind(), facts), 1, example.partition());
             }
         }
@@ -122,7 +123,7 @@ public final class Signatures {
                 unused -> new Signatures(
                         ViolatedPartition.of(history, name, longestDump(name, run)),
                         trace,
- other -> open(history, trace, other, run, opened)));
+                        other -> open(history, trace, other, run, opened)));
     }
 
     private static ReplicaDump longestDump(String name, Optional<Path> run) {
@@ -178,7 +179,8 @@ public final class Signatures {
             return List.of(producers.ofPhantom(violation));
         }
         // The trace proves a cause, which the replicas' role changes only suggest.
-        Set<Fact> loss = trace.ofLoss(partition.index().name(), violation).orElseGet(() -> replication.ofLoss(violation));
+        Set<Fact> loss =
+                trace.ofLoss(partition.index().name(), violation).orElseGet(() -> replication.ofLoss(violation));
         if (!loss.isEmpty()) {
             return List.of(loss);
         }

@@ -176,10 +176,11 @@ final class CommitInvariants {
                         stale.map(own -> leadership.election().sequence()).orElse(-1L))
                 .on(commonOffset, claim.offset);
         // The leader goes on to commit everything that the stale fetch covers.
-        return Optional.of(stale.map(own -> broken.on(commonOffset, own.acknowledgedOffset(member)).by(
-                        Mechanism.MISSED_EPOCH,
-                        "; the leader had missed epoch " + (own.lastEpoch() + 1) + " and relied on a fetch of epoch "
-                                + own.lastEpoch()))
+        return Optional.of(stale.map(own -> broken.on(commonOffset, own.acknowledgedOffset(member))
+                        .by(
+                                Mechanism.MISSED_EPOCH,
+                                "; the leader had missed epoch " + (own.lastEpoch() + 1)
+                                        + " and relied on a fetch of epoch " + own.lastEpoch()))
                 .orElse(broken));
     }
 
