@@ -265,7 +265,7 @@ public final class RunReport {
                     .toList();
             Optional<AnomalyExample> example = violationExamples()
                     .filter(candidate -> candidate.partition().equals(partition))
-                    .findFirst();
+                    .min(Comparator.comparing(candidate -> candidate.value().isEmpty())); // prefers one with a record
             ReplicaTable.of(partition, index.cluster().replicas(), series.states(partition), disks, causes, example)
                     .ifPresent(tables::add);
         }
