@@ -11,7 +11,7 @@ public enum Fact {
             "the log has both records in one producer epoch, with decreasing or different sequence numbers"),
     RESENT_IN_NEW_PRODUCER_EPOCH("the producer bumped its epoch, and resent the batches that were in flight"),
     FIRST_SEQUENCE_SKIPPED(
-            "the producer's first batch in the log has a sequence number above 0, and the batch that it resent first is"
+            "the producer's first batch in a leader's log had a sequence number above 0, and the producer had to resend"
                     + " an earlier one"),
     RETRY_OLDER_THAN_FIVE_BATCHES(
             "the log had the batch that was resent first, and five or more later ones of its producer"),

@@ -1,6 +1,7 @@
 package io.sunder.harness.signature;
 
 import io.sunder.harness.evidence.ReplicaDump.DumpedBatch;
+import io.sunder.harness.signature.SkippedFirstBatches.BatchSequence;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.EventIndex;
@@ -32,13 +33,15 @@ final class ProducerFacts {
     private static final int CACHED_BATCHES = 5;
 
     private final ViolatedPartition partition;
+    private final TraceFacts trace;
     private final Records records;
     private final FinalLog log;
 
     /** The facts on each epoch bump, by the first offset of the new producer epoch. */
     private final Map<Long, Set<Fact>> rejections = new HashMap<>();
 
-    ProducerFacts(ViolatedPartition partition) {
+    ProducerFacts(ViolatedPartition partition, TraceFacts trace) {
+        this.trace = trace;
         this.partition = partition;
         this.records = partition.records();
         this.log = partition.log();
@@ -148,6 +151,9 @@ final class ProducerFacts {
 
     /** Returns the facts on the rejection of a batch in a producer epoch. */
     private Set<Fact> ofRejection(DumpedBatch resent, int producerEpoch) {
+        if (trace.skippedFirstBatch(new BatchSequence(partition.index().name(), resent.producer(), producerEpoch))) {
+            return Set.of(Fact.FIRST_SEQUENCE_SKIPPED);
+        }
         Set<Fact> facts = EnumSet.noneOf(Fact.class);
         OptionalInt row = partition.rowOf(resent);
         if (row.isEmpty()) {

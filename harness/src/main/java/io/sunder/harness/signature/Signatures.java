@@ -47,7 +47,7 @@ public final class Signatures {
         this.partitions = partitions;
         this.partition = partition;
         this.trace = trace;
-        this.producers = new ProducerFacts(partition);
+        this.producers = new ProducerFacts(partition, trace);
         this.replication = new ReplicationFacts(partition);
         this.transactions = new TransactionFacts(partition);
     }
@@ -64,7 +64,8 @@ public final class Signatures {
         Map<String, Signatures> opened = new HashMap<>();
         Map<Boolean, List<Findings>> byInvariant = checked.verdict().violations().stream()
                 .collect(Collectors.partitioningBy(found -> found.kind().isInvariant()));
-        TraceFacts trace = new TraceFacts(byInvariant.getOrDefault(true, List.of()));
+        List<Findings> invariants = byInvariant.getOrDefault(true, List.of());
+        TraceFacts trace = new TraceFacts(invariants, run);
         for (Findings found : byInvariant.getOrDefault(false, List.of())) {
             Map<String, Long> unlocated = new TreeMap<>(found.byPartition());
             for (AnomalyLocations locations : checked.locations()) {
@@ -87,7 +88,7 @@ public final class Signatures {
                     new Signature(found.kind(), Circumstances.ofFaults(checked.history(), 0, EventIndex.NEVER));
             unlocated.forEach((name, count) -> add(groups, general, count, name));
         }
-        for (Findings found : trace.invariants()) {
+        for (Findings found : invariants) {
             for (AnomalyExample example : found.examples()) {
                 Set<Fact> facts = TraceFacts.ofInvariant(example)
                         .orElseGet(() -> Circumstances.ofFaults(

@@ -1,20 +1,44 @@
 package io.sunder.harness.signature;
 
+import io.sunder.harness.signature.SkippedFirstBatches.BatchSequence;
+import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.FaultyStep.Mechanism;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Derives facts from the broken replication invariants of a run. Each has an example with its faulty step, and an extent
- * at the same position with its offsets.
- */
-record TraceFacts(List<Findings> invariants) {
+/** Derives facts from the protocol trace of a run, and from the replication invariants that it breaks. */
+final class TraceFacts {
     /** The mechanisms by which a replica comes to lack committed records. */
     private static final Set<Mechanism> LOSING = Set.of(Mechanism.MISSED_EPOCH, Mechanism.STALE_DIVERGENCE);
+
+    /** Each violation has an example with its faulty step, and an extent at the same position with its offsets. */
+    private final List<Findings> invariants;
+
+    private final TraceFile trace;
+    private @Nullable Set<BatchSequence> skippedFirstBatches;
+
+    TraceFacts(List<Findings> invariants, Optional<Path> run) {
+        this.invariants = invariants;
+        this.trace = run.map(directory -> directory.resolve(TraceFile.NAME))
+                .filter(Files::isRegularFile)
+                .map(TraceFile::at)
+                .orElseGet(TraceFile::none);
+    }
+
+    /** Returns whether a broker rejected the first batch of a sequence after it had received only later ones. */
+    boolean skippedFirstBatch(BatchSequence sequence) {
+        if (skippedFirstBatches == null) {
+            skippedFirstBatches = SkippedFirstBatches.in(trace);
+        }
+        return skippedFirstBatches.contains(sequence);
+    }
 
     /** Returns the facts of a broken invariant, if the trace shows its mechanism. */
     static Optional<Set<Fact>> ofInvariant(AnomalyExample example) {

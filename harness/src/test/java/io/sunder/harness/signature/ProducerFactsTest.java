@@ -6,10 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.ScenarioRun;
+import io.sunder.histories.trace.ProduceApi;
+import io.sunder.histories.trace.TraceBuilder;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceGap;
+import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TracedBatch;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -52,6 +59,52 @@ class ProducerFactsTest {
             """)
     void theLogShowsTheCause(String name, String log, String expected) {
         assertEquals(expected, tickets(new SyntheticRun(log).result(directory)), name);
+    }
+
+    /** The final log has the first batch, so only the trace can show why broker 2 rejected its retry. */
+    @ParameterizedTest
+    @CsvSource({
+        "later, KAFKA-15591",
+        "first appended truncated later, KAFKA-15591",
+        "fetched overwritten, KAFKA-15591",
+        "later first, KAFKA-15591",
+        "fetched later, new",
+        "first appended later, new",
+        "first later, new",
+        "gap later, new",
+        "truncated, new"
+    })
+    void theTraceShowsAFirstBatchThatADeposedLeaderSkipped(String steps, String expected) {
+        TraceBuilder trace = new TraceBuilder();
+        for (String step : steps.split(" ", -1)) {
+            switch (step) {
+                case "first" -> produce(trace, 0);
+                case "appended" -> trace.produced((TraceMessage) trace.entries().get(0), 0);
+                case "later" -> produce(trace, 1);
+                case "fetched" -> trace.fetched(trace.fetch(2, 1, 0, 0, -1), 0, batch(0));
+                case "overwritten" -> trace.produced(produce(trace, 1), 0);
+                case "truncated" -> trace.fetch(2, 1, 0, 1, -1);
+                default -> trace.gap(TraceGap.Kind.FRAME, TraceBuilder.CLIENT, 2);
+            }
+        }
+        var rejection = new ProduceApi.Result("orders-0", "OUT_OF_ORDER_SEQUENCE_NUMBER", -1, 0);
+        TraceMessage retry = produce(trace, 0);
+        if (steps.startsWith("later")) {
+            trace.fetched(trace.fetch(2, 1, 0, 1, -1), 0, batch(0)); // the broker is deposed before it responds
+        }
+        trace.respond(retry, new ProduceApi.Response(0, List.of(rejection)));
+        trace.write(directory.resolve(TraceFile.NAME));
+
+        assertEquals(expected, tickets(new SyntheticRun("1:0:0 1:1:0").result(directory)));
+    }
+
+    private static TracedBatch batch(int sequence) {
+        return new TracedBatch(0, 0, 0, 0, 1, 7, 0, sequence, TracedBatch.Kind.DATA);
+    }
+
+    private static TraceMessage produce(TraceBuilder trace, int sequence) {
+        var records = new ProduceApi.Records("orders-0", List.of(batch(sequence)));
+        return trace.request(TraceBuilder.CLIENT, 2, new ProduceApi.Request(-1, 1000, "", List.of(records)));
     }
 
     @ParameterizedTest
