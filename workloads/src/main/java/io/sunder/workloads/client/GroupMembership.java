@@ -47,8 +47,16 @@ final class GroupMembership implements ConsumerRebalanceListener {
     private boolean joined;
     private boolean ended;
 
-    /** The progress in one partition, from the last known committed offset to one past the last delivered one. */
-    record Delivered(long from, long next) {}
+    /**
+     * The progress in one partition, from the last known committed offset to one past the last delivered one.
+     *
+     * @param leaderEpoch that of the record before {@code next}, if it is known
+     */
+    record Delivered(long from, long next, Optional<Integer> leaderEpoch) {
+        Delivered(long from, long next) {
+            this(from, next, Optional.empty());
+        }
+    }
 
     /** Creates a membership that calls {@code onAssignment} before it records an assignment. */
     GroupMembership(
@@ -109,9 +117,8 @@ final class GroupMembership implements ConsumerRebalanceListener {
             List<ConsumerRecord<byte[], byte[]>> messages = received.records(partition);
             Delivered known = delivered.get(partition);
             long from = known == null ? messages.get(0).offset() : known.from();
-            delivered.put(
-                    partition,
-                    new Delivered(from, messages.get(messages.size() - 1).offset() + 1));
+            ConsumerRecord<byte[], byte[]> last = messages.get(messages.size() - 1);
+            delivered.put(partition, new Delivered(from, last.offset() + 1, last.leaderEpoch()));
         }
     }
 
@@ -125,10 +132,13 @@ final class GroupMembership implements ConsumerRebalanceListener {
         return uncommitted;
     }
 
-    /** Converts uncommitted ranges to the offsets of a commit. */
+    /**
+     * Converts uncommitted ranges to the offsets of a commit. Without the leader epoch (KIP-320), the next owner may fetch
+     * from a deposed leader, find the offset out of range, and reset its position.
+     */
     static Map<TopicPartition, OffsetAndMetadata> offsets(Map<TopicPartition, Delivered> uncommitted) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        uncommitted.forEach((partition, range) -> offsets.put(partition, new OffsetAndMetadata(range.next())));
+        uncommitted.forEach((partition, range) -> offsets.put(partition, new OffsetAndMetadata(range.next(), range.leaderEpoch(), "")));
         return offsets;
     }
 

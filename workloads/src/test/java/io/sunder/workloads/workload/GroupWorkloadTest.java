@@ -27,6 +27,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,7 +52,9 @@ class GroupWorkloadTest {
     /** A group member whose commit results the test sets. */
     private static final class Member extends MockConsumer<byte[], byte[]> {
         private final List<RuntimeException> refusals = new ArrayList<>();
+        private final List<OffsetAndMetadata> commits = new ArrayList<>();
         private long next;
+        private Optional<Integer> leaderEpoch = Optional.empty();
         private boolean positionsUnknown;
         private boolean startedOver;
 
@@ -77,6 +81,7 @@ class GroupWorkloadTest {
             if (!refusals.isEmpty()) {
                 throw refusals.remove(0);
             }
+            commits.addAll(offsets.values());
             super.commitSync(offsets, timeout);
         }
     }
@@ -101,6 +106,14 @@ class GroupWorkloadTest {
         assertEquals(8, run.lines("poll").size());
         assertEquals("dummy.group.id", run.event("commit", 1).get("group").asString());
         assertEquals("dummy.group.id", run.event("subscribe", 0).get("group").asString());
+    }
+
+    @Test
+    void aCommitHasTheLeaderEpochOfTheLastRecord() {
+        Member member = new Member();
+        member.leaderEpoch = Optional.of(7);
+        reads(member, Duration.ZERO, 3);
+        assertEquals(List.of(new OffsetAndMetadata(3, Optional.of(7), "")), member.commits);
     }
 
     @Test
@@ -242,7 +255,7 @@ class GroupWorkloadTest {
 
         @Override
         public Duration read(RecordedConsumer consumer) throws KafkaException {
-            member.addRecord(new ConsumerRecord<>("orders", 0, member.next, new byte[0], records.encode(member.next)));
+            member.addRecord(new ConsumerRecord<>("orders", 0, member.next, 0, TimestampType.CREATE_TIME, 0, 0, new byte[0], records.encode(member.next), new RecordHeaders(), member.leaderEpoch));
             member.next++;
             return reading.read(consumer);
         }
