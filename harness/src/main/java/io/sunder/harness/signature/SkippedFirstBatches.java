@@ -89,10 +89,11 @@ final class SkippedFirstBatches {
         }
         if (message.body() instanceof FetchApi.Request fetch) {
             // A follower fetches at its log end offset, so it has truncated any later batch.
-            fetch.partitions().forEach(position -> replica(message.fromNode(), position)
-                    .firstOffsets
-                    .values()
-                    .removeIf(offset -> offset >= position.fetchOffset()));
+            fetch.partitions()
+                    .forEach(position -> replica(message.fromNode(), position)
+                            .firstOffsets
+                            .values()
+                            .removeIf(offset -> offset >= position.fetchOffset()));
         } else if (message.body() instanceof FetchApi.Response fetched) {
             fetched.partitions().forEach(part -> onFetched(replica(message.toNode(), part), part));
         } else if (message.body() instanceof ProduceApi.Request produce) {

@@ -138,7 +138,8 @@ final class GroupMembership implements ConsumerRebalanceListener {
      */
     static Map<TopicPartition, OffsetAndMetadata> offsets(Map<TopicPartition, Delivered> uncommitted) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        uncommitted.forEach((partition, range) -> offsets.put(partition, new OffsetAndMetadata(range.next(), range.leaderEpoch(), "")));
+        uncommitted.forEach((partition, range) ->
+                offsets.put(partition, new OffsetAndMetadata(range.next(), range.leaderEpoch(), "")));
         return offsets;
     }
 

@@ -255,7 +255,18 @@ class GroupWorkloadTest {
 
         @Override
         public Duration read(RecordedConsumer consumer) throws KafkaException {
-            member.addRecord(new ConsumerRecord<>("orders", 0, member.next, 0, TimestampType.CREATE_TIME, 0, 0, new byte[0], records.encode(member.next), new RecordHeaders(), member.leaderEpoch));
+            member.addRecord(new ConsumerRecord<>(
+                    "orders",
+                    0,
+                    member.next,
+                    0,
+                    TimestampType.CREATE_TIME,
+                    0,
+                    0,
+                    new byte[0],
+                    records.encode(member.next),
+                    new RecordHeaders(),
+                    member.leaderEpoch));
             member.next++;
             return reading.read(consumer);
         }
