@@ -161,7 +161,8 @@ final class CommitInvariants {
         Optional<LeaderTenure> stale = partition.leaderships().stream()
                 .filter(own -> own.leader() == leadership.leader() && own.lastEpoch() < leadership.firstEpoch())
                 .filter(own -> !own.hasEnded() && own.acknowledgedOffset(member) >= claim.offset)
-                .reduce((earlier, later) -> later);
+                // The leader may never have entered an epoch in which it accepted no fetch.
+                .reduce((earlier, later) -> later.accepted(member).sequence() < 0 ? earlier : later);
         String diverged = stale.isEmpty() && replica.lastFetch().offset() >= claim.offset
                 ? "; its fetch at offset " + replica.lastFetch().offset() + " came from a diverged log"
                 : "";

@@ -173,6 +173,23 @@ class CommitInvariantsTest extends TracedRun {
     }
 
     @Test
+    void theStaleFetchIsNotOneOfAnEpochThatTheLeaderAlsoMissed() {
+        thirdIsElectedWithAShorterLog();
+        trace.state(1, 2, 1, 2, 3);
+        trace.fetch(2, 1, 15, 2, 0);
+        trace.state(3, 3, 1, 2, 3);
+        trace.diverged(trace.fetch(2, 3, 15, 3, 0), 10, 0, 10);
+        trace.fetch(2, 3, 10, 3, 0);
+        trace.state(1, 4, 1, 2, 3);
+        trace.fetched(trace.fetch(3, 1, 10, 4, 0), 10, batch(10, 14, 0));
+
+        assertBroken(
+                trace.fetched(trace.fetch(3, 1, 15, 4, 0), 15),
+                "premature-commit: broker 1 raised the high watermark of orders-0 to 15, although ISR member 2 lacked"
+                        + " offsets 10-14; the leader had missed epoch 1 and relied on a fetch of epoch 0");
+    }
+
+    @Test
     void anUnconfirmedCommitIsAViolationOnceTheMemberLacksTheRecords() {
         thirdIsElectedWithAShorterLog();
         trace.diverged(trace.fetch(2, 3, 15, 1, 0), 10, 0, 10);
