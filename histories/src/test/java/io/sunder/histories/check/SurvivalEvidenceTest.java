@@ -268,6 +268,26 @@ class SurvivalEvidenceTest extends HistoryCases {
     }
 
     @Test
+    void aRecordOfALaterEpochIsNotTheCopyThatWasAcknowledged() throws IOException {
+        String history = """
+                header acks=%s idempotence=false
+                observer: a 1 epoch=0 isr=1,2,3
+                1: send a 40 @ 1
+                observer: a 1 epoch=0 isr=1,2,3 reported-by=[1,2,3]
+                observer: a 2 epoch=1 isr=1,2,3
+                2: send a 41 @ 0
+                8: end a=2
+                8: assign-beginning a
+                8: read a 0=41 1=40
+                """;
+        String poll = "[1,40]]}]]";
+        String withEpoch = poll + ",\"leader-epochs\":{\"a\":[[%d,0]]}";
+        assertEquals(Outcome.VALID, edited(history.formatted("1"), poll, withEpoch.formatted(1)));
+        assertEquals(Outcome.INVALID, edited(history.formatted("1"), poll, withEpoch.formatted(0)));
+        assertEquals(Outcome.INVALID, edited(history.formatted("all"), poll, withEpoch.formatted(1)));
+    }
+
+    @Test
     void anEpochAndAnOffsetIdentifyARecord() throws IOException {
         String history = """
                 header acks=1 idempotence=false

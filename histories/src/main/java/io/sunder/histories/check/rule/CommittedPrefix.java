@@ -111,7 +111,7 @@ public final class CommittedPrefix {
     long writtenSurvivingEndOffset(long beforeEvent) {
         if (writtenSurvivors == null) {
             writtenSurvivors =
-                    survivors(row -> records.ackedWithOffset(row) ? records.firstSeen(row) : records.firstRead(row));
+                    survivors(row -> records.ackedWithOffset(row) && !partition.wasRewritten(row) ? records.firstSeen(row) : records.firstRead(row));
         }
         return writtenSurvivors.highestBefore(beforeEvent);
     }

@@ -88,6 +88,16 @@ public final class Losses {
                 : ofRecord(row, detectedEvent).or(() -> ofRecord(other, detectedEvent));
     }
 
+    /** Rules on the removal of the acknowledged copy of a record, if it was uncommitted and another copy replaced it. */
+    public Ruling ofRewrittenRecord(int row, long detectedEvent) {
+        if (records.inTransaction(row) || partition.committedEvent(row) <= detectedEvent || !partition.wasRewritten(row)) {
+            return Ruling.FORBIDDEN;
+        }
+        return Ruling.anyOf(truncations.all().stream()
+                .filter(truncation -> truncation.covers(offset(row), records.invoked(row), detectedEvent))
+                .map(Truncation::uncommitted));
+    }
+
     /**
      * Rules on a survivor that made way for another record, and that a later election restored in its place.
      *

@@ -108,6 +108,19 @@ public record PartitionEvidence(
                 : OptionalInt.empty();
     }
 
+    /**
+     * Returns whether the final read returned another copy of a record than the one acknowledged with acks=1: its leader
+     * epoch began after the acknowledgement. A delayed earlier attempt of a send can take the offset of a truncated copy.
+     */
+    boolean wasRewritten(int row) {
+        Records records = records();
+        return records.ackedWithOffset(row)
+                && acks(row) != Acks.ALL
+                && survived(row)
+                && finalEpochAt(records.offset(row)).stream()
+                        .anyMatch(epoch -> records.completed(row) < timeline().laterEpochsNotBefore(epoch - 1));
+    }
+
     /** Returns whether one log certainly held both records: a poll or the final read returned both. */
     public boolean inOneLog(int row, int other) {
         Records records = records();
