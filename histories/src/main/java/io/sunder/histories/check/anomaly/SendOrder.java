@@ -168,7 +168,9 @@ public final class SendOrder {
     /** Two records that are out of order cannot be in one log. */
     private Ruling offsetReuse(int before, int row) {
         long detectedEvent = Math.max(partition.seenEvent(before), partition.seenEvent(row));
-        return partition.losses().ofEither(before, row, detectedEvent)
+        return partition
+                .losses()
+                .ofEither(before, row, detectedEvent)
                 .or(() -> partition.losses().ofRewrittenRecord(before, detectedEvent));
     }
 

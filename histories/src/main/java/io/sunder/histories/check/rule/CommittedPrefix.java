@@ -110,8 +110,9 @@ public final class CommittedPrefix {
     /** Returns the end of the records that were acknowledged or read before an event and survived until the final read. */
     long writtenSurvivingEndOffset(long beforeEvent) {
         if (writtenSurvivors == null) {
-            writtenSurvivors =
-                    survivors(row -> records.ackedWithOffset(row) && !partition.wasRewritten(row) ? records.firstSeen(row) : records.firstRead(row));
+            writtenSurvivors = survivors(row -> records.ackedWithOffset(row) && !partition.wasRewritten(row)
+                    ? records.firstSeen(row)
+                    : records.firstRead(row));
         }
         return writtenSurvivors.highestBefore(beforeEvent);
     }

@@ -90,7 +90,9 @@ public final class Losses {
 
     /** Rules on the removal of the acknowledged copy of a record, if it was uncommitted and another copy replaced it. */
     public Ruling ofRewrittenRecord(int row, long detectedEvent) {
-        if (records.inTransaction(row) || partition.committedEvent(row) <= detectedEvent || !partition.wasRewritten(row)) {
+        if (records.inTransaction(row)
+                || partition.committedEvent(row) <= detectedEvent
+                || !partition.wasRewritten(row)) {
             return Ruling.FORBIDDEN;
         }
         return Ruling.anyOf(truncations.all().stream()
