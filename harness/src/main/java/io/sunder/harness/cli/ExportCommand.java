@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Converts a history to JSON Lines, EDN or CSV, or exports its protocol trace.",
+            "Converts a history to JSON Lines, EDN or CSV, or exports its trace.",
             "The formats are jsonl (decompressed), edn (Jepsen's format) and csv (one line per record that was sent or read).",
             ""
         },
