@@ -79,7 +79,7 @@ class ModuleDirectionsTest {
                 .layer("up")
                 .definedBy("io.sunder.harness.up")
                 .layer("hunt")
-                .definedBy("io.sunder.harness.hunt")
+                .definedBy("io.sunder.harness.hunt..")
                 .layer("cli")
                 .definedBy("io.sunder.harness.cli")
                 .whereLayer("node")

@@ -4,6 +4,7 @@ import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.cli.Converters.NameValue;
 import io.sunder.harness.hunt.Hunt;
 import io.sunder.harness.hunt.HuntSettings;
+import io.sunder.harness.hunt.feature.FeatureChoice;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
@@ -17,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,6 +66,20 @@ final class HuntCommand implements Callable<Integer> {
             paramLabel = "FAULT",
             description = "Also draw this fault, such as 'disk-full: $A', where $A is any broker; may be repeated.")
     private List<String> faults = new ArrayList<>();
+
+    @Option(
+            names = "--with",
+            paramLabel = "FEATURE",
+            split = ",",
+            description = "Give every episode these features or fault templates, such as txn,short-segments,kill.")
+    private Set<String> with = new TreeSet<>();
+
+    @Option(
+            names = "--without",
+            paramLabel = "FEATURE",
+            split = ",",
+            description = "Give no episode these features or fault templates.")
+    private Set<String> without = new TreeSet<>();
 
     @Option(
             names = "--budget",
@@ -128,6 +145,7 @@ final class HuntCommand implements Callable<Integer> {
                 defects,
                 NameValue.map(properties),
                 faults,
+                new FeatureChoice(with, without),
                 budget,
                 jobs.count(runtime),
                 seed,

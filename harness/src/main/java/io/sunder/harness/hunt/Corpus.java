@@ -21,8 +21,8 @@ import tools.jackson.databind.JsonNode;
 
 /** The plans that reached something new, and how often each situation was reached: {@code corpus.json}. Thread-safe. */
 final class Corpus {
-    /** The first format had no version, and stored faults as text patterns. */
-    private static final int VERSION = 2;
+    /** The first format had no version, and stored faults as text patterns. The second had no features. */
+    private static final int VERSION = 3;
 
     private static final int MAX_PLANS = 500;
     private static final int MIN_PLANS_TO_MUTATE = 6;
@@ -77,14 +77,14 @@ final class Corpus {
     }
 
     /** Returns a new plan, or a plan of the corpus with one or two mutations. */
-    synchronized EpisodePlan next(EpisodeGenerator generator, RandomDraws draws) {
+    synchronized EpisodePlan next(EpisodeGenerator generator, int episode, RandomDraws draws) {
         if (entries.size() < MIN_PLANS_TO_MUTATE || draws.happens(NEW_PLAN_PROBABILITY)) {
-            return generator.draw(draws);
+            return generator.draw(episode, draws);
         }
         CorpusEntry parent = draws.weighted(entries, this::energy);
         entries.set(entries.indexOf(parent), new CorpusEntry(parent.plan, parent.reached, parent.mutations + 1));
-        EpisodePlan child = generator.mutate(parent.plan, draws.weighted(entries, this::energy).plan, draws);
-        return draws.happens(0.5) ? child : generator.mutate(child, parent.plan, draws);
+        EpisodePlan child = generator.mutate(parent.plan, draws.weighted(entries, this::energy).plan, episode, draws);
+        return draws.happens(0.5) ? child : generator.mutate(child, parent.plan, episode, draws);
     }
 
     /** Favours plans that reached rare situations and were seldom mutated (Boehme et al., AFLFast, CCS 2016). */

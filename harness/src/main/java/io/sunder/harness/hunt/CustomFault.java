@@ -3,16 +3,18 @@ package io.sunder.harness.hunt;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.hunt.EpisodePlan.PlannedFault;
+import io.sunder.harness.hunt.feature.EpisodeBuilder;
 import io.sunder.harness.nemesis.FaultDraw;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.FaultTemplate;
-import io.sunder.harness.nemesis.FaultTemplate.Traffic;
+import io.sunder.harness.nemesis.Precondition;
 import io.sunder.harness.nemesis.ScheduleReader;
+import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,13 +31,17 @@ record CustomFault(String pattern) {
 
     private static final Pattern CHOICE = Pattern.compile("<([^<>]*)>");
 
-    /** Returns the template. Its generator throws {@link ScenarioException} if the fault is invalid with this load. */
-    FaultTemplate template(EpisodeLoad load) {
-        return new FaultTemplate(name(), Optional.empty(), WEIGHT, 0, Traffic.ANY, draw -> parse(draw, load));
+    /**
+     * Returns the template. Its generator throws {@link ScenarioException} if the fault is invalid in this episode.
+     *
+     * @param episode returns the episode for the name of its topic
+     */
+    FaultTemplate template(Function<String, EpisodeBuilder> episode) {
+        return FaultTemplate.hunt(name(), WEIGHT, Precondition.ANY, draw -> parse(draw, episode.apply(draw.topic())));
     }
 
     /** The pattern may contain secrets, so the corpus gets only its hash. */
-    private String name() {
+    String name() {
         return "custom-" + Integer.toHexString(pattern.hashCode());
     }
 
@@ -50,7 +56,7 @@ record CustomFault(String pattern) {
         }
     }
 
-    private Fault parse(FaultDraw draw, EpisodeLoad load) {
+    private Fault parse(FaultDraw draw, EpisodeBuilder episode) {
         List<Integer> brokers = draw.elementOf(FaultDraw.BROKER_ORDERS);
         String text = CHOICE.matcher(pattern)
                 .replaceAll(choice ->
@@ -60,10 +66,13 @@ record CustomFault(String pattern) {
                 .replace("$C", brokers.get(2).toString())
                 .replace("$P", draw.partition)
                 .replace("$T", draw.topic());
-        List<String> partitions = load.topic(draw.topic()).partitionNames().toList();
-        List<String> internalTopics = load.workload(draw.topic()).kind().coordinatorTopics();
-        FaultSpec spec =
-                ScheduleReader.readOne("", "{" + text + "}", new ClusterNames(partitions, internalTopics, 3, 1));
+        List<String> partitions = episode.topic().partitionNames().toList();
+        List<String> internalTopics = episode.workload().kind().coordinatorTopics();
+        ClusterSettings cluster = episode.cluster();
+        FaultSpec spec = ScheduleReader.readOne(
+                "",
+                "{" + text + "}",
+                new ClusterNames(partitions, internalTopics, cluster.brokers(), cluster.controllers()));
         if (!spec.lastsToTheEnd()) {
             throw new ScenarioException(text, 0, 0, "remove the duration; the hunt chooses it");
         }

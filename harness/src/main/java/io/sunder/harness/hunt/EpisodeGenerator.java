@@ -1,41 +1,45 @@
 package io.sunder.harness.hunt;
 
+import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.fault.CorruptFault;
 import io.sunder.harness.fault.DataLossFault;
 import io.sunder.harness.fault.DiskErrorFault;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.KillFault;
 import io.sunder.harness.fault.PowerLossFault;
-import io.sunder.harness.hunt.EpisodeLoad.Clients;
 import io.sunder.harness.hunt.EpisodePlan.PlannedFault;
+import io.sunder.harness.hunt.feature.EpisodeBuilder;
+import io.sunder.harness.hunt.feature.FeatureSampler;
+import io.sunder.harness.hunt.feature.FeatureSet;
 import io.sunder.harness.nemesis.Anchor;
 import io.sunder.harness.nemesis.Condition;
 import io.sunder.harness.nemesis.FaultDraw;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.FaultTemplate;
 import io.sunder.harness.nemesis.FaultTemplates;
+import io.sunder.harness.nemesis.Precondition;
 import io.sunder.harness.nemesis.RandomDraws;
 import io.sunder.harness.run.TargetFit;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
-import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.target.Target;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.workloads.client.Clock;
-import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Draws and mutates the plans of a hunt, and builds their scenarios. A new plan has one to four short faults, and
+ * Draws and mutates the plans of a hunt, and builds their scenarios. A new plan has a random set of features, one to four short faults, and
  * background faults that last for the whole episode. Thread-safe.
  */
 final class EpisodeGenerator {
@@ -58,26 +62,33 @@ final class EpisodeGenerator {
             Optional.empty(),
             Limits.DEFAULT_TRACE_MB);
 
-    private final String target;
-    private final ClusterSettings cluster;
+    /** Bounds the search for features that can be combined. */
+    private static final int MAX_FEATURE_DRAWS = 20_000;
+
+    private static final int MAX_TEMPLATES_PER_EPISODE = 6;
+
+    private final HuntSettings settings;
+    private final FeatureSampler sampler;
     private final Limits limits;
     private final List<FaultTemplate> builtIn = new ArrayList<>(FaultTemplates.ALL);
     private final List<CustomFault> customFaults;
 
-    /** Throws {@link UsageException} if a custom fault is invalid, or the target does not support it. */
+    /** Throws {@link UsageException} if a custom fault is invalid, or no episode can have the required features. */
     EpisodeGenerator(HuntSettings settings) {
-        target = settings.target();
-        cluster = settings.cluster();
+        this.settings = settings;
+        sampler = new FeatureSampler(Target.parse(settings.target()), settings.isSimulated(), settings.features());
         if (settings.isSimulated()) {
             builtIn.addAll(FaultTemplates.SIMULATED);
         }
+        builtIn.removeIf(template -> settings.features().excluded().contains(template.name()));
         // A simulation follows only its scenario. On processes, the executor ends the episode.
         limits = settings.isSimulated() ? LIMITS.endingAfterLastHeal(LOAD_AFTER_LAST_HEAL) : LIMITS;
         customFaults = settings.faults().stream().map(CustomFault::new).toList();
-        EpisodeLoad load = new EpisodeLoad(Clients.TRANSACTIONS, Set.of());
-        requireRunnable(new EpisodePlan(load, List.of()), settings);
+        RandomDraws draws = new RandomDraws(Clock.system().random(0, 0));
+        FeatureSet features = firstComplete(() -> sampler.draw(draws));
+        requireRunnable(new EpisodePlan(features, List.of()), settings);
         for (CustomFault fault : customFaults) {
-            fault.validate(planned -> requireRunnable(new EpisodePlan(load, List.of(planned)), settings));
+            fault.validate(planned -> requireRunnable(new EpisodePlan(features, List.of(planned)), settings));
         }
     }
 
@@ -89,52 +100,110 @@ final class EpisodeGenerator {
         }
     }
 
-    private List<FaultTemplate> templates(EpisodeLoad load) {
-        return Stream.concat(builtIn.stream(), customFaults.stream().map(fault -> fault.template(load)))
-                .filter(template -> load.provides(template.traffic()))
+    private List<FaultTemplate> templates(FeatureSet features) {
+        Set<Precondition> properties = sampler.properties(features);
+        return Stream.concat(
+                        builtIn.stream(),
+                        customFaults.stream().map(fault -> fault.template(topic -> sampler.apply(features, topic))))
+                .filter(template -> template.appliesTo(properties))
                 .toList();
     }
 
-    private Optional<FaultTemplate> template(PlannedFault fault, EpisodeLoad load) {
-        return templates(load).stream()
+    private Optional<FaultTemplate> template(PlannedFault fault, FeatureSet features) {
+        return templates(features).stream()
                 .filter(template -> template.name().equals(fault.template()))
                 .findFirst();
     }
 
-    private Fault fault(PlannedFault fault, EpisodeLoad load, String topic) {
+    private Fault fault(PlannedFault fault, FeatureSet features, String topic) {
         FaultDraw draw = new FaultDraw(topic, Clock.system().random(fault.seed(), 0));
-        return template(fault, load).orElseThrow().generator().apply(draw);
+        return template(fault, features).orElseThrow().generator().apply(draw);
     }
 
-    EpisodePlan draw(RandomDraws draws) {
-        EpisodeLoad load = EpisodeLoad.draw(draws);
+    /** On processes, consecutive episodes have the same cluster features, so that they can share a cluster. */
+    private FeatureSet drawFeatures(int episode, RandomDraws draws) {
+        if (settings.isSimulated()) {
+            return firstComplete(() -> sampler.draw(draws));
+        }
+        int shards = settings.shard().map(WorkShard::count).orElse(1);
+        int block = (episode - 1) / (ReusedClusterExecutor.MAX_EPISODES_PER_CLUSTER * settings.jobs() * shards);
+        RandomDraws ofBlock = new RandomDraws(Clock.system().random(settings.seed(), -1 - block));
+        FeatureSet first = firstComplete(() -> sampler.draw(ofBlock));
+        return firstComplete(() -> sampler.drawOnClusterOf(first, draws));
+    }
+
+    private FeatureSet firstComplete(Supplier<Optional<FeatureSet>> candidates) {
+        return Stream.generate(candidates)
+                .limit(MAX_FEATURE_DRAWS)
+                .flatMap(Optional::stream)
+                .filter(this::isComplete)
+                .findFirst()
+                .orElseThrow(() -> new UsageException("no episode on " + settings.target()
+                        + (settings.isSimulated() ? " in simulation" : " on processes")
+                        + " satisfies --with and --without; the target or the runtime may lack a feature, or two"
+                        + " features may exclude each other"));
+    }
+
+    /** Returns whether the features allow a short fault, and everything that the user has required. */
+    private boolean isComplete(FeatureSet features) {
+        List<FaultTemplate> templates = templates(features);
+        Set<String> names = new HashSet<>(features.names());
+        templates.forEach(template -> names.add(template.name()));
+        return names.containsAll(settings.features().required())
+                && templates.stream().anyMatch(template -> template.huntWeight() > 0);
+    }
+
+    /** Draws the plan of the episode with this number. */
+    EpisodePlan draw(int episode, RandomDraws draws) {
+        FeatureSet features = drawFeatures(episode, draws);
         // Some plans take twice as long, so that a fault can hit a node that was restarted.
         int slowdown = draws.happens(0.2) ? 2 : 1;
+        List<FaultTemplate> templates = templates(features);
         List<PlannedFault> faults = new ArrayList<>();
-        for (FaultTemplate template : templates(load)) {
-            if (draws.happens(template.backgroundPercent() / 100.0)) {
-                faults.add(new PlannedFault(
-                        0, slowdown * END_MS, template.name(), draws.generator().nextLong()));
+        for (FaultTemplate template : templates) {
+            if (isRequired(template)) {
+                faults.add(0, drawFault(template, slowdown, draws));
+            } else if (draws.happens(template.backgroundPercent() / 100.0)) {
+                faults.add(drawFault(template, slowdown, draws));
             }
         }
-        for (int remaining = draws.oneOf(1, 2, 3, 4); remaining > 0; remaining--) {
-            faults.add(drawFault(load, slowdown, draws));
+        // A few templates supply all short faults, so that some episodes have one kind of fault several times.
+        List<FaultTemplate> subset = Stream.generate(() -> draws.weighted(templates, FaultTemplate::huntWeight))
+                .limit(draws.generator().nextInt(MAX_TEMPLATES_PER_EPISODE) + 1L)
+                .toList();
+        int count = draws.oneOf(1, 2, 3, 4);
+        for (int i = 0; i < count; i++) {
+            faults.add(drawFault(subset.get(i % subset.size()), slowdown, draws));
         }
-        return safePlan(load, faults, draws);
+        return safePlan(features, faults, draws);
     }
 
-    private PlannedFault drawFault(EpisodeLoad load, int slowdown, RandomDraws draws) {
+    private boolean isRequired(FaultTemplate template) {
+        return settings.features().required().contains(template.name());
+    }
+
+    private PlannedFault drawFault(FeatureSet features, int slowdown, RandomDraws draws) {
+        return drawFault(draws.weighted(templates(features), FaultTemplate::huntWeight), slowdown, draws);
+    }
+
+    private static PlannedFault drawFault(FaultTemplate template, int slowdown, RandomDraws draws) {
         RandomGenerator random = draws.generator();
+        if (template.backgroundPercent() > 0) {
+            return new PlannedFault(0, slowdown * END_MS, template.name(), random.nextLong());
+        }
         int startMs = Math.min(random.nextInt(START_WINDOW_MS), random.nextInt(START_WINDOW_MS));
         int durationMs = Math.min(random.nextInt(300, 3_000), END_MS - startMs);
-        FaultTemplate template = draws.weighted(templates(load), FaultTemplate::huntWeight);
         return new PlannedFault(slowdown * startMs, slowdown * durationMs, template.name(), random.nextLong());
     }
 
-    /** Shifts, redraws, removes or adds a fault, changes the load, or splices the plan with {@code other}. */
-    EpisodePlan mutate(EpisodePlan plan, EpisodePlan other, RandomDraws draws) {
+    /**
+     * Shifts, redraws, removes or adds a fault, changes the features, or splices the plan with {@code other}. The
+     * features are also replaced if this hunt cannot use them in the episode with this number.
+     */
+    EpisodePlan mutate(EpisodePlan plan, EpisodePlan other, int episode, RandomDraws draws) {
         RandomGenerator random = draws.generator();
-        EpisodeLoad load = plan.load();
+        FeatureSet drawn = drawFeatures(episode, draws);
+        FeatureSet features = isUsableInsteadOf(drawn, plan.features()) ? plan.features() : drawn;
         List<PlannedFault> faults = new ArrayList<>(plan.faults());
         int index = random.nextInt(faults.size());
         PlannedFault chosen = faults.get(index);
@@ -149,7 +218,7 @@ final class EpisodeGenerator {
                         index,
                         new PlannedFault(chosen.startMs(), chosen.durationMs(), chosen.template(), random.nextLong()));
             case 2 -> faults.remove(index);
-            case 3 -> load = load.mutate(draws);
+            case 3 -> features = drawn;
             case 4 -> {
                 faults.removeIf(fault -> fault.startMs() > chosen.startMs());
                 faults.addAll(other.faults()
@@ -157,24 +226,37 @@ final class EpisodeGenerator {
                                 random.nextInt(other.faults().size()),
                                 other.faults().size()));
             }
-            default -> faults.add(0, drawFault(load, chosen.startMs() > START_WINDOW_MS ? 2 : 1, draws));
+            default -> faults.add(0, drawFault(features, chosen.startMs() > START_WINDOW_MS ? 2 : 1, draws));
         }
-        return faults.isEmpty() ? safePlan(other.load(), other.faults(), draws) : safePlan(load, faults, draws);
+        return safePlan(features, faults.isEmpty() ? other.faults() : faults, draws);
+    }
+
+    private boolean isUsableInsteadOf(FeatureSet drawn, FeatureSet features) {
+        return sampler.accepts(features)
+                && isComplete(features)
+                && (settings.isSimulated() || sampler.clusterOf(features).equals(sampler.clusterOf(drawn)));
     }
 
     /**
      * Returns a plan of the faults that may be combined, preferring earlier candidates. A fault whose template is
-     * unavailable, because it comes from another load or another hunt, is replaced with a new one.
+     * unavailable, because it needs other features or comes from another hunt, is replaced with a new one. Required
+     * templates are added.
      */
-    private EpisodePlan safePlan(EpisodeLoad load, List<PlannedFault> candidates, RandomDraws draws) {
+    private EpisodePlan safePlan(FeatureSet features, List<PlannedFault> candidates, RandomDraws draws) {
+        List<PlannedFault> all = new ArrayList<>(candidates);
+        templates(features).stream()
+                .filter(this::isRequired)
+                .filter(template ->
+                        candidates.stream().map(PlannedFault::template).noneMatch(template.name()::equals))
+                .forEach(template -> all.add(0, drawFault(template, 1, draws)));
         List<PlannedFault> faults = new ArrayList<>();
-        for (PlannedFault candidate : candidates) {
-            PlannedFault fault = template(candidate, load).isPresent() ? candidate : drawFault(load, 1, draws);
-            if (faults.size() < MAX_FAULTS && faults.stream().noneMatch(other -> conflict(fault, other, load))) {
+        for (PlannedFault candidate : all) {
+            PlannedFault fault = template(candidate, features).isPresent() ? candidate : drawFault(features, 1, draws);
+            if (faults.size() < MAX_FAULTS && faults.stream().noneMatch(other -> conflict(fault, other, features))) {
                 faults.add(fault);
             }
         }
-        return new EpisodePlan(load, faults);
+        return new EpisodePlan(features, faults);
     }
 
     /**
@@ -182,8 +264,8 @@ final class EpisodeGenerator {
      * with any other broker crash: the controller trusts no replica that crashed, and if none is left, it elects the
      * last leader even if that leader lost data (KIP-966). Every hunt would report that.
      */
-    private boolean conflict(PlannedFault a, PlannedFault b, EpisodeLoad load) {
-        List<Fault> both = List.of(fault(a, load, DEFAULT_TOPIC), fault(b, load, DEFAULT_TOPIC));
+    private boolean conflict(PlannedFault a, PlannedFault b, FeatureSet features) {
+        List<Fault> both = List.of(fault(a, features, DEFAULT_TOPIC), fault(b, features, DEFAULT_TOPIC));
         return (a.startMs() == b.startMs() && a.template().equals(b.template()))
                 || (both.stream().allMatch(EpisodeGenerator::crashesBroker)
                         && both.stream().anyMatch(EpisodeGenerator::losesData));
@@ -213,17 +295,17 @@ final class EpisodeGenerator {
             Anchor start = new Anchor.On(new Condition.Acked(12), Duration.ofMillis(planned.startMs()), LIMITS.time());
             Duration duration = Duration.ofMillis(planned.durationMs());
             faults.add(new FaultSpec(
-                    "f" + (faults.size() + 1), start, duration, fault(planned, plan.load(), topic), true));
+                    "f" + (faults.size() + 1), start, duration, fault(planned, plan.features(), topic), true));
         }
-        List<TopicSpec> topics = List.of(plan.load().topic(topic));
-        WorkloadSettings load = plan.load().workload(topic);
+        EpisodeBuilder episode = sampler.apply(plan.features(), topic);
         Scenario scenario = new Scenario(
                 Hunt.NAME,
-                "",
-                target,
-                cluster,
-                topics,
-                load,
+                "An episode with the features "
+                        + String.join(", ", plan.features().names()) + ".",
+                settings.target(),
+                episode.cluster().overriding(settings.properties()),
+                List.of(episode.topic()),
+                episode.workload(),
                 limits,
                 seed,
                 Map.of(),

@@ -1,16 +1,17 @@
 package io.sunder.harness.hunt;
 
+import io.sunder.harness.hunt.feature.FeatureSet;
 import io.sunder.harness.nemesis.FaultTemplate;
 import java.util.Comparator;
 import java.util.List;
 
 /**
- * The load and the faults of one episode, independent of any topic. An {@link EpisodeGenerator} creates plans and turns
+ * The features and the faults of one episode, independent of any topic. An {@link EpisodeGenerator} creates plans and turns
  * them into scenarios.
  *
  * @param faults ordered by start time
  */
-record EpisodePlan(EpisodeLoad load, List<PlannedFault> faults) {
+record EpisodePlan(FeatureSet features, List<PlannedFault> faults) {
     static final int MAX_START_MS = 5_000;
     static final int MAX_END_MS = 8_000;
     private static final int MIN_DURATION_MS = 100;

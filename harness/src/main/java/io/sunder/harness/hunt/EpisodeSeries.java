@@ -1,6 +1,7 @@
 package io.sunder.harness.hunt;
 
 import io.sunder.harness.baseline.Baseline;
+import io.sunder.harness.hunt.feature.FeatureChoice;
 import io.sunder.harness.nemesis.RandomDraws;
 import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.RunDirectory;
@@ -49,6 +50,7 @@ public final class EpisodeSeries implements AutoCloseable {
                 List.of(),
                 Map.of(),
                 List.of(),
+                FeatureChoice.RANDOM,
                 Duration.ZERO,
                 1,
                 seed,
@@ -90,7 +92,8 @@ public final class EpisodeSeries implements AutoCloseable {
         RandomDraws draws = new RandomDraws(Clock.system().random(settings.seed(), episode));
         for (int draw = 1; ; draw++) {
             try {
-                return scenarios.scenario(plans.draw(draws), EpisodeGenerator.DEFAULT_TOPIC + episode, episode);
+                return scenarios.scenario(
+                        plans.draw(episode, draws), EpisodeGenerator.DEFAULT_TOPIC + episode, episode);
             } catch (ScenarioException unsupported) {
                 if (draw == MAX_DRAWS) {
                     throw unsupported;

@@ -245,7 +245,7 @@ public final class Hunt implements AutoCloseable {
     /** Plans depend on the episode's number, so shards draw different plans. */
     EpisodePlan plan(int episode) {
         RandomDraws draws = new RandomDraws(Clock.system().random(settings.seed(), episode));
-        return settings.guided() ? corpus.next(generator, draws) : generator.draw(draws);
+        return settings.guided() ? corpus.next(generator, episode, draws) : generator.draw(episode, draws);
     }
 
     synchronized void learn(EpisodePlan plan, CheckedHistory checked, Path nodes) {

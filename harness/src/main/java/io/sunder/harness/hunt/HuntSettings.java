@@ -4,6 +4,7 @@ import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.docker.ImageSettings;
+import io.sunder.harness.hunt.feature.FeatureChoice;
 import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.RunSettings.Containers;
@@ -21,7 +22,6 @@ import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.harness.yaml.YamlValue;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +34,7 @@ import java.util.TreeMap;
  * @param defects the ids of the defects to plant in the built-in broker
  * @param properties node properties, which override the hunt's own
  * @param faults additional faults to draw, as {@code --fault} accepts them
+ * @param features the features and fault templates that every episode has, or none
  * @param budget no episode starts after this time
  * @param jobs the number of concurrent clusters or simulations
  * @param guided whether to mutate plans that reached something new; only then, and on processes, is code coverage measured
@@ -49,6 +50,7 @@ public record HuntSettings(
         List<String> defects,
         Map<String, String> properties,
         List<String> faults,
+        FeatureChoice features,
         Duration budget,
         int jobs,
         long seed,
@@ -60,20 +62,6 @@ public record HuntSettings(
         Optional<WorkShard> shard,
         RuntimeKind runtime) {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
-
-    /** Three racks, and failover within a second. For each timeout, some faults are shorter and some are longer. */
-    private static final Map<String, String> NODE_PROPERTIES = Map.ofEntries(
-            Map.entry("broker.session.timeout.ms", "900"),
-            Map.entry("broker.heartbeat.interval.ms", "100"),
-            Map.entry("replica.lag.time.max.ms", "1000"),
-            Map.entry("replica.socket.timeout.ms", "2000"),
-            Map.entry("replica.fetch.wait.max.ms", "200"),
-            Map.entry("log.segment.delete.delay.ms", "1000"),
-            Map.entry("transaction.abort.timed.out.transaction.cleanup.interval.ms", "200"),
-            Map.entry("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector"),
-            Map.entry("broker.rack@1", "a"),
-            Map.entry("broker.rack@2", "b"),
-            Map.entry("broker.rack@3", "c"));
 
     /** Normalizes the target, and adds the properties that switch the defects on. */
     public HuntSettings {
@@ -108,38 +96,6 @@ public record HuntSettings(
         faults = List.copyOf(faults);
     }
 
-    /** Creates the settings of a hunt on local processes. */
-    public HuntSettings(
-            String target,
-            List<String> defects,
-            Map<String, String> properties,
-            List<String> faults,
-            Duration budget,
-            int jobs,
-            long seed,
-            boolean guided,
-            Baseline baseline,
-            boolean firstOnly,
-            Path directory,
-            Optional<Path> corpus,
-            Optional<WorkShard> shard) {
-        this(
-                target,
-                defects,
-                properties,
-                faults,
-                budget,
-                jobs,
-                seed,
-                guided,
-                baseline,
-                firstOnly,
-                directory,
-                corpus,
-                shard,
-                RuntimeKind.PROCESS);
-    }
-
     boolean isSimulated() {
         return runtime == RuntimeKind.SIMULATION;
     }
@@ -155,13 +111,6 @@ public record HuntSettings(
                 new Containers(runtime, ImageSettings.none()),
                 jvmOptions,
                 SimulationOptions.DEFAULT);
-    }
-
-    /** Returns the cluster of every episode: three brokers and one controller. */
-    ClusterSettings cluster() {
-        Map<String, String> all = new HashMap<>(NODE_PROPERTIES);
-        all.putAll(properties);
-        return new ClusterSettings(3, 1, all, Map.of());
     }
 
     Path writableCorpus() {
@@ -180,6 +129,8 @@ public record HuntSettings(
                 .map(fault -> ", fault " + fault.replaceFirst("(?s):.*", ""))
                 .sorted()
                 .forEach(text::append);
+        features.required().forEach(name -> text.append(", with ").append(name));
+        features.excluded().forEach(name -> text.append(", without ").append(name));
         return text.toString();
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs episodes on one cluster, and replaces it after many episodes or if it cannot run and trace the next one. */
 final class ReusedClusterExecutor implements EpisodeExecutor {
     /** Bounds the disk space of a cluster. */
-    private static final int MAX_EPISODES_PER_CLUSTER = 40;
+    static final int MAX_EPISODES_PER_CLUSTER = 40;
 
     private final OngoingRuns runs;
     private @Nullable ReusableCluster cluster;
@@ -114,7 +114,8 @@ final class ReusedClusterExecutor implements EpisodeExecutor {
         @Override
         public void healed() {
             if (episodes < MAX_EPISODES_PER_CLUSTER) {
-                next.get().ifPresent(Objects.requireNonNull(cluster)::prepare);
+                ReusableCluster running = Objects.requireNonNull(cluster);
+                next.get().filter(running::supports).ifPresent(running::prepare);
             }
         }
 

@@ -1,17 +1,20 @@
 package io.sunder.harness.nemesis;
 
 import io.sunder.harness.fault.Fault;
+import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
  * A generator of similar random faults, with the rules for its use. {@link FaultTemplates} lists the built-in ones.
  *
- * @param name a unique name, by which a hunt's corpus refers to the template
+ * @param name a unique name, by which {@code sunder hunt --with} refers to the template
  * @param nemesisKind the {@code --nemesis} kind that includes it; the templates of one kind are equally likely
  * @param huntWeight its relative frequency among the short faults of a hunt; 0 if it is not one of them
  * @param backgroundPercent the percentage of a hunt's episodes that have it from start to end
- * @param traffic the episodes that it applies to
+ * @param needs the property that an episode must have
+ * @param excludes the properties that an episode must not have
  * @param generator draws one fault, and depends on nothing but its argument
  */
 public record FaultTemplate(
@@ -19,16 +22,43 @@ public record FaultTemplate(
         Optional<NemesisKind> nemesisKind,
         double huntWeight,
         int backgroundPercent,
-        Traffic traffic,
+        Precondition needs,
+        Set<Precondition> excludes,
         Function<FaultDraw, Fault> generator) {
-    /** The client traffic that a fault needs. */
-    public enum Traffic {
-        ANY,
-        /** Clients that use no coordinator. */
-        PLAIN,
-        /** Consumer groups or transactions. */
-        COORDINATED,
-        GROUPS,
-        TXNS
+    public FaultTemplate {
+        excludes = Set.copyOf(excludes);
+    }
+
+    /** Returns a template for the short faults of a hunt. */
+    public static FaultTemplate hunt(String name, double weight, Precondition needs, Function<FaultDraw, Fault> fault) {
+        return new FaultTemplate(name, Optional.empty(), weight, 0, needs, Set.of(), fault);
+    }
+
+    /** Returns a template for a fault that lasts for a whole episode of a hunt. */
+    static FaultTemplate background(String name, int percent, Precondition needs, Function<FaultDraw, Fault> fault) {
+        return new FaultTemplate(name, Optional.empty(), 0, percent, needs, Set.of(), fault);
+    }
+
+    /** Returns a template for a random nemesis. */
+    static FaultTemplate nemesis(String name, NemesisKind kind, Function<FaultDraw, Fault> fault) {
+        return both(name, 0, kind, fault);
+    }
+
+    /** Returns a template for hunts and for a random nemesis. */
+    static FaultTemplate both(String name, double weight, NemesisKind kind, Function<FaultDraw, Fault> fault) {
+        return new FaultTemplate(name, Optional.of(kind), weight, 0, Precondition.ANY, Set.of(), fault);
+    }
+
+    /** Returns a copy that hunts do not draw in episodes with any of these properties. */
+    FaultTemplate excluding(Precondition... properties) {
+        return new FaultTemplate(
+                name, nemesisKind, huntWeight, backgroundPercent, needs, Set.of(properties), generator);
+    }
+
+    /** Returns whether a hunt can draw the template in an episode with these properties. */
+    public boolean appliesTo(Set<Precondition> episode) {
+        return (huntWeight > 0 || backgroundPercent > 0)
+                && episode.contains(needs)
+                && Collections.disjoint(episode, excludes);
     }
 }

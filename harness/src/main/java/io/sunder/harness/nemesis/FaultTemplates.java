@@ -3,11 +3,10 @@ package io.sunder.harness.nemesis;
 import static io.sunder.harness.link.FrameEffect.Action.CLOSE;
 import static io.sunder.harness.link.FrameEffect.Action.DROP;
 import static io.sunder.harness.link.FrameEffect.Action.HOLD;
-import static io.sunder.harness.nemesis.FaultTemplate.Traffic.ANY;
-import static io.sunder.harness.nemesis.FaultTemplate.Traffic.COORDINATED;
-import static io.sunder.harness.nemesis.FaultTemplate.Traffic.GROUPS;
-import static io.sunder.harness.nemesis.FaultTemplate.Traffic.PLAIN;
-import static io.sunder.harness.nemesis.FaultTemplate.Traffic.TXNS;
+import static io.sunder.harness.nemesis.FaultTemplate.background;
+import static io.sunder.harness.nemesis.FaultTemplate.both;
+import static io.sunder.harness.nemesis.FaultTemplate.hunt;
+import static io.sunder.harness.nemesis.FaultTemplate.nemesis;
 import static io.sunder.harness.nemesis.NemesisKind.CONTROLLER;
 import static io.sunder.harness.nemesis.NemesisKind.DISK;
 import static io.sunder.harness.nemesis.NemesisKind.ELECT;
@@ -19,6 +18,11 @@ import static io.sunder.harness.nemesis.NemesisKind.REASSIGN;
 import static io.sunder.harness.nemesis.NemesisKind.STOP;
 import static io.sunder.harness.nemesis.NemesisKind.THROTTLE;
 import static io.sunder.harness.nemesis.NemesisKind.TOPOLOGY;
+import static io.sunder.harness.nemesis.Precondition.ANY;
+import static io.sunder.harness.nemesis.Precondition.COORDINATED;
+import static io.sunder.harness.nemesis.Precondition.GROUPS;
+import static io.sunder.harness.nemesis.Precondition.PLAIN;
+import static io.sunder.harness.nemesis.Precondition.TXNS;
 
 import io.sunder.harness.fault.BridgeFault;
 import io.sunder.harness.fault.ConfigFault;
@@ -63,16 +67,15 @@ import io.sunder.harness.link.SlowClose;
 import io.sunder.harness.link.SmallSegments;
 import io.sunder.harness.link.Stall;
 import io.sunder.harness.link.Throttle;
-import io.sunder.harness.nemesis.FaultTemplate.Traffic;
 import io.sunder.simulator.disk.DiskFault.Operation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** The repertoire of random faults, for {@code --nemesis} and for hunts. One line in {@link #ALL} adds a fault. */
+/** The repertoire of random faults, for {@code --nemesis} and for hunts. One line adds a fault. */
 public final class FaultTemplates {
     private static final LinkEffect STALL = new Stall();
     private static final LinkEffect CUT = new Cut();
@@ -87,8 +90,7 @@ public final class FaultTemplates {
     /** As a count of frames: all of them. */
     private static final int EVERY = 0;
 
-    /** The templates for all runtimes. */
-    public static final List<FaultTemplate> ALL = List.of(
+    private static final List<FaultTemplate> GENERAL = List.of(
             // Background: elections and slow fetches put each partition into a different state. Groups and
             // transactions get less of both, or they would make no progress.
             background("fast-elections", 85, PLAIN, d -> shuffle(d.topic(), d.oneOf(100, 200, 400))),
@@ -160,6 +162,13 @@ public final class FaultTemplates {
             hunt("end-txn", 30, TXNS, d -> blockedCommits(d, "EndTxn", "EndTxn", "TxnOffsetCommit")),
             hunt("txn-markers", 10, TXNS, FaultTemplates::blockedMarkers));
 
+    /** The templates for all runtimes. */
+    public static final List<FaultTemplate> ALL = Stream.of(
+                    GENERAL // one line for each area
+                    )
+            .flatMap(List::stream)
+            .toList();
+
     /** The additional templates of a simulation. */
     public static final List<FaultTemplate> SIMULATED = List.of(
             background("busy-machine", 25, ANY, d -> new PreemptFault(BROKERS, d.oneOf(2, 5), Duration.ofMillis(20))),
@@ -170,24 +179,6 @@ public final class FaultTemplates {
             both("stall-threads", 4, NemesisKind.THREADS, FaultTemplates::stalledThreads));
 
     private FaultTemplates() {}
-
-    private static FaultTemplate hunt(String name, double weight, Traffic traffic, Function<FaultDraw, Fault> fault) {
-        return new FaultTemplate(name, Optional.empty(), weight, 0, traffic, fault);
-    }
-
-    private static FaultTemplate background(
-            String name, int percent, Traffic traffic, Function<FaultDraw, Fault> fault) {
-        return new FaultTemplate(name, Optional.empty(), 0, percent, traffic, fault);
-    }
-
-    private static FaultTemplate nemesis(String name, NemesisKind kind, Function<FaultDraw, Fault> fault) {
-        return both(name, 0, kind, fault);
-    }
-
-    /** Returns a template for hunts and for a random nemesis. */
-    private static FaultTemplate both(String name, double weight, NemesisKind kind, Function<FaultDraw, Fault> fault) {
-        return new FaultTemplate(name, Optional.of(kind), weight, 0, ANY, fault);
-    }
 
     /** Prefers responses: a lost fetch response holds records that the leader has sent and the follower lacks. */
     private static Fault anyLinkFault(FaultDraw d) {

@@ -76,10 +76,11 @@ public final class ReusableCluster implements AutoCloseable {
         return home.nodes();
     }
 
-    /** Returns whether the cluster supports a scenario's faults. A cluster for upgrades is never reused. */
+    /** Returns whether the cluster has a scenario's settings and supports its faults. A cluster for upgrades is never reused. */
     public boolean supports(Scenario scenario) {
         FaultSupport provided = RunSettings.faultSupport(settings.scenario());
-        return provided.additionalTargets().isEmpty()
+        return scenario.cluster().equals(settings.scenario().cluster())
+                && provided.additionalTargets().isEmpty()
                 && provided.and(RunSettings.faultSupport(scenario)).equals(provided);
     }
 

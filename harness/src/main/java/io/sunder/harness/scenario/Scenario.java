@@ -95,6 +95,13 @@ public record Scenario(
         public ClusterSettings withProperties(Map<String, String> newProperties) {
             return new ClusterSettings(brokers, controllers, newProperties, images, features, defaults);
         }
+
+        /** Returns a copy with additional node properties, which override those of the same name. */
+        public ClusterSettings overriding(Map<String, String> overrides) {
+            Map<String, String> all = new HashMap<>(properties);
+            all.putAll(withNodeIds(overrides));
+            return withProperties(all);
+        }
     }
 
     /**

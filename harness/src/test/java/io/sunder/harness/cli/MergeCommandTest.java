@@ -113,7 +113,7 @@ class MergeCommandTest {
     @Test
     void theShardsOfAHuntStartWithOneCorpusAndEndInOne() throws IOException {
         Path corpus = Files.createDirectories(folder.resolve("corpus")).resolve("corpus.json");
-        Files.writeString(corpus, "{\"version\":2,\"counts\":{\"old\":5},\"plans\":[]}");
+        Files.writeString(corpus, "{\"version\":3,\"counts\":{\"old\":5},\"plans\":[]}");
         for (int number = 1; number <= 2; number++) {
             sunder("hunt --unguided --budget 0s --corpus ~corpus --folder ~" + number + " --shard " + number + "/2");
             Path own = folder.resolve(number + "/corpus/corpus.json");

@@ -10,12 +10,10 @@ import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultKinds;
-import io.sunder.harness.hunt.EpisodeLoad.Clients;
-import io.sunder.harness.hunt.EpisodeLoad.Variation;
 import io.sunder.harness.hunt.EpisodePlan.PlannedFault;
+import io.sunder.harness.hunt.feature.FeatureChoice;
+import io.sunder.harness.hunt.feature.FeatureSet;
 import io.sunder.harness.nemesis.FaultSpec;
-import io.sunder.harness.nemesis.FaultTemplate;
-import io.sunder.harness.nemesis.FaultTemplates;
 import io.sunder.harness.nemesis.RandomDraws;
 import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.Privileges;
@@ -29,14 +27,10 @@ import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryRecorder;
-import io.sunder.workloads.client.ClientDefaults;
-import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,8 +41,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.producer.ProducerConfig;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,11 +56,16 @@ class EpisodeGeneratorTest {
     }
 
     private static EpisodeGenerator generator(RuntimeKind runtime, String... faults) {
+        return generator(runtime, FeatureChoice.RANDOM, faults);
+    }
+
+    private static EpisodeGenerator generator(RuntimeKind runtime, FeatureChoice features, String... faults) {
         return new EpisodeGenerator(new HuntSettings(
                 "kafka",
                 List.of(),
                 Map.of(),
                 List.of(faults),
+                features,
                 Duration.ZERO,
                 1,
                 1,
@@ -87,9 +84,9 @@ class EpisodeGeneratorTest {
         EpisodeGenerator generator = generator(runtime);
         // These are drawn only if the user gives them.
         Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew", "run"));
-        EpisodePlan plan = generator.draw(draws);
+        EpisodePlan plan = generator.draw(1, draws);
         for (int i = 0; i < 750; i++) {
-            plan = generator.mutate(generator.draw(draws), plan, draws);
+            plan = generator.mutate(generator.draw(1 + 40 * i, draws), plan, 1 + 40 * i, draws);
             Scenario scenario = generator.scenario(plan, "t", i);
             assertEquals(scenario, ScenarioFile.parse("episode", ScenarioWriter.text(scenario)));
             assertThat(scenario.faults()).hasSizeBetween(1, EpisodeGenerator.MAX_FAULTS);
@@ -104,7 +101,7 @@ class EpisodeGeneratorTest {
         }
         for (int i = 0; i < 1_500; i++) {
             generator
-                    .scenario(generator.draw(draws), "t", i)
+                    .scenario(generator.draw(1 + 40 * i, draws), "t", i)
                     .faults()
                     .forEach(spec -> kinds.add(spec.fault().name()));
         }
@@ -119,17 +116,17 @@ class EpisodeGeneratorTest {
     void noTextOfACorpusReachesAScenario(@TempDir Path folder) throws IOException {
         String evil = "stop: 1}, {run: {command: evil, heal: evil, witness: evil}";
         String entry = """
-                {"plan":{"load":{"clients":"LOG","variations":[]},"faults":[
+                {"plan":{"features":{"features":[{"name":"%1$s","seed":1}]},"faults":[
                 {"startMs":1,"durationMs":300,"template":"%1$s","seed":1,"fault":"%1$s"},
                 {"startMs":2,"durationMs":300,"template":"run","seed":1}]},"reached":["%1$s"],"mutations":0}
                 """.formatted(evil);
         Files.writeString(
                 folder.resolve("corpus.json"),
-                "{\"version\":2,\"counts\":{\"" + evil + "\":1},\"plans\":[" + (entry + ",").repeat(7) + entry + "]}");
+                "{\"version\":3,\"counts\":{\"" + evil + "\":1},\"plans\":[" + (entry + ",").repeat(7) + entry + "]}");
         Corpus corpus = new Corpus(folder, OngoingRuns.silent());
         assertThat(corpus.describe()).contains("8 plans");
         for (int i = 0; i < 200; i++) {
-            Scenario scenario = GENERATOR.scenario(corpus.next(GENERATOR, draws), "t", i);
+            Scenario scenario = GENERATOR.scenario(corpus.next(GENERATOR, 1, draws), "t", i);
             assertThat(Privileges.of(scenario)).isEmpty();
             assertThat(ScenarioWriter.text(scenario)).doesNotContain("evil");
         }
@@ -146,21 +143,16 @@ class EpisodeGeneratorTest {
     @Test
     void aCorpusWithAnEmptyPlanIsRefusedByName(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("corpus.json"), """
-                {"version":2,"counts":{},"plans":[
-                {"plan":{"load":{"clients":"LOG","variations":[]},"faults":[]},"reached":[],"mutations":0}]}
+                {"version":3,"counts":{},"plans":[
+                {"plan":{"features":{"features":[]},"faults":[]},"reached":[],"mutations":0}]}
                 """);
         assertThatThrownBy(() -> new Corpus(folder, OngoingRuns.silent())).hasMessageContaining("corpus.json");
     }
 
     @Test
-    void templateNamesAreUnique() {
-        assertThat(FaultTemplates.ALL).map(FaultTemplate::name).doesNotHaveDuplicates();
-    }
-
-    @Test
     void aBackgroundFaultIsInItsShareOfTheEpisodesAndOutlastsTheOthers() {
-        List<EpisodePlan> plans = Stream.generate(() -> GENERATOR.draw(draws))
-                .filter(plan -> plan.load().clients() == Clients.LOG)
+        List<EpisodePlan> plans = Stream.generate(() -> GENERATOR.draw(1, draws))
+                .filter(plan -> plan.features().names().contains("log"))
                 .limit(1_000)
                 .toList();
         int shuffled = 0;
@@ -173,7 +165,7 @@ class EpisodeGeneratorTest {
                             .allMatch(other -> other.startMs() + other.durationMs() <= fault.durationMs());
                 }
             }
-            assertThat(GENERATOR.mutate(plan, plan, draws).faults())
+            assertThat(GENERATOR.mutate(plan, plan, 1, draws).faults())
                     .filteredOn(
                             fault -> fault.startMs() == 0 && fault.template().equals("fast-elections"))
                     .hasSizeLessThan(2);
@@ -182,37 +174,54 @@ class EpisodeGeneratorTest {
     }
 
     @Test
-    void everyPairOfVariationsOccursAndKafkasClientsAcceptEveryLoad() {
-        Set<List<Variation>> pairs = new HashSet<>();
-        EpisodeLoad load = EpisodeLoad.draw(draws);
-        for (int i = 0; i < 300; i++) {
-            load = i % 2 == 0 ? EpisodeLoad.draw(draws) : load.mutate(draws);
-            Set<Variation> all = load.variations();
-            all.forEach(one -> all.forEach(other -> pairs.add(List.of(one, other))));
-            Map<String, String> producer = load.workload("t").get(Workload.PRODUCER);
-            Map<String, Object> properties = new HashMap<>(
-                    load.clients() == Clients.TRANSACTIONS
-                            ? ClientDefaults.transactional("localhost:1", "a", "a", producer)
-                            : ClientDefaults.producer("localhost:1", "a", producer, Optional.empty()));
-            properties.put("key.serializer", ByteArraySerializer.class);
-            properties.put("value.serializer", ByteArraySerializer.class);
-            ProducerConfig config = new ProducerConfig(properties);
-            assertThat(config.getInt("delivery.timeout.ms"))
-                    .as("%s", load)
-                    .isGreaterThan(config.getInt("request.timeout.ms")
-                            + config.getLong("linger.ms").intValue());
+    void everyEpisodeHasTheRequiredFeaturesAndNoneOfTheExcluded() {
+        FeatureChoice choice = new FeatureChoice(Set.of("short-transactions", "stop"), Set.of("small-isr", "end-txn"));
+        EpisodeGenerator generator = generator(RuntimeKind.PROCESS, choice);
+        for (int i = 1; i <= 100; i++) {
+            EpisodePlan foreign = GENERATOR.draw(i, draws);
+            for (EpisodePlan plan : List.of(generator.draw(i, draws), generator.mutate(foreign, foreign, i, draws))) {
+                assertThat(plan.features().names())
+                        .contains("txn", "short-transactions")
+                        .doesNotContain("small-isr");
+                assertThat(plan.faults())
+                        .map(PlannedFault::template)
+                        .contains("stop")
+                        .doesNotContain("end-txn");
+            }
         }
-        int variations = Variation.values().length;
-        assertThat(pairs)
-                .as("all but short transactions with the three variations that exclude transactions")
-                .hasSize(variations * variations - 2 * 3);
+    }
+
+    @Test
+    void featuresThatNoEpisodeCanHaveAreRefused() {
+        assertThatThrownBy(() -> generator(RuntimeKind.PROCESS, new FeatureChoice(Set.of("txn", "log"), Set.of())))
+                .isInstanceOf(UsageException.class)
+                .hasMessageContaining("--with");
+        assertThatThrownBy(() -> generator(RuntimeKind.PROCESS, new FeatureChoice(Set.of("preempt"), Set.of())))
+                .hasMessageContaining("on processes");
+        assertThatThrownBy(() -> new FeatureChoice(Set.of("smal-isr"), Set.of()))
+                .hasMessageContaining("did you mean 'small-isr'");
+    }
+
+    @Test
+    void consecutiveEpisodesOnProcessesCanShareACluster() {
+        EpisodePlan foreign = generator(RuntimeKind.SIMULATION).draw(1, draws);
+        for (int block = 0; block < 10; block++) {
+            int first = block * ReusedClusterExecutor.MAX_EPISODES_PER_CLUSTER + 1;
+            assertThat(IntStream.range(first, first + ReusedClusterExecutor.MAX_EPISODES_PER_CLUSTER)
+                            .mapToObj(i -> i % 2 == 0
+                                    ? GENERATOR.draw(i, draws)
+                                    : GENERATOR.mutate(foreign, foreign, i, draws))
+                            .map(plan -> GENERATOR.scenario(plan, "t", 1).cluster())
+                            .distinct())
+                    .hasSize(1);
+        }
     }
 
     @Test
     void faultsThatNeedASpecialClusterAreDrawnIfTheyAreGiven() {
         EpisodeGenerator generator = generator(
                 "disk-full: $A", "clock-skew: {nodes: $A, by: <-10m|2s>}", "upgrade: {nodes: [$A], to: 'kafka:4.3.1'}");
-        assertThat(Stream.generate(() -> generator.draw(draws))
+        assertThat(Stream.generate(() -> generator.draw(1, draws))
                         .limit(50)
                         .flatMap(plan -> generator.scenario(plan, "t", 1).faults().stream())
                         .map(fault -> fault.fault().name()))
@@ -232,13 +241,13 @@ class EpisodeGeneratorTest {
     void aPlanThatReachedRareSituationsIsMutatedMostAlsoInALaterHunt(@TempDir Path folder) {
         Corpus first = new Corpus(folder, OngoingRuns.silent());
         for (int i = 0; i < 20; i++) {
-            assertTrue(first.learn(GENERATOR.draw(draws), Set.of("election"), true));
+            assertTrue(first.learn(GENERATOR.draw(1, draws), Set.of("election"), true));
         }
-        assertFalse(first.learn(GENERATOR.draw(draws), Set.of("election"), false));
-        EpisodeLoad load = new EpisodeLoad(Clients.LOG, Set.of(Variation.SMALL_ISR));
-        String custom = new CustomFault("disk-full: $A").template(load).name();
+        assertFalse(first.learn(GENERATOR.draw(1, draws), Set.of("election"), false));
+        FeatureSet features = GENERATOR.draw(1, draws).features();
+        String custom = new CustomFault("disk-full: $A").name();
         EpisodePlan rare = new EpisodePlan(
-                load, List.of(new PlannedFault(0, 500, custom, 1), new PlannedFault(9, 500, custom, 2)));
+                features, List.of(new PlannedFault(0, 500, custom, 1), new PlannedFault(9, 500, custom, 2)));
         assertTrue(first.learn(
                 rare, IntStream.range(0, 200).mapToObj(String::valueOf).collect(Collectors.toSet()), false));
         first.save();
@@ -246,12 +255,12 @@ class EpisodeGeneratorTest {
         Corpus next = new Corpus(folder, OngoingRuns.silent());
         assertThat(next.neverReached()).contains("truncation").doesNotContain("election");
         EpisodeGenerator withCustom = generator("disk-full: $A");
-        assertThat(Stream.generate(() -> next.next(withCustom, draws))
+        assertThat(Stream.generate(() -> next.next(withCustom, 1, draws))
                         .limit(30)
                         .filter(child -> child.faults().stream().anyMatch(rare.faults()::contains))
                         .count())
                 .isBetween(7L, 27L);
-        assertThat(Stream.generate(() -> next.next(GENERATOR, draws))
+        assertThat(Stream.generate(() -> next.next(GENERATOR, 1, draws))
                         .limit(100)
                         .flatMap(plan -> plan.faults().stream()))
                 .as("a hunt that was not given that fault")

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.hunt.ResourceSamples.Resource;
+import io.sunder.harness.hunt.feature.FeatureChoice;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Status;
 import java.io.IOException;
@@ -61,6 +63,7 @@ class HuntResourcesIT {
                 List.of(),
                 Map.of(),
                 List.of(),
+                FeatureChoice.RANDOM,
                 Duration.ofMinutes(Long.getLong("sunder.soak.minutes", 30)),
                 1,
                 1,
@@ -69,6 +72,7 @@ class HuntResourcesIT {
                 false,
                 HUNT,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                RuntimeKind.PROCESS);
     }
 }

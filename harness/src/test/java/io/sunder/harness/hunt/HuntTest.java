@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.github.luben.zstd.ZstdOutputStream;
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.campaign.WorkShard;
+import io.sunder.harness.hunt.feature.FeatureChoice;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.OngoingRuns;
@@ -74,6 +75,7 @@ class HuntTest {
                 List.of(),
                 properties,
                 List.of(),
+                FeatureChoice.RANDOM,
                 budget,
                 1,
                 1,

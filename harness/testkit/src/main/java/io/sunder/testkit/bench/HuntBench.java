@@ -15,6 +15,7 @@ import io.sunder.harness.cli.GracefulShutdown;
 import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.hunt.Hunt;
 import io.sunder.harness.hunt.HuntSettings;
+import io.sunder.harness.hunt.feature.FeatureChoice;
 import io.sunder.harness.nemesis.NemesisSpec;
 import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.OngoingRuns;
@@ -252,6 +253,7 @@ public final class HuntBench implements Callable<Integer> {
                 defect.equals(NONE) ? List.of() : List.of(defect),
                 Map.of(),
                 List.of(),
+                FeatureChoice.RANDOM,
                 wallLimit(),
                 jobs,
                 seed,
@@ -260,7 +262,8 @@ public final class HuntBench implements Callable<Integer> {
                 true,
                 directory,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                RunSettings.RuntimeKind.PROCESS);
         Supplier<SearchCost> meter = SearchCost.meter();
         List<SearchCost> violations = new CopyOnWriteArrayList<>();
         BooleanSupplier isOver = () -> !violations.isEmpty() || exceedsBudget(meter.get());

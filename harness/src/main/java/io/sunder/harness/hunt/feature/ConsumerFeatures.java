@@ -1,0 +1,18 @@
+package io.sunder.harness.hunt.feature;
+
+import static io.sunder.harness.hunt.feature.Feature.Scope.CLIENTS;
+import static io.sunder.harness.nemesis.Precondition.PLAIN;
+
+import java.util.List;
+
+/** The unusual settings of an episode's consumers. */
+final class ConsumerFeatures {
+    static final List<Feature> ALL = List.of(Feature.of(
+                    CLIENTS,
+                    "reset-to-earliest",
+                    33,
+                    (episode, draws) -> episode.consumer("auto.offset.reset", "earliest"))
+            .needing(PLAIN));
+
+    private ConsumerFeatures() {}
+}

@@ -1,0 +1,42 @@
+package io.sunder.harness.hunt.feature;
+
+import static io.sunder.harness.hunt.feature.Feature.Scope.CLIENTS;
+import static io.sunder.harness.nemesis.Precondition.PLAIN;
+import static io.sunder.harness.nemesis.Precondition.TXNS;
+
+import io.sunder.histories.history.Contract.Acks;
+import io.sunder.workloads.workload.Workload;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The unusual settings of an episode's producers. */
+final class ProducerFeatures {
+    static final List<Feature> ALL = List.of(
+            feature("many-producers", episode -> episode.changeWorkload(load -> load.with(Workload.PRODUCERS, 6))),
+            feature("mixed-acks", ProducerFeatures::mixedAcks).needing(PLAIN),
+            feature("single-record-batches", episode -> episode.producer("batch.size", 1)),
+            feature("long-request-timeout", episode -> episode.producer("request.timeout.ms", 4_000)),
+            feature("short-delivery-timeout", ProducerFeatures::shortDeliveryTimeout),
+            feature("no-retries", ProducerFeatures::noRetries).needing(PLAIN),
+            // Most faults outlast this timeout, so the coordinator aborts transactions that are being committed.
+            feature("short-transactions", episode -> episode.producer("transaction.timeout.ms", 1_000))
+                    .needing(TXNS));
+
+    private ProducerFeatures() {}
+
+    private static Feature feature(String name, Consumer<EpisodeBuilder> change) {
+        return Feature.of(CLIENTS, name, 33, (episode, draws) -> change.accept(episode));
+    }
+
+    private static void mixedAcks(EpisodeBuilder episode) {
+        episode.changeWorkload(load -> load.with(Workload.PRODUCER_ACKS, List.of(Acks.ALL, Acks.LEADER)));
+    }
+
+    private static void shortDeliveryTimeout(EpisodeBuilder episode) {
+        episode.producer("request.timeout.ms", 1_000).producer("delivery.timeout.ms", 1_100);
+    }
+
+    private static void noRetries(EpisodeBuilder episode) {
+        episode.producer("enable.idempotence", false).producer("retries", 0);
+    }
+}
