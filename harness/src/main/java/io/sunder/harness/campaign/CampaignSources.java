@@ -7,6 +7,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.summary.CampaignPlan.CampaignCase;
+import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.trial.TestedBuild;
 import io.sunder.harness.trial.Trial;
@@ -77,9 +78,8 @@ final class CampaignSources {
         List<String> programs =
                 new ArrayList<>(TestedBuild.of(settings.scenario()).unidentified());
         Containers containers = settings.containers();
-        boolean isRelease =
-                Target.parse(settings.scenario().target()).expectedVersion().isPresent()
-                        && containers.images().kafka().isEmpty();
+        boolean isRelease = Target.parse(settings.scenario().target()) instanceof ApacheKafka.Release
+                && containers.images().kafka().isEmpty();
         if (containers.runtime().mayUseContainers() && !isRelease) {
             programs.add("the nodes' image");
         }

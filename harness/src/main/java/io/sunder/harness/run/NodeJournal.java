@@ -99,7 +99,7 @@ final class NodeJournal implements AutoCloseable {
         processes.forEach(process -> process.events().unsubscribe());
     }
 
-    /** Returns whether both targets are releases, and the first is older. */
+    /** Returns whether the versions of both targets are known, and the first is older. */
     static boolean isOlder(Target target, Target other) {
         return target.expectedVersion()
                 .flatMap(version -> other.expectedVersion()

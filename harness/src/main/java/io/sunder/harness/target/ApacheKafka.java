@@ -166,7 +166,7 @@ public sealed interface ApacheKafka extends JvmTarget {
     /** A local build, in a directory that contains {@code libs/*.jar}. */
     record Home(Path directory) implements ApacheKafka {
         private static final Pattern SERVER =
-                Pattern.compile("kafka_2\\.[0-9]+-[0-9][^/]*(?<!-sources|-javadoc|-test)\\.jar");
+                Pattern.compile("kafka_2\\.[0-9]+-([0-9][^/]*)(?<!-sources|-javadoc|-test)\\.jar");
 
         public Home {
             if (!Files.isDirectory(directory.resolve("libs"))) {
@@ -189,6 +189,16 @@ public sealed interface ApacheKafka extends JvmTarget {
                                 + jars.size() + " jars");
             }
             return jars;
+        }
+
+        /** Returns the version in the name of the server's jar. */
+        @Override
+        public Optional<String> expectedVersion() {
+            return jarsIn(directory.resolve("libs")).stream()
+                    .map(jar -> SERVER.matcher(jar.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .map(name -> name.group(1))
+                    .findFirst();
         }
 
         @Override
