@@ -16,6 +16,8 @@ final class LeaderTenure {
         private Sighting accepted = Sighting.NONE;
         private long brokerEpoch = -1;
         private long acknowledgedOffsetInBrokerEpoch = -1;
+        /** The highest offset of the later fetches without a broker epoch, which any incarnation can have sent. */
+        private long acknowledgedOffsetWithoutBrokerEpoch = -1;
     }
 
     private final TracedReplica leader;
@@ -99,8 +101,12 @@ final class LeaderTenure {
         Progress progress = progress(follower.id());
         long matching = Math.min(offset, follower.log().commonEndOffset(log));
         progress.acknowledgedOffset = Math.max(progress.acknowledgedOffset, matching);
-        if (brokerEpoch > progress.brokerEpoch || brokerEpoch < 0) {
+        if (brokerEpoch < 0) {
+            progress.acknowledgedOffsetWithoutBrokerEpoch =
+                    Math.max(progress.acknowledgedOffsetWithoutBrokerEpoch, offset);
+        } else if (brokerEpoch > progress.brokerEpoch) {
             progress.brokerEpoch = brokerEpoch;
+            progress.acknowledgedOffsetWithoutBrokerEpoch = -1;
             progress.acknowledgedOffsetInBrokerEpoch = offset;
         } else if (brokerEpoch == progress.brokerEpoch) {
             progress.acknowledgedOffsetInBrokerEpoch = Math.max(progress.acknowledgedOffsetInBrokerEpoch, offset);
@@ -129,7 +135,9 @@ final class LeaderTenure {
         if (progress.brokerEpoch < 0 || progress.brokerEpoch > brokerEpoch) {
             return progress.acknowledgedOffset;
         }
-        return progress.brokerEpoch == brokerEpoch ? progress.acknowledgedOffsetInBrokerEpoch : -1;
+        return Math.max(
+                progress.brokerEpoch == brokerEpoch ? progress.acknowledgedOffsetInBrokerEpoch : -1,
+                progress.acknowledgedOffsetWithoutBrokerEpoch);
     }
 
     /** Returns the highest offset up to which a follower certainly had the leader's log. */

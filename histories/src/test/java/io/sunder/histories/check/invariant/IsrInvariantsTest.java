@@ -107,6 +107,26 @@ class IsrInvariantsTest extends TracedRun {
     }
 
     @Test
+    void aFetchBeforeTheRegistrationDoesNotInheritTheProgressOfTheEarlierIncarnation() {
+        thirdCatchesUp(7);
+        fetchOfThird(-1, 0);
+        register(8, Status.ACTIVE);
+        assertBroken(
+                trace.state(1, 0, 1, 2, 3),
+                "ineligible-isr-join: the controller added broker 3 to the ISR of orders-0, although it had restarted"
+                        + " since it caught up, and had not caught up again");
+    }
+
+    @Test
+    void aFetchBeforeTheRegistrationCountsWithItsOwnOffset() {
+        thirdCatchesUp(7);
+        fetchOfThird(-1, 10);
+        register(8, Status.ACTIVE);
+        trace.state(1, 0, 1, 2, 3);
+        assertLegal();
+    }
+
+    @Test
     void aFetchBeforeTheRegistrationDoesNotVouchForAWipedLog() {
         history = "header\nnemesis: wipe f begin 3\nnemesis: wipe f end 3";
         trace.version(15);
