@@ -10,7 +10,7 @@ import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.summary.CampaignReport;
-import io.sunder.harness.target.BuiltInBroker;
+import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,13 +49,13 @@ final class HuntCommand implements Callable<Integer> {
     @Option(
             names = "--target",
             paramLabel = "TARGET",
-            description = "The broker under test (default: kafka; with --defect, target-broker).")
+            description = "The broker under test (default: kafka; with --defect, the build that has it).")
     private Optional<String> target = Optional.empty();
 
     @Option(
             names = "--defect",
             paramLabel = "DEFECT",
-            description = "Plant this bug in the built-in broker; may be repeated.")
+            description = "Plant this bug in the built-in broker, or this mutant in Kafka; may be repeated.")
     private List<String> defects = new ArrayList<>();
 
     @Option(names = "--property", paramLabel = "KEY=VALUE", description = "A node property; may be repeated.")
@@ -141,7 +141,7 @@ final class HuntCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         HuntSettings settings = new HuntSettings(
-                target.orElse(defects.isEmpty() ? "kafka" : BuiltInBroker.NAME),
+                target.orElse(defects.isEmpty() ? "kafka" : DefectCatalogue.targetWith(defects)),
                 defects,
                 NameValue.map(properties),
                 faults,

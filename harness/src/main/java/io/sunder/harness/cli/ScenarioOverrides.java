@@ -11,7 +11,6 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWarnings;
-import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.UsageException;
@@ -71,7 +70,7 @@ final class ScenarioOverrides {
             names = "--defect",
             paramLabel = "DEFECT",
             description =
-                    "Run the built-in broker with this planted defect (see 'sunder list defects'); may be repeated.")
+                    "Run the built-in broker with this planted defect (see 'sunder list defects'), or Kafka with this mutant; may be repeated.")
     private List<String> defects = new ArrayList<>();
 
     @Option(
@@ -144,12 +143,8 @@ final class ScenarioOverrides {
 
     /** Returns the ids of the requested defects in their canonical spelling. */
     private List<String> knownDefects() {
-        if (defects.isEmpty()) {
-            return List.of();
-        }
-        DefectCatalogue catalogue = DefectCatalogue.ofBuiltInBroker();
         return UsageException.wrapInvalid(
-                () -> defects.stream().map(id -> catalogue.find(id).id()).toList());
+                () -> defects.stream().map(DefectCatalogue::canonicalId).toList());
     }
 
     /** Applies all options other than the cluster options. */
@@ -224,14 +219,14 @@ final class ScenarioOverrides {
                 });
     }
 
-    /** Returns the built-in broker, the only target with planted defects, whatever target the scenario names. */
+    /** Returns the build that has the defects, whatever target the scenario names. */
     private String targetWithDefects() {
-        String builtIn = BuiltInBroker.NAME;
-        if (kafkaHome.isPresent() || !target.orElse(builtIn).equals(builtIn)) {
+        String build = DefectCatalogue.targetWith(defects);
+        if (kafkaHome.isPresent() || !target.orElse(build).equals(build)) {
             throw new UsageException(
-                    "--defect needs --target " + builtIn + ": only the built-in broker has planted defects");
+                    "--defect needs --target " + build + ": no other target has " + String.join(", ", defects));
         }
-        return builtIn;
+        return build;
     }
 
     /** Returns the faults that would start after {@code --time-limit}. */

@@ -12,7 +12,6 @@ import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.run.SimulationOptions;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
-import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.harness.target.PropertyNames;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.trial.DefectCatalogue;
@@ -70,8 +69,8 @@ public record HuntSettings(
             throw new UsageException(
                     "a hunt runs on processes or in simulation, not with --runtime " + YamlValue.keyword(runtime));
         }
-        if (!defects.isEmpty() && !target.equals(BuiltInBroker.NAME)) {
-            throw new UsageException("--defect needs --target " + BuiltInBroker.NAME);
+        if (!defects.isEmpty() && !target.equals(DefectCatalogue.targetWith(defects))) {
+            throw new UsageException("--defect needs --target " + DefectCatalogue.targetWith(defects));
         }
         try {
             Target parsed = Target.parse(target);
@@ -84,9 +83,7 @@ public record HuntSettings(
                 throw new UsageException(String.join("\n", misspelt));
             }
             target = parsed.toString();
-            defects = defects.stream()
-                    .map(id -> DefectCatalogue.ofBuiltInBroker().find(id).id())
-                    .toList();
+            defects = defects.stream().map(DefectCatalogue::canonicalId).toList();
             ClusterSettings planted = DefectCatalogue.plant(new ClusterSettings(3, 1, properties, Map.of()), defects);
             properties =
                     ClusterSpec.of(parsed).withProperties(planted.properties()).properties();

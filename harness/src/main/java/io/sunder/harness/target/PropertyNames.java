@@ -40,6 +40,7 @@ public final class PropertyNames {
         List<String> suspects = keys.stream()
                 .map(key -> key.split("@", 2)[0])
                 .filter(name -> !KafkaDefinitions.BROKER.names().contains(name))
+                .filter(name -> !name.equals(BuiltInBroker.DEFECT_PROPERTY))
                 .distinct()
                 .sorted()
                 .toList();

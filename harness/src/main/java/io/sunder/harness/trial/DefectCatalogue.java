@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -33,6 +34,46 @@ public record DefectCatalogue(List<PlantedDefect> defects) {
 
     public DefectCatalogue {
         defects = List.copyOf(defects);
+    }
+
+    /**
+     * A build of another broker with defects that {@code --defect} can switch on, such as the test kit's mutants of Kafka.
+     * Another jar contributes it through {@link ServiceLoader}. Its nodes read the same property as the built-in broker.
+     */
+    public interface Build {
+        /** Returns the ids of its defects. */
+        List<String> defects();
+
+        /** Prepares the build if necessary, and returns it as {@code --target} accepts it. */
+        String target();
+    }
+
+    private static Optional<Build> buildWith(String id) {
+        return ServiceLoader.load(Build.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(build -> build.defects().contains(id))
+                .findFirst();
+    }
+
+    /** Returns the canonical id of a defect of any build, or throws as {@link #find} does. */
+    public static String canonicalId(String id) {
+        return buildWith(id).isPresent() ? id : ofBuiltInBroker().find(id).id();
+    }
+
+    /**
+     * Returns the target that has these defects, of which there is at least one.
+     *
+     * @throws UsageException if they belong to different targets
+     */
+    public static String targetWith(List<String> ids) {
+        List<String> targets = ids.stream()
+                .map(id -> buildWith(id).map(Build::target).orElse(BuiltInBroker.NAME))
+                .distinct()
+                .toList();
+        if (targets.size() > 1) {
+            throw new UsageException("no target has all of the defects " + String.join(", ", ids));
+        }
+        return targets.get(0);
     }
 
     /**

@@ -1,0 +1,86 @@
+package io.sunder.testkit.defect;
+
+import io.sunder.harness.baseline.Baseline;
+import io.sunder.harness.docker.ImageSettings;
+import io.sunder.harness.run.LinkEngine;
+import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.run.ScenarioRun;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.target.BuiltInBroker;
+import io.sunder.harness.trial.Trial;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.testkit.mutant.Mutant;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides whether a violation in a simulation is due to a planted defect or a mutant. It must not match the baseline, and
+ * the <i>control</i>, which has the same scenario and seed but no defect, must not show it. A mutant must also have taken
+ * effect, and must be able to cause the anomaly.
+ */
+public final class Attribution {
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+
+    private final OngoingRuns runs;
+    private final Path store;
+
+    /** Creates an attribution whose runs go into {@code store}. */
+    public Attribution(OngoingRuns runs, Path store) {
+        this.runs = runs;
+        this.store = store;
+    }
+
+    /** Returns the new anomalies of a result that the defect may have caused. Needs the logs in the run directory. */
+    public static List<AnomalyKind> suspects(String defect, TrialResult result) {
+        List<AnomalyKind> anomalies = result.newFindings().stream()
+                .map(group -> group.signature().anomaly())
+                .distinct()
+                .toList();
+        Optional<Mutant> mutant = Mutant.named(defect);
+        if (mutant.isEmpty() || anomalies.isEmpty()) {
+            return anomalies;
+        }
+        return mutant.get().tookEffectIn(result.directory().orElseThrow())
+                ? anomalies.stream().filter(mutant.get()::canCause).toList()
+                : List.of();
+    }
+
+    /** Runs the control of a scenario, and returns the suspects that it does not show; none if it has no verdict. */
+    public List<AnomalyKind> traced(List<AnomalyKind> suspects, Scenario scenario) {
+        TrialResult control = control(scenario).deleteRun();
+        return suspects.stream()
+                .filter(anomaly -> control.hasVerdict() && !control.violations().containsKey(anomaly.json()))
+                .toList();
+    }
+
+    /** Simulates a scenario with its defects switched off. */
+    public TrialResult control(Scenario scenario) {
+        Map<String, String> properties = new LinkedHashMap<>(scenario.cluster().properties());
+        properties.remove(BuiltInBroker.DEFECT_PROPERTY);
+        return simulate(scenario.withCluster(scenario.cluster().withProperties(properties)));
+    }
+
+    /** Simulates a scenario, and classifies its violations by the baseline of Kafka. Writes no report. */
+    public TrialResult simulate(Scenario scenario) {
+        RunSettings settings = new RunSettings(
+                scenario,
+                ScenarioWriter.text(scenario),
+                store,
+                new LinkEngine.Embedded(),
+                READY_TIMEOUT,
+                new RunSettings.Containers(RunSettings.RuntimeKind.SIMULATION, ImageSettings.none()));
+        RunDirectory directory = RunDirectory.create(store, scenario.name(), Instant.now());
+        ScenarioRun.Result run = ScenarioRun.Result.of(directory, runs.simulate(settings, directory));
+        return TrialResult.of(Trial.of(settings).key(), scenario.expected(), run)
+                .against(Baseline.kafka());
+    }
+}

@@ -1,0 +1,59 @@
+package io.sunder.testkit.mutant;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Properties;
+
+/**
+ * Decides inside a mutated Kafka which mutants are on, and logs when one changes what Kafka does. This class is copied
+ * into the build, so it uses only the JDK.
+ *
+ * <p>It has no locks or volatile fields, at which a simulation could switch threads. A run therefore takes the same steps
+ * with and without a mutant, until that takes effect. The nodes of a simulation share these fields, so a mutant is on
+ * for all nodes or for none.
+ */
+public final class MutantSwitch {
+    /** The start of the line that a node prints when a mutant takes effect. */
+    static final String TOOK_EFFECT = "Sunder mutant took effect: ";
+
+    private static final String PROPERTY = "sunder.defect";
+
+    private static List<String> active = List.of();
+    private static long effects;
+
+    private MutantSwitch() {}
+
+    /**
+     * Switches on the mutants that a node's properties name, and removes that property, which Kafka would otherwise
+     * report to clients.
+     *
+     * @param known the comma-separated names of all mutants in the build
+     */
+    public static void configure(Properties properties, String known) {
+        Object names = properties.remove(PROPERTY);
+        active = names == null ? List.of() : Arrays.asList(names.toString().split(",", -1));
+        effects = 0;
+        if (!Arrays.asList(known.split(",", -1)).containsAll(active)) {
+            throw new IllegalArgumentException(PROPERTY + "=" + names + " names a mutant that this build lacks");
+        }
+    }
+
+    public static boolean isOn(String mutant) {
+        return active.contains(mutant);
+    }
+
+    /** Logs the first effect, and later ones at doubling intervals. */
+    public static void tookEffect(String mutant) {
+        if (Long.bitCount(++effects) == 1) {
+            System.out.println(TOOK_EFFECT.concat(mutant));
+        }
+    }
+
+    /** Returns the mutated value, which is an effect if it differs from the original. */
+    public static Object replace(Object original, Object mutated, String mutant) {
+        if (!mutated.equals(original)) {
+            tookEffect(mutant);
+        }
+        return mutated;
+    }
+}

@@ -1,0 +1,157 @@
+# The mutants with which the search may be tuned. See docs/explanation/mutants.md for the keys.
+mutants:
+  - name: isr-join-before-epoch-start
+    area: replication
+    about: A new leader adds a follower to the ISR that has reached only its lagging high watermark.
+    reverts: KAFKA-7128
+    breaks: [durability, end-offsets]
+    in: kafka.cluster.Partition.isFollowerInSync
+    at: Option.exists
+    use: 2
+    of: 2
+    returns: true
+
+  - name: end-offset-of-new-leader
+    area: replication
+    about: A new leader returns its lagging high watermark as the end offset.
+    reverts: KIP-207
+    breaks: [end-offsets]
+    in: kafka.cluster.Partition.fetchOffsetForTimestamp
+    at: UnifiedLog.highWatermark
+    use: 1
+    of: 3
+    jump: true
+
+  - name: commit-below-min-isr
+    area: replication
+    about: The high watermark advances while the ISR is smaller than `min.insync.replicas`.
+    reverts: KIP-966
+    breaks: [durability, end-offsets]
+    in: kafka.cluster.Partition.maybeIncrementLeaderHW
+    at: Partition.isUnderMinIsr
+    returns: false
+
+  - name: commit-without-joining-replica
+    area: replication
+    about: The high watermark does not wait for a replica whose addition to the ISR is in flight.
+    reverts: KIP-497
+    breaks: [durability, end-offsets]
+    in: kafka.cluster.Partition.maybeIncrementLeaderHW
+    at: PartitionState.maximalIsr
+    calls: isr
+
+  - name: stale-broker-epoch-joins-isr
+    area: controller
+    about: The controller adds a broker to the ISR for what its previous incarnation had fetched.
+    reverts: KIP-903
+    breaks: [durability, end-offsets]
+    in: org.apache.kafka.controller.ReplicationControlManager.ineligibleReplicasForIsr
+    at: BrokerRegistration.epoch
+    use: 1
+    of: 2
+    jump: true
+
+  - name: stale-partition-epoch-accepted
+    area: controller
+    about: The controller applies an AlterPartition request with an old partition epoch.
+    reverts: KIP-497
+    breaks: [durability, end-offsets]
+    in: org.apache.kafka.controller.ReplicationControlManager.validateAlterPartitionData
+    at: PartitionRegistration.partitionEpoch
+    use: 3
+    of: 4
+    jump: true
+
+  - name: empty-epoch-kept
+    area: log
+    about: A truncation that removes no record keeps an empty epoch in the leader epoch cache.
+    reverts: KAFKA-10706
+    breaks: [durability, progress]
+    in: org.apache.kafka.storage.internals.log.UnifiedLog.truncateTo
+    at: LeaderEpochFileCache.truncateFromEndAsyncFlush
+    use: 1
+    of: 2
+    skip: true
+
+  - name: aborts-of-one-segment
+    area: log
+    about: A fetch lists only the aborted transactions whose markers are in the segment that it reads.
+    breaks: [atomicity]
+    in: org.apache.kafka.storage.internals.log.LocalLog.collectAbortedTransactions
+    at: TxnIndexSearchResult.isComplete
+    returns: true
+
+  - name: epoch-start-not-cached
+    area: log
+    about: A new leader caches the start of its epoch only with its first record.
+    reverts: KAFKA-7415
+    breaks: [durability, end-offsets]
+    in: kafka.cluster.Partition.makeLeader
+    at: UnifiedLog.assignEpochStartOffset
+    skip: true
+
+  - name: producer-state-kept-on-truncation
+    area: producer state
+    about: A truncation keeps the producer state of the removed batches, so their retries count as duplicates.
+    breaks: [durability, idempotence, atomicity, progress]
+    in: org.apache.kafka.storage.internals.log.UnifiedLog.truncateTo
+    at: UnifiedLog.rebuildProducerState
+    skip: true
+
+  - name: sequence-gap-accepted
+    area: producer state
+    about: A leader accepts a batch whose sequence number is not the next one.
+    breaks: [idempotence]
+    in: org.apache.kafka.storage.internals.log.ProducerAppendInfo.checkSequence
+    at: ProducerAppendInfo.inSequence
+    returns: true
+
+  - name: producer-expires-in-transaction
+    area: producer state
+    about: A producer id expires while its transaction is open.
+    breaks: [atomicity, progress]
+    in: org.apache.kafka.storage.internals.log.ProducerStateManager.isProducerExpired
+    at: OptionalLong.isEmpty
+    returns: true
+
+  - name: prepared-commit-aborted-on-load
+    area: transactions
+    about: A new coordinator completes a prepared commit with abort markers.
+    breaks: [atomicity, processing]
+    in: kafka.coordinator.transaction.TransactionStateManager.loadTransactionsForTxnTopicPartition
+    at: TransactionResult.COMMIT
+    returns: ABORT
+
+  - name: marker-not-retried
+    area: transactions
+    about: The coordinator does not resend a marker after a retriable error.
+    breaks: [progress]
+    in: kafka.coordinator.transaction.TransactionMarkerRequestCompletionHandler.onComplete
+    at: Set.nonEmpty
+    returns: false
+
+  - name: zombie-commits-offsets
+    area: groups
+    about: The offsets of a transaction are accepted from a member that has left the group.
+    reverts: KIP-447
+    breaks: [processing]
+    in: org.apache.kafka.coordinator.group.OffsetMetadataManager.validateTransactionalOffsetCommit
+    at: Group.validateOffsetCommit
+    skip: true
+    returns: NO_OP
+
+  - name: aborted-offsets-loaded
+    area: groups
+    about: A new group coordinator loads the offsets of aborted transactions as committed.
+    breaks: [processing]
+    in: org.apache.kafka.coordinator.common.runtime.CoordinatorLoaderImpl.processMemoryRecords
+    at: TransactionResult.ABORT
+    returns: COMMIT
+
+  - name: cleaner-passes-stable-offset
+    area: compaction
+    about: The cleaner compacts beyond the last stable offset, so a record that is later aborted supersedes a committed one.
+    breaks: [durability, atomicity]
+    in: org.apache.kafka.storage.internals.log.LogCleanerManager.cleanableOffsets
+    at: UnifiedLog.lastStableOffset
+    calls: highWatermark
