@@ -25,6 +25,10 @@ record SearchCost(Duration wall, Duration cpu) {
                 Duration.ofNanos(System.nanoTime() - startNanos), cpuTime().minus(before));
     }
 
+    SearchCost plus(SearchCost other) {
+        return new SearchCost(wall.plus(other.wall), cpu.plus(other.cpu));
+    }
+
     private static Duration cpuTime() {
         ProcessHandle self = ProcessHandle.current();
         return TICK.multipliedBy(Stream.concat(Stream.of(self), self.descendants())

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.trial.JsonFile;
-import io.sunder.testkit.bench.HuntBench.SavedSearch;
+import io.sunder.testkit.bench.HuntTrial.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,11 +34,16 @@ class HuntBenchIT {
                 "bench",
                 "hunt",
                 "--defect=none,KIP-101,KIP-279",
-                "--searches=guided",
+                "--seeds=1..3",
                 "--folder=.");
 
         assertThat(ended.output().replaceAll(" +", " ").lines().toList())
-                .endsWith("none - - 1 of 3", "KIP-101 90 45 2 of 3", "KIP-279 - - 1 of 3", "of the defects - - 1 of 2");
+                .endsWith(
+                        "none guided >1200 >600 >7 1 of 3 0",
+                        "KIP-101 guided 90 45 7 2 of 3 0 lost-write",
+                        "KIP-279 guided >1200 >600 >7 1 of 3 0",
+                        "planted defects, guided, elapsed time: 1 of 2 (50 %) within 10 minutes, median beyond the budget",
+                        "planted defects, guided, CPU time over 2 cores: 1 of 2 (50 %) within 10 minutes, median beyond the budget");
     }
 
     @Test
@@ -46,20 +51,20 @@ class HuntBenchIT {
         saveTrials("KIP-101", MISSED, MISSED);
 
         Ended ended = SunderProcess.run(
-                folder, Duration.ofMinutes(1), "bench", "hunt", "--defect=KIP-101", "--searches=guided", "--folder=.");
+                folder, Duration.ofMinutes(1), "bench", "hunt", "--defect=KIP-101", "--seeds=1..3", "--folder=.");
 
-        assertThat(ended.output().replaceAll(" +", " ").lines()).contains("KIP-101 - - 0 of 2");
-        assertThat(folder.resolve("KIP-101-guided-seed3-jobs2-600s")).doesNotExist();
+        assertThat(ended.output().replaceAll(" +", " ").lines()).contains("KIP-101 guided >1200 >600 >7 0 of 2 0");
+        assertThat(folder.resolve("KIP-101-guided-seed3-jobs2-1200s")).doesNotExist();
     }
 
     private void saveTrials(String defect, int... seconds) throws IOException {
         for (int seed = 1; seed <= seconds.length; seed++) {
-            Duration cpu = Duration.ofSeconds(seconds[seed - 1]);
+            boolean hit = seconds[seed - 1] != MISSED;
+            Duration cpu = Duration.ofSeconds(hit ? seconds[seed - 1] : 1200);
             JsonFile.write(
-                    Files.createDirectory(folder.resolve(defect + "-guided-seed" + seed + "-jobs2-600s"))
+                    Files.createDirectory(folder.resolve(defect + "-guided-seed" + seed + "-jobs2-1200s"))
                             .resolve("trial.json"),
-                    new SavedSearch(
-                            Optional.of(new SearchCost(cpu.dividedBy(2), cpu)).filter(cost -> !cpu.isZero())));
+                    new Outcome(hit ? List.of("lost-write") : List.of(), new SearchCost(cpu.dividedBy(2), cpu), 7, 0));
         }
     }
 }

@@ -1,0 +1,67 @@
+package io.sunder.testkit.bench;
+
+import io.sunder.testkit.bench.HuntTrial.Outcome;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Formats the table of {@link HuntBench}. In every median, a trial without a hit counts as the most expensive. */
+final class HuntFigures {
+    private static final String ROW = "%-34s %-9s %6s %9s %8s %8s %8s  %s";
+    private static final Duration GOAL = Duration.ofMinutes(10);
+    private static final int CORES = 2;
+
+    private HuntFigures() {}
+
+    static String heading() {
+        return ROW.formatted("defect", "search", "CPU s", "elapsed s", "episodes", "hits", "untraced", "anomalies");
+    }
+
+    /** Returns the trial with the median CPU time. */
+    static Outcome median(List<Outcome> trials) {
+        return trials.stream()
+                .sorted(Comparator.comparing((Outcome trial) -> !trial.hit())
+                        .thenComparing(trial -> trial.cost().cpu()))
+                .toList()
+                .get(trials.size() / 2);
+    }
+
+    static String row(String defect, String search, List<Outcome> trials) {
+        Outcome median = median(trials);
+        String bound = median.hit() ? "" : ">";
+        return ROW.formatted(
+                        defect,
+                        search,
+                        bound + median.cost().cpu().toSeconds(),
+                        bound + median.cost().wall().toSeconds(),
+                        bound + median.episodes(),
+                        trials.stream().filter(Outcome::hit).count() + " of " + trials.size(),
+                        trials.stream().mapToInt(Outcome::untraced).sum(),
+                        String.join(", ", median.anomalies()))
+                .strip();
+    }
+
+    /** Summarizes the medians of several defects: as measured, and as two cores without other load would need. */
+    static List<String> summary(String title, List<Outcome> medians) {
+        return List.of(
+                title + ", elapsed time: " + figures(medians, SearchCost::wall),
+                title + ", CPU time over " + CORES + " cores: "
+                        + figures(medians, cost -> cost.cpu().dividedBy(CORES)));
+    }
+
+    private static String figures(List<Outcome> medians, Function<SearchCost, Duration> time) {
+        List<Duration> times = medians.stream()
+                .filter(Outcome::hit)
+                .map(Outcome::cost)
+                .map(time)
+                .sorted()
+                .toList();
+        long inTime = times.stream().filter(each -> each.compareTo(GOAL) <= 0).count();
+        Optional<Duration> median = times.stream().skip(medians.size() / 2).findFirst();
+        return inTime + " of " + medians.size() + " (" + 100 * inTime / medians.size() + " %) within "
+                + GOAL.toMinutes() + " minutes, median "
+                + median.map(each -> each.toSeconds() + " s").orElse("beyond the budget");
+    }
+}

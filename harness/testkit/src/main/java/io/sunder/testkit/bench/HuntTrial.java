@@ -1,0 +1,150 @@
+package io.sunder.testkit.bench;
+
+import io.sunder.harness.baseline.Baseline;
+import io.sunder.harness.cluster.DirectoryTree;
+import io.sunder.harness.hunt.Hunt;
+import io.sunder.harness.hunt.HuntSettings;
+import io.sunder.harness.hunt.feature.FeatureChoice;
+import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.trial.DefectCatalogue;
+import io.sunder.harness.trial.JsonFile;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.testkit.defect.Attribution;
+import io.sunder.testkit.mutant.MutatedKafka;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+
+/**
+ * One default hunt in simulation, which ends at the first violation that is traced to its defect. The hunt is suspended
+ * while a control runs, so controls are not part of the cost.
+ */
+final class HuntTrial {
+    /** The name of the row without a defect. Every new violation is a hit there. */
+    static final String NONE = "none";
+
+    /**
+     * The content of {@code trial.json}.
+     *
+     * @param anomalies the traced anomalies; empty if the budget was exhausted first
+     * @param cost the cost up to the hit, or of the whole hunt
+     * @param untraced the number of earlier episodes with a new violation that was not due to the defect
+     */
+    record Outcome(List<String> anomalies, SearchCost cost, int episodes, int untraced) {
+        boolean hit() {
+            return !anomalies.isEmpty();
+        }
+    }
+
+    /** An episode whose control has yet to run. */
+    private record Suspect(List<AnomalyKind> anomalies, Scenario scenario, SearchCost cost, int episodes) {}
+
+    private final String defect;
+    private final HuntSettings settings;
+    private final Duration cpuBudget;
+    private final Queue<Suspect> suspects = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger episodes = new AtomicInteger();
+    private final AtomicInteger untraced = new AtomicInteger();
+    private SearchCost spent = new SearchCost(Duration.ZERO, Duration.ZERO);
+
+    HuntTrial(String defect, boolean guided, long seed, int jobs, Duration cpuBudget, Path directory) {
+        List<String> defects = defect.equals(NONE) ? List.of() : List.of(defect);
+        this.defect = defect;
+        this.cpuBudget = cpuBudget;
+        this.settings = new HuntSettings(
+                defects.isEmpty() ? new MutatedKafka().target() : DefectCatalogue.targetWith(defects),
+                defects,
+                Map.of(),
+                List.of(),
+                FeatureChoice.RANDOM,
+                wallLimit(),
+                jobs,
+                seed,
+                guided,
+                Baseline.kafka(),
+                true,
+                directory,
+                Optional.empty(),
+                Optional.empty(),
+                RunSettings.RuntimeKind.SIMULATION);
+    }
+
+    /** Ends a hunt whose simulations hang, and therefore use no CPU time. */
+    private Duration wallLimit() {
+        return cpuBudget.multipliedBy(10);
+    }
+
+    /** Returns the outcome that was saved in a trial's directory. */
+    static Optional<Outcome> saved(Path directory) {
+        return JsonFile.read(directory.resolve("trial.json"), Outcome.class);
+    }
+
+    /** Runs the trial from its start, and saves its outcome unless it is stopped. */
+    Outcome run(OngoingRuns runs) throws IOException, InterruptedException {
+        DirectoryTree.delete(settings.directory());
+        Files.createDirectories(settings.directory());
+        Optional<Outcome> hit = Optional.empty();
+        while (hit.isEmpty() && !exceedsBudget(spent) && !runs.isStopped()) {
+            huntUntilSuspect(runs);
+            hit = firstTraced(runs);
+        }
+        Outcome outcome = hit.orElse(new Outcome(List.of(), spent, episodes.get(), untraced.get()));
+        if (!runs.isStopped()) {
+            JsonFile.write(settings.directory().resolve("trial.json"), outcome);
+        }
+        return outcome;
+    }
+
+    private boolean exceedsBudget(SearchCost cost) {
+        return cost.cpu().compareTo(cpuBudget) > 0 || cost.wall().compareTo(wallLimit()) > 0;
+    }
+
+    private void huntUntilSuspect(OngoingRuns runs) throws IOException, InterruptedException {
+        Supplier<SearchCost> meter = SearchCost.meter();
+        Supplier<SearchCost> total = () -> spent.plus(meter.get());
+        try (Hunt hunt = Hunt.open(settings, runs, OngoingRuns.silent())) {
+            hunt.run(() -> !suspects.isEmpty() || exceedsBudget(total.get()), result -> examine(result, total.get()));
+        }
+        spent = total.get();
+    }
+
+    private void examine(TrialResult result, SearchCost cost) {
+        int number = episodes.incrementAndGet();
+        List<AnomalyKind> anomalies = Attribution.suspects(defect, result);
+        if (anomalies.isEmpty()) {
+            untraced.addAndGet(result.newFindings().isEmpty() ? 0 : 1);
+        } else if (!exceedsBudget(cost)) {
+            Path file = result.directory().orElseThrow().scenario();
+            Scenario scenario = ScenarioFile.parse(file.toString(), ScenarioFile.text(file));
+            suspects.add(new Suspect(anomalies, scenario, cost, number));
+        }
+    }
+
+    private Optional<Outcome> firstTraced(OngoingRuns runs) {
+        Attribution attribution = new Attribution(runs, settings.directory().resolve("controls"));
+        while (!suspects.isEmpty() && !runs.isStopped()) {
+            Suspect suspect = suspects.remove();
+            List<AnomalyKind> traced = defect.equals(NONE)
+                    ? suspect.anomalies()
+                    : attribution.traced(suspect.anomalies(), suspect.scenario());
+            if (!traced.isEmpty()) {
+                List<String> names = traced.stream().map(AnomalyKind::json).toList();
+                return Optional.of(new Outcome(names, suspect.cost(), suspect.episodes(), untraced.get()));
+            }
+            untraced.incrementAndGet();
+        }
+        return Optional.empty();
+    }
+}
