@@ -1,6 +1,7 @@
 package io.sunder.simulator;
 
 import io.sunder.simulator.kernel.Preemption;
+import io.sunder.simulator.rewrite.Instrumentation;
 import io.sunder.simulator.rewrite.JarRewriter;
 import io.sunder.simulator.rewrite.JdkPatch;
 import io.sunder.simulator.rewrite.MissingHookPointException;
@@ -87,18 +88,31 @@ public final class RewriteCache {
      */
     public List<Path> rewritten(List<Path> classPath, List<Class<?>> hookClasses, Predicate<Path> preemptible)
             throws IOException {
+        return rewritten(classPath, hookClasses, preemptible, Instrumentation.NONE);
+    }
+
+    /** Like {@link #rewritten(List, List, Predicate)}, but first instruments the preemptible entries. */
+    public List<Path> rewritten(
+            List<Path> classPath,
+            List<Class<?>> hookClasses,
+            Predicate<Path> preemptible,
+            Instrumentation instrumentation)
+            throws IOException {
         try {
             return classPath.parallelStream()
-                    .map(entry -> rewritten(entry, hookClasses, preemptible.test(entry)))
+                    .map(entry -> preemptible.test(entry)
+                            ? rewritten(entry, hookClasses, true, instrumentation)
+                            : rewritten(entry, hookClasses, false, Instrumentation.NONE))
                     .toList();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
     }
 
-    private Path rewritten(Path entry, List<Class<?>> hookClasses, boolean preemptible) {
-        JarRewriter rewriter = new JarRewriter(hookClasses, preemptible);
-        String settings = preemptible + " " + rewriter.describeHooks();
+    private Path rewritten(
+            Path entry, List<Class<?>> hookClasses, boolean preemptible, Instrumentation instrumentation) {
+        JarRewriter rewriter = new JarRewriter(hookClasses, preemptible, instrumentation);
+        String settings = preemptible + " " + rewriter.describeHooks() + instrumentation.key();
         try {
             String name = String.valueOf(entry.getFileName());
             return cached(

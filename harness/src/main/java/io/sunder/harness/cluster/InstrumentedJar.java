@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
@@ -29,7 +30,8 @@ import org.jacoco.core.runtime.WildcardMatcher;
  * could not use the {@link ClassDataArchive}.
  */
 public final class InstrumentedJar {
-    /** The JVM option that makes nodes use this jar and write {@code coverage-PID.exec} to their directories. */
+    /** The JVM option that makes nodes use this jar and write {@code coverage-PID.exec} to their directories. A
+     * simulation writes one such file to its run directory. */
     public static final String OPTION = "-Dsunder.node.coverage=true";
 
     /** Without a session id, the agent looks up the host name. */
@@ -37,15 +39,20 @@ public final class InstrumentedJar {
 
     private InstrumentedJar() {}
 
+    /** Returns a test of whether a path within a jar is one of the {@link JvmTarget#replicationClasses}. */
+    public static Predicate<String> selection(JvmTarget target) {
+        WildcardMatcher matcher = new WildcardMatcher(String.join(":", target.replicationClasses()));
+        return path -> path.endsWith(".class") && matcher.matches(path.replace('/', '.'));
+    }
+
     /** Returns the uninstrumented {@link JvmTarget#replicationClasses} of a class path, by path within the jar. */
     public static Map<String, byte[]> originals(JvmTarget target, List<Path> jars) throws IOException {
-        WildcardMatcher matcher = new WildcardMatcher(String.join(":", target.replicationClasses()));
+        Predicate<String> selected = selection(target);
         Map<String, byte[]> classes = new TreeMap<>();
         for (Path jar : jars) {
             try (ZipFile zip = new ZipFile(jar.toFile())) {
                 for (ZipEntry entry : Collections.list(zip.entries())) {
-                    if (entry.getName().endsWith(".class")
-                            && matcher.matches(entry.getName().replace('/', '.'))) {
+                    if (selected.test(entry.getName())) {
                         classes.putIfAbsent(
                                 entry.getName(), zip.getInputStream(entry).readAllBytes());
                     }

@@ -37,7 +37,7 @@ import org.jacoco.report.InputStreamSourceFileLocator;
 import org.jacoco.report.html.HTMLFormatter;
 import org.jspecify.annotations.Nullable;
 
-/** The branch coverage of a target's replication code, from nodes that run the {@link InstrumentedJar}. Thread-safe. */
+/** The branch coverage of a target's replication code; see {@link InstrumentedJar#OPTION}. Thread-safe. */
 final class Coverage {
     private static final String FILE = "coverage.exec";
 
@@ -68,22 +68,30 @@ final class Coverage {
         return !merged.getContents().isEmpty();
     }
 
-    /** Consumes the files that the nodes have written since the last call. Returns whether they cover new code. */
-    synchronized boolean collect(Path nodes) {
+    /**
+     * Consumes the files that were written to a directory or its direct subdirectories since the last call. Returns
+     * whether they cover new code.
+     */
+    synchronized boolean collect(Path directory) {
         long before = probes();
-        try (DirectoryStream<Path> directories = Files.newDirectoryStream(nodes)) {
-            for (Path node : directories) {
-                try (DirectoryStream<Path> files = Files.newDirectoryStream(node, "coverage-*.exec")) {
-                    for (Path file : files) {
-                        load(file, all);
-                        Files.delete(file);
-                    }
-                }
+        try (DirectoryStream<Path> nodes = Files.newDirectoryStream(directory, Files::isDirectory)) {
+            consume(directory);
+            for (Path node : nodes) {
+                consume(node);
             }
         } catch (IOException e) {
-            throw new RunException("the coverage in " + nodes + " cannot be read: " + IoReason.of(e), e);
+            throw new RunException("the coverage in " + directory + " cannot be read: " + IoReason.of(e), e);
         }
         return probes() > before;
+    }
+
+    private void consume(Path directory) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "coverage-*.exec")) {
+            for (Path file : files) {
+                load(file, all);
+                Files.delete(file);
+            }
+        }
     }
 
     private static void load(Path file, ExecutionDataStore into) {

@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.cluster.InstrumentedJar;
 import io.sunder.harness.fault.CommandFault;
 import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.report.Console;
@@ -144,12 +145,14 @@ public final class SimulatedRun {
                 readyTimeout.toMillis(),
                 timeLimit.toMillis(),
                 classPaths,
-                run.settings().simulation().logLevel());
+                run.settings().simulation().logLevel(),
+                run.settings().jvmOptions().contains(InstrumentedJar.OPTION));
     }
 
     /** A simulation has nothing to clean up, so a stop request kills it at once. */
     private static WorkerMessage simulate(RunContext run, WorkerInstallation installation, WorkerRequest request) {
         List<String> options = new ArrayList<>(run.settings().jvmOptions());
+        options.remove(InstrumentedJar.OPTION); // it is part of the request
         options.addAll(run.settings().simulation().jvmOptions());
         options.addAll(Pattern.compile("\\s+")
                 .splitAsStream(System.getenv().getOrDefault("SUNDER_WORKER_OPTIONS", ""))

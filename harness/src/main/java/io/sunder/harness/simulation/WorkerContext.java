@@ -36,7 +36,8 @@ final class WorkerContext implements AutoCloseable {
         return loaders.computeIfAbsent(
                 request.classPaths().get(target.toString()),
                 jars -> new ProgramClassLoader(
-                        jars.stream().map(Path::of).toList(), List.of(LibraryHooks.class.getName())));
+                        jars.stream().map(Path::of).toList(),
+                        List.of(LibraryHooks.class.getName(), CoverageProbes.class.getName())));
     }
 
     LogLevel logLevel() {

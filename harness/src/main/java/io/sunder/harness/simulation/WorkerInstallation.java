@@ -58,6 +58,7 @@ public final class WorkerInstallation {
             org.apache.commons.io.IOUtils.class,
             org.apache.commons.lang3.StringUtils.class,
             org.apache.commons.text.WordUtils.class,
+            org.jacoco.core.data.ExecutionData.class,
             org.slf4j.Logger.class,
             org.snakeyaml.engine.v2.api.Load.class,
             tools.jackson.core.JsonParser.class,
@@ -190,7 +191,8 @@ public final class WorkerInstallation {
                             List.of(LibraryHooks.class, ProcessLog.class),
                             jar -> SERVER_JARS
                                     .matcher(jar.getFileName().toString())
-                                    .matches()));
+                                    .matches(),
+                            new CoverageInstrumentation(target)));
             return new NodeClassPath(rewritten.stream().map(Path::toString).toList(), ProgramFiles.checksum(jars));
         });
     }

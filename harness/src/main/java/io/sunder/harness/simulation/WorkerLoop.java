@@ -109,6 +109,7 @@ public final class WorkerLoop {
     private WorkerMessage simulate(WorkerRequest request, Path directory) throws IOException {
         try (StepTrace trace = new StepTrace(Files.newOutputStream(directory.resolve(SimulationRecord.STEPS)));
                 WorkerContext context = new WorkerContext(loaders, request)) {
+            CoverageProbes.reset();
             Simulation simulation = new Simulation(request.seed(), trace);
             simulation.service(WorkerContext.class, unused -> context);
             Duration latency = SimulatedNetwork.of(simulation).latency();
@@ -122,6 +123,9 @@ public final class WorkerLoop {
                         ProcessSpec.local("harness", console),
                         Duration.ofMillis(request.timeLimitMillis()),
                         () -> driver.run(request, console, this::send));
+            }
+            if (request.coverage()) {
+                CoverageProbes.write(directory);
             }
             SimulationTotals totals = new SimulationTotals(
                     trace.hash(),

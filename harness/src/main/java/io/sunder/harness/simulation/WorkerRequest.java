@@ -12,6 +12,7 @@ import java.util.Map;
  * @param timeLimitMillis the virtual time after which the simulation counts as stuck
  * @param classPaths the rewritten jars of each target that the nodes may run
  * @param logLevel below INFO, each node also writes a {@code debug.log}
+ * @param coverage whether to write the code coverage to the run directory
  */
 public record WorkerRequest(
         String scenario,
@@ -20,4 +21,5 @@ public record WorkerRequest(
         long readyTimeoutMillis,
         long timeLimitMillis,
         Map<String, List<String>> classPaths,
-        LogLevel logLevel) {}
+        LogLevel logLevel,
+        boolean coverage) {}

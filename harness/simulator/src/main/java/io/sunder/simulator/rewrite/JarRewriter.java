@@ -31,6 +31,7 @@ public final class JarRewriter {
 
     private final HookTable hooks;
     private final boolean preemptible;
+    private final Instrumentation instrumentation;
 
     /**
      * Creates a rewriter.
@@ -38,10 +39,11 @@ public final class JarRewriter {
      * @param hookClasses classes with {@link Hook} methods in addition to the simulator's own
      * @param preemptible whether to insert the sites of {@link Preemption}
      */
-    public JarRewriter(List<Class<?>> hookClasses, boolean preemptible) {
+    public JarRewriter(List<Class<?>> hookClasses, boolean preemptible, Instrumentation instrumentation) {
         this.hooks = new HookTable(
                 Stream.concat(STANDARD_HOOKS.stream(), hookClasses.stream()).toList());
         this.preemptible = preemptible;
+        this.instrumentation = instrumentation;
     }
 
     /** Returns a text that changes whenever a hook is added, removed or renamed. */
@@ -66,7 +68,7 @@ public final class JarRewriter {
         ClassRewriter rewriter = new ClassRewriter(hooks, sites);
         for (String name : classes) {
             try {
-                files.put(name, rewriter.rewrite(files.get(name)));
+                files.put(name, rewriter.rewrite(instrumentation.apply(name, files.get(name))));
             } catch (RuntimeException e) {
                 throw new IOException(name + " of " + jarOrDirectory + " cannot be rewritten: " + e, e);
             }
