@@ -3,16 +3,19 @@ package io.sunder.harness.summary;
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.baseline.BaselineEntry;
 import io.sunder.harness.report.HtmlTemplates;
+import io.sunder.harness.signature.Fact;
 import io.sunder.harness.signature.Signature;
 import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.histories.verdict.Printable;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,13 +39,13 @@ public record FindingSummary(List<FindingSection> sections) {
     /** A group of violations in one case. */
     private record Sighting(TrialResult result, ViolationGroup group) {}
 
-    /** Groups results to which the baseline has been applied. */
+    /** Groups results to which the baseline has been applied: new findings by cause, and known ones by ticket. */
     public static FindingSummary of(List<TrialResult> results, Baseline baseline) {
-        Map<Signature, List<Sighting>> fresh = new LinkedHashMap<>();
+        Map<FindingCause, List<Sighting>> fresh = new LinkedHashMap<>();
         Map<String, List<Sighting>> known = new TreeMap<>();
         for (TrialResult result : results) {
             result.newFindings()
-                    .forEach(group -> fresh.computeIfAbsent(group.signature(), unused -> new ArrayList<>())
+                    .forEach(group -> fresh.computeIfAbsent(FindingCause.of(group, result), unused -> new ArrayList<>())
                             .add(new Sighting(result, group)));
             for (ViolationGroup group : result.findings().groups()) {
                 group.ticket()
@@ -86,8 +89,16 @@ public record FindingSummary(List<FindingSection> sections) {
                         .findFirst()
                         .map(path -> "to accept it: sunder baseline add " + HtmlTemplates.shellQuote(path)
                                 + " --ticket ID"));
-        return describe(sightings) + "; " + signature.describeFacts()
+        return describe(sightings) + "; " + commonFacts(sightings).describeFacts()
                 + advice.map(text -> "; " + text).orElse("");
+    }
+
+    /** Returns the first signature, without the circumstances that some of the others lack. */
+    private static Signature commonFacts(List<Sighting> sightings) {
+        Signature first = sightings.get(0).group.signature();
+        Set<Fact> facts = new HashSet<>(first.facts());
+        sightings.forEach(sighting -> facts.retainAll(sighting.group.signature().facts()));
+        return new Signature(first.anomaly(), facts, first.error());
     }
 
     /** Returns a text such as {@code duplicate 12, in 2 runs (hunt seed 4, hunt seed 9)}. */

@@ -1,0 +1,67 @@
+package io.sunder.harness.summary;
+
+import static io.sunder.histories.verdict.AnomalyKind.DUPLICATE;
+import static io.sunder.histories.verdict.AnomalyKind.LOST_WRITE;
+import static io.sunder.histories.verdict.AnomalyKind.PREMATURE_COMMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.harness.baseline.Baseline;
+import io.sunder.harness.signature.Fact;
+import io.sunder.harness.signature.Signature;
+import io.sunder.harness.signature.ViolationGroup;
+import io.sunder.harness.trial.Results;
+import io.sunder.harness.trial.TrialFindings;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** New findings of many runs, such as those of merged shards, are grouped by cause. */
+class FindingSummaryTest {
+    private static ViolationGroup group(AnomalyKind anomaly, String partition, Fact... facts) {
+        return new ViolationGroup(new Signature(anomaly, Set.of(facts)), 1, List.of(partition), Optional.empty());
+    }
+
+    private static TrialResult run(long seed, ViolationGroup... groups) {
+        return Results.invalid("hunt", seed).withFindings(TrialFindings.NONE.withGroups(List.of(groups)));
+    }
+
+    private static List<String> lines(TrialResult... runs) {
+        return FindingSummary.of(List.of(runs), Baseline.NONE).lines();
+    }
+
+    @Test
+    void oneMechanismIsOneFindingWhateverItsAnomalyAndCircumstances() {
+        List<String> lines = lines(
+                run(1, group(LOST_WRITE, "orders-0", Fact.LEADER_MISSED_EPOCH, Fact.AFTER_ELECTION, Fact.AFTER_CRASH)),
+                run(2, group(DUPLICATE, "orders-3", Fact.LEADER_MISSED_EPOCH, Fact.AFTER_ELECTION)));
+
+        assertThat(lines)
+                .singleElement()
+                .asString()
+                .contains("lost-write", "duplicate", "in 2 runs", "leader-missed-epoch", "after-election")
+                .doesNotContain("after-crash");
+    }
+
+    @Test
+    void twoMechanismsOfOneAnomalyAreTwoFindings() {
+        assertThat(lines(
+                        run(1, group(DUPLICATE, "orders-0", Fact.APPENDED_WITH_SAME_SEQUENCE)),
+                        run(2, group(DUPLICATE, "orders-0", Fact.RESENT_IN_NEW_PRODUCER_EPOCH))))
+                .hasSize(2);
+    }
+
+    @Test
+    void aResultJoinsTheInvariantThatWasBrokenInItsPartition() {
+        List<String> lines = lines(
+                run(1, group(PREMATURE_COMMIT, "orders-0")),
+                run(2, group(LOST_WRITE, "orders-1"), group(PREMATURE_COMMIT, "orders-1")),
+                run(3, group(LOST_WRITE, "orders-1"), group(PREMATURE_COMMIT, "orders-2")));
+
+        assertThat(lines).hasSize(2);
+        assertThat(lines.get(0)).contains("premature-commit 3", "lost-write 1", "in 3 runs");
+        assertThat(lines.get(1)).contains("lost-write 1, in 1 run (hunt seed 3)");
+    }
+}
