@@ -31,7 +31,10 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          # The last version is the default. Hunts use simulation if they find a JDK 25.
+          java-version: |
+            25
+            17
       # Known findings do not fail the job: those of your sunder-baseline.yaml or, without one, those of Kafka's releases.
       - uses: ./sunder-source/docs/ci
         with:

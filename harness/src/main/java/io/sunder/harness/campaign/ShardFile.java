@@ -31,7 +31,8 @@ public record ShardFile(WorkShard shard, CampaignPlan plan, Optional<String> hun
         return new ShardFile(shard, plan, hunted, true);
     }
 
-    static Optional<ShardFile> read(Path directory) {
+    /** Returns the file in a directory, or empty if there is none. */
+    public static Optional<ShardFile> read(Path directory) {
         return JsonFile.read(directory.resolve(NAME), ShardFile.class);
     }
 

@@ -2,6 +2,7 @@ package io.sunder.harness.cli;
 
 import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.cli.Converters.NameValue;
+import io.sunder.harness.hunt.DefaultRuntime;
 import io.sunder.harness.hunt.Hunt;
 import io.sunder.harness.hunt.HuntSettings;
 import io.sunder.harness.hunt.feature.FeatureChoice;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Option;
         name = "hunt",
         description = {
             "Searches for unknown bugs with many short episodes of random faults.",
-            "It reuses clusters, and prefers faults that led to new situations. Run the command again to resume.",
+            "It simulates them if it can, shrinks new findings, and confirms them on processes. Run it again to resume.",
             "Each job has its own cluster or simulation worker, and needs about one CPU.",
             ""
         },
@@ -38,7 +39,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  sunder hunt --budget 1h --baseline kafka",
-            "  sunder hunt --runtime simulation --budget 10m --baseline kafka --folder store/simulated",
+            "  sunder hunt --runtime process --budget 10m --baseline kafka --folder store/real",
             "  sunder hunt --defect RP-3003 --budget 3m --folder store/try",
             "  sunder hunt --target kafka-home:build --corpus corpus --folder tonight",
             "",
@@ -131,23 +132,34 @@ final class HuntCommand implements Callable<Integer> {
             names = "--runtime",
             paramLabel = "RUNTIME",
             description =
-                    "Where nodes run: process, or simulation (each episode in virtual time, replayed exactly by its"
-                            + " seed; no code coverage; needs a JDK 25). Default: process.")
-    private RuntimeKind runtime = RuntimeKind.PROCESS;
+                    "Where nodes run: simulation (each episode in virtual time, replayed exactly by its seed; needs a JDK 25)"
+                            + " or process. Default: simulation if it is possible.")
+    private Optional<RuntimeKind> runtime = Optional.empty();
 
     @Mixin
     private VerbosityOptions verbosity = new VerbosityOptions();
 
     @Override
     public Integer call() throws InterruptedException {
-        HuntSettings settings = new HuntSettings(
+        try (Console console = verbosity.open()) {
+            HuntSettings settings =
+                    runtime.map(this::settings).orElseGet(() -> DefaultRuntime.choose(this::settings, console));
+            if (settings.runtime() == RuntimeKind.SIMULATION) {
+                SimulatedRun.prepare(console);
+            }
+            return hunt(settings, console);
+        }
+    }
+
+    private HuntSettings settings(RuntimeKind chosen) {
+        return new HuntSettings(
                 target.orElse(defects.isEmpty() ? "kafka" : DefectCatalogue.targetWith(defects)),
                 defects,
                 NameValue.map(properties),
                 faults,
                 new FeatureChoice(with, without),
                 budget,
-                jobs.count(runtime),
+                jobs.count(chosen),
                 seed,
                 !unguided,
                 baseline.read(),
@@ -155,13 +167,7 @@ final class HuntCommand implements Callable<Integer> {
                 folder,
                 corpus,
                 shard,
-                runtime);
-        try (Console console = verbosity.open()) {
-            if (runtime == RuntimeKind.SIMULATION) {
-                SimulatedRun.prepare(console);
-            }
-            return hunt(settings, console);
-        }
+                chosen);
     }
 
     private int hunt(HuntSettings settings, Console console) throws InterruptedException {

@@ -21,8 +21,8 @@ interface EpisodeExecutor extends AutoCloseable {
     CheckedHistory execute(RunSettings episode, RunDirectory directory, Supplier<Optional<Scenario>> next)
             throws InterruptedException;
 
-    /** Returns the directory of the nodes of the last episode. */
-    Path nodes();
+    /** Returns the directory below which the last episode has written its code coverage. */
+    Path coverageDirectory();
 
     /** Adds dumps of the partitions with violations to the last episode's directory. This may stop the cluster. */
     void dumpViolated(RunDirectory directory) throws IOException;

@@ -92,6 +92,11 @@ final class EpisodeGenerator {
         }
     }
 
+    /** Throws what the constructor throws. */
+    static void validate(HuntSettings settings) {
+        var unused = new EpisodeGenerator(settings);
+    }
+
     /** Refuses now what the runtime cannot do. Its episodes would otherwise be skipped as unsupported. */
     private void requireRunnable(EpisodePlan plan, HuntSettings settings) {
         Scenario scenario = scenario(plan, DEFAULT_TOPIC, 1);

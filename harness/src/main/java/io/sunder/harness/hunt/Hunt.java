@@ -23,7 +23,9 @@ import io.sunder.workloads.client.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,7 @@ public final class Hunt implements AutoCloseable {
     static final String SHRUNK = "shrunk.yaml";
     static final String SLICE = "slice.jsonl";
 
+    private static final Duration MAX_GRACE = Duration.ofMinutes(5);
     private static final int MAX_KEPT_ERRORS = 5;
     private static final int MAX_KEPT_KNOWN = 5;
 
@@ -119,9 +122,7 @@ public final class Hunt implements AutoCloseable {
             HuntShards.mergeCorpora(corpusPath, settings.corpus().stream().toList(), console);
         }
         corpus = new Corpus(corpusPath, console);
-        coverage = settings.guided() && !settings.isSimulated()
-                ? Coverage.of(settings.target(), corpusPath)
-                : Optional.empty();
+        coverage = settings.guided() ? Coverage.of(settings.target(), corpusPath) : Optional.empty();
 
         HuntState state = saved.orElse(HuntState.EMPTY);
         earlierSeconds = state.seconds();
@@ -234,6 +235,14 @@ public final class Hunt implements AutoCloseable {
                 || (settings.firstOnly() && foundViolation);
     }
 
+    /** Returns whether shrinking and confirmation must stop. They may outlast the budget, so that a late finding gets them. */
+    boolean isFollowUpOver() {
+        Duration grace = Collections.min(List.of(MAX_GRACE, settings.budget().dividedBy(2)));
+        return runs.isStopped()
+                || stopCondition.getAsBoolean()
+                || budget.remaining().plus(grace).isNegative();
+    }
+
     boolean measuresCoverage() {
         return coverage.isPresent();
     }
@@ -248,8 +257,8 @@ public final class Hunt implements AutoCloseable {
         return settings.guided() ? corpus.next(generator, episode, draws) : generator.draw(episode, draws);
     }
 
-    synchronized void learn(EpisodePlan plan, CheckedHistory checked, Path nodes) {
-        boolean reachedNewCode = coverage.isPresent() && coverage.get().collect(nodes);
+    synchronized void learn(EpisodePlan plan, CheckedHistory checked, Path coverageDirectory) {
+        boolean reachedNewCode = coverage.isPresent() && coverage.get().collect(coverageDirectory);
         if (corpus.learn(plan, Situation.reached(checked.history()), reachedNewCode)) {
             lastNewSeconds = state().seconds();
             corpus.save();
@@ -299,13 +308,13 @@ public final class Hunt implements AutoCloseable {
         return keep ? Disposition.KEEP : Disposition.DELETE;
     }
 
-    /** Prints a remark on a finding, and adds it to the saved result. */
-    void annotate(TrialResult finding, String remark) {
-        directory
-                .results()
-                .add(finding.withDetails(Stream.concat(Stream.of(remark), finding.details().stream())
-                        .toList()));
+    /** Prints a remark on a finding, and adds it to the saved result. Returns that result. */
+    TrialResult annotate(TrialResult finding, String remark) {
+        TrialResult annotated = finding.withDetails(
+                Stream.concat(Stream.of(remark), finding.details().stream()).toList());
+        directory.results().add(annotated);
         console.print("           episode " + finding.key().seed() + ": " + remark);
+        return annotated;
     }
 
     /** Prints the result of an episode's automatic replay, if its finding is new or the replay has diverged. */

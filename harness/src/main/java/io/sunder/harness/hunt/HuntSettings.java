@@ -36,7 +36,7 @@ import java.util.TreeMap;
  * @param features the features and fault templates that every episode has, or none
  * @param budget no episode starts after this time
  * @param jobs the number of concurrent clusters or simulations
- * @param guided whether to mutate plans that reached something new; only then, and on processes, is code coverage measured
+ * @param guided whether to mutate plans that reached something new; only then is code coverage measured
  * @param baseline the known findings, which are listed but do not fail the hunt
  * @param firstOnly whether to end at the first violation, without shrinking it
  * @param directory receives the results and the summaries
@@ -60,6 +60,9 @@ public record HuntSettings(
         Optional<Path> corpus,
         Optional<WorkShard> shard,
         RuntimeKind runtime) {
+    /** The part of the description that marks a simulated hunt. */
+    static final String SIMULATED = ", runtime simulation";
+
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
     /** Normalizes the target, and adds the properties that switch the defects on. */
@@ -119,7 +122,7 @@ public record HuntSettings(
         StringBuilder text = new StringBuilder(target);
         text.append(", build ").append(TestedBuild.of(Target.parse(target)).checksum());
         if (isSimulated()) {
-            text.append(", runtime ").append(YamlValue.keyword(runtime));
+            text.append(SIMULATED);
         }
         text.append(", ").append(new TreeMap<>(SecretSettings.masked(properties)));
         faults.stream()

@@ -15,8 +15,6 @@ import io.sunder.harness.shrink.ShrinkDirectory;
 import io.sunder.harness.shrink.ShrinkListener;
 import io.sunder.harness.shrink.ShrinkResult;
 import io.sunder.harness.shrink.Shrinker;
-import io.sunder.harness.signature.Signature;
-import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.harness.trial.Symptom;
 import io.sunder.harness.trial.TimeBudget;
 import io.sunder.harness.trial.Trial;
@@ -40,7 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** One job of a hunt: chooses episodes for its cluster, records their results, and shrinks new findings. */
+/** One job of a hunt: chooses episodes for its cluster, records their results, and shrinks and confirms new findings. */
 final class Hunter implements TrialSource {
     private static final int MAX_CONSECUTIVE_ERRORS = 3;
     private static final int MAX_CONSECUTIVE_UNSUPPORTED = 50;
@@ -125,7 +123,7 @@ final class Hunter implements TrialSource {
             RunDirectory directory = startRun(created);
             try {
                 CheckedHistory checked = cluster.execute(trial.settings(), directory, this::prepareNext);
-                hunt.learn(episodes.element().plan, checked, cluster.nodes());
+                hunt.learn(episodes.element().plan, checked, cluster.coverageDirectory());
                 diagnosis = Optional.of(diagnose(trial, directory, checked));
             } catch (FailedStartException e) {
                 ScenarioRun.Result run = ScenarioRun.Result.of(directory, HistoryCheck.examine(directory.history()));
@@ -191,7 +189,20 @@ final class Hunter implements TrialSource {
         // A cluster that never became ready has seen no fault, so there is nothing to shrink.
         boolean sawFaults = !diagnosis.flatMap(Diagnosis::symptom).equals(Optional.of(Diagnosis.NEVER_READY));
         if (disposition == Disposition.NEW_FINDING && sawFaults && !settings.firstOnly()) {
-            shrink(plan, result);
+            followUp(plan, result);
+        }
+    }
+
+    private void followUp(EpisodePlan plan, TrialResult finding) throws InterruptedException {
+        Symptom symptom = finding.newFindings().stream()
+                .findFirst()
+                .map(group -> Symptom.of(group.signature()))
+                .orElse(Symptom.NO_RECOVERY);
+        TrialResult shrunk = hunt.annotate(finding, shrink(plan, finding, symptom));
+        if (settings.isSimulated()) {
+            hunt.annotate(
+                    shrunk,
+                    new ProcessConfirmation(runner, hunt::isFollowUpOver).confirm(Path.of(finding.runPath()), symptom));
         }
     }
 
@@ -204,13 +215,12 @@ final class Hunter implements TrialSource {
         }
     }
 
-    /** Reruns a finding on a fresh cluster, removes the faults that it does not need, and saves the rest. */
-    private void shrink(EpisodePlan plan, TrialResult finding) throws InterruptedException {
+    /** Reruns a finding on a fresh cluster, removes the faults that it does not need, and saves the rest. Returns a summary. */
+    private String shrink(EpisodePlan plan, TrialResult finding, Symptom symptom) throws InterruptedException {
         Path directory = Path.of(finding.runPath());
-        Optional<Signature> signature =
-                finding.newFindings().stream().findFirst().map(ViolationGroup::signature);
-        Optional<AnomalyKind> anomaly = signature.map(Signature::anomaly);
-        Symptom symptom = signature.map(Symptom::of).orElse(Symptom.NO_RECOVERY);
+        Optional<AnomalyKind> anomaly = finding.newFindings().stream()
+                .findFirst()
+                .map(group -> group.signature().anomaly());
         Scenario original = generator.scenario(
                 plan, EpisodeGenerator.DEFAULT_TOPIC, finding.key().seed());
         Scenario smallest = original;
@@ -232,7 +242,7 @@ final class Hunter implements TrialSource {
         }
         String heading = (finding.headline() + "\n" + summary).replaceAll("(?m)^", "# ");
         Seal.ofThisUser().write(directory.resolve(Hunt.SHRUNK), heading + "\n" + ScenarioWriter.text(smallest));
-        hunt.annotate(finding, summary);
+        return summary;
     }
 
     private String summarize(Scenario original, Scenario smallest, ShrinkResult shrunk) {
@@ -254,7 +264,7 @@ final class Hunter implements TrialSource {
     /** Runs the faults that are left in a candidate, on a new topic. Returns empty if the hunt is over. */
     private Optional<TrialResult> rerun(EpisodePlan plan, Scenario candidate, TrialResult finding)
             throws InterruptedException {
-        if (hunt.isOver()) {
+        if (hunt.isFollowUpOver()) {
             return Optional.empty();
         }
         Scenario full = onNewTopic(plan, candidate.seed());

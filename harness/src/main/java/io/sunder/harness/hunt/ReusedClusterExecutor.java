@@ -50,7 +50,7 @@ final class ReusedClusterExecutor implements EpisodeExecutor {
     }
 
     @Override
-    public Path nodes() {
+    public Path coverageDirectory() {
         return Objects.requireNonNull(cluster).nodes();
     }
 

@@ -32,8 +32,8 @@ final class SimulatingExecutor implements EpisodeExecutor {
     }
 
     @Override
-    public Path nodes() {
-        return last.orElseThrow().directory.nodes();
+    public Path coverageDirectory() {
+        return last.orElseThrow().directory.path();
     }
 
     @Override

@@ -113,7 +113,7 @@ class HuntTest {
         }
 
         @Override
-        public Path nodes() {
+        public Path coverageDirectory() {
             return Path.of("");
         }
 

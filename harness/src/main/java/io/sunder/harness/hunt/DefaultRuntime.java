@@ -1,0 +1,54 @@
+package io.sunder.harness.hunt;
+
+import io.sunder.harness.campaign.ShardFile;
+import io.sunder.harness.report.Console;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.trial.UsageException;
+import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.simulator.SimulatorJdk;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Chooses the runtime of a hunt for which the user has named none. */
+public final class DefaultRuntime {
+    private DefaultRuntime() {}
+
+    /**
+     * Returns the settings for simulation if it is possible. Otherwise returns those for processes, and prints why.
+     *
+     * @param settings returns the hunt's settings for a runtime
+     * @throws UsageException if the hunt cannot run on processes either
+     */
+    public static HuntSettings choose(Function<RuntimeKind, HuntSettings> settings, Console console) {
+        return choose(settings, SimulatorJdk.find().isPresent(), console);
+    }
+
+    static HuntSettings choose(Function<RuntimeKind, HuntSettings> settings, boolean hasJdk, Console console) {
+        HuntSettings simulated = settings.apply(RuntimeKind.SIMULATION);
+        Optional<String> obstacle = obstacle(simulated, hasJdk);
+        if (obstacle.isEmpty()) {
+            return simulated;
+        }
+        HuntSettings real = settings.apply(RuntimeKind.PROCESS);
+        EpisodeGenerator.validate(real);
+        console.result("note       hunting on processes, which is slower than simulation and does not replay exactly: "
+                + obstacle.get());
+        return real;
+    }
+
+    private static Optional<String> obstacle(HuntSettings simulated, boolean hasJdk) {
+        boolean resumesOnProcesses = ShardFile.read(simulated.directory())
+                .map(earlier -> earlier.plan().settings().get(Hunt.NAME))
+                .filter(description -> !description.contains(HuntSettings.SIMULATED))
+                .isPresent();
+        if (resumesOnProcesses) {
+            return Optional.of("the hunt in " + simulated.directory() + " was started on processes");
+        }
+        try {
+            EpisodeGenerator.validate(simulated);
+        } catch (ScenarioException | UsageException e) {
+            return Optional.of("the target, a feature or a fault cannot be simulated");
+        }
+        return hasJdk ? Optional.empty() : Optional.of(SimulatorJdk.advice());
+    }
+}
