@@ -139,6 +139,9 @@ public final class ClusterNames {
             throw at.error("there is no node " + byId.id() + "; brokers are 1.." + brokers + ", controllers 101.."
                     + (100 + controllers));
         }
+        if (selector.equals(new Selector.ByClusterRole(Selector.ClusterRole.STANDBY_CONTROLLER)) && controllers < 2) {
+            throw at.error("a cluster with one controller has no standby; set 'controllers' to 3 or 5");
+        }
         if (selector instanceof Selector.ByPartitionRole role) {
             requireObserved(role.partition(), at);
         }

@@ -36,6 +36,11 @@ public interface Roles {
     /** Returns the active controller, or empty if none is known. */
     OptionalInt controller();
 
+    /** Returns the controllers that vote, in ascending order; an empty list if they are unknown. */
+    default List<Integer> voters() {
+        return controller().stream().boxed().toList();
+    }
+
     /** Returns all partitions of the run's topics. */
     List<String> partitions();
 

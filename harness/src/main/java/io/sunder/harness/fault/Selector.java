@@ -18,7 +18,8 @@ import java.util.stream.IntStream;
 public sealed interface Selector {
     /** The forms that {@link #parse} accepts, for messages and help. */
     String FORMS = "a node (2, broker-2), leader(TOPIC-PARTITION), follower(..), followers(..), isr-follower(..),"
-            + " last-in-isr(..), coordinator(GROUP), txn-coordinator(ID), service(NAME), not(..), controller, any, minority or majority";
+            + " last-in-isr(..), coordinator(GROUP), txn-coordinator(ID), service(NAME), not(..), controller,"
+            + " standby-controller, controller-majority, any, minority or majority";
 
     /**
      * Returns the selected ids in a stable order, or an empty list if no node currently has the role.
@@ -125,6 +126,11 @@ public sealed interface Selector {
         @Override
         public boolean isFollower() {
             return parts.stream().allMatch(Selector::isFollower);
+        }
+
+        @Override
+        public boolean isController() {
+            return parts.stream().allMatch(Selector::isController);
         }
 
         @Override
@@ -257,15 +263,31 @@ public sealed interface Selector {
             List<Integer> brokers = roles.brokers();
             return switch (role) {
                 case CONTROLLER -> one(roles.controller());
+                case STANDBY_CONTROLLER -> draw(standbys(roles), 1, random);
+                case CONTROLLER_MAJORITY -> majority(roles.voters(), random);
                 case ANY -> draw(brokers, 1, random);
                 case MINORITY -> draw(brokers, (brokers.size() - 1) / 2, random);
-                case MAJORITY -> draw(brokers, brokers.size() / 2 + 1, random);
+                case MAJORITY -> majority(brokers, random);
             };
+        }
+
+        private static List<Integer> standbys(Roles roles) {
+            return roles.controller().stream()
+                    .boxed()
+                    .flatMap(active -> roles.voters().stream().filter(id -> !id.equals(active)))
+                    .toList();
+        }
+
+        private static List<Integer> majority(List<Integer> ids, RandomGenerator random) {
+            return draw(ids, ids.size() / 2 + 1, random);
         }
 
         @Override
         public boolean isController() {
-            return role == ClusterRole.CONTROLLER;
+            return switch (role) {
+                case CONTROLLER, STANDBY_CONTROLLER, CONTROLLER_MAJORITY -> true;
+                case ANY, MINORITY, MAJORITY -> false;
+            };
         }
 
         @Override
@@ -278,6 +300,10 @@ public sealed interface Selector {
     enum ClusterRole {
         /** The active controller. */
         CONTROLLER,
+        /** A random voter other than the active controller. */
+        STANDBY_CONTROLLER,
+        /** A random majority of the voters. */
+        CONTROLLER_MAJORITY,
         /** A random broker. */
         ANY,
         /** A random minority of the brokers. */

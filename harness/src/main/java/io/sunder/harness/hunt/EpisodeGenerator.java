@@ -121,7 +121,8 @@ final class EpisodeGenerator {
     }
 
     private Fault fault(PlannedFault fault, FeatureSet features, String topic) {
-        FaultDraw draw = new FaultDraw(topic, Clock.system().random(fault.seed(), 0));
+        FaultDraw draw = new FaultDraw(
+                topic, sampler.properties(features), Clock.system().random(fault.seed(), 0));
         return template(fault, features).orElseThrow().generator().apply(draw);
     }
 

@@ -70,6 +70,10 @@ class ControllerConnection implements Closeable {
         this.connection = new BrokerConnection(BrokerEndpoint.plain(address), "sunder-observer", TIMEOUT);
     }
 
+    final int nodeId() {
+        return nodeId;
+    }
+
     /** Fetches without waiting for new records. */
     final Reply fetch(Position from) throws IOException {
         int assumedEpoch = epoch;

@@ -6,9 +6,11 @@ import io.sunder.harness.metadata.PartitionImage.Change;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.slf4j.Logger;
@@ -20,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A deposed controller may still respond as the leader. The records below its high watermark are committed, but a
  * newer leader may have committed more. A poll therefore proves that it is up to date only if a majority of the
- * controllers report that they have not entered a later epoch, as in the read index protocol of Raft.
+ * voters report that they have not entered a later epoch, as in the read index protocol of Raft.
  */
 public final class MetadataLogFollower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataLogFollower.class);
@@ -40,14 +42,16 @@ public final class MetadataLogFollower implements AutoCloseable {
     public record Update(
             List<Change> changes, Map<TopicPartition, PartitionState> states, boolean afterGap, boolean upToDate) {}
 
-    /** A controller that responded as the leader, and whether a majority confirmed that there is no later one. */
-    private record Leader(ControllerConnection connection, Reply reply, boolean confirmed) {}
+    /** A controller that responded as the leader, and the controllers that were then not in a later epoch. */
+    private record Leader(ControllerConnection connection, Reply reply, List<Integer> notLater) {}
 
     private final List<ControllerConnection> controllers;
     private final MetadataDecoder decoder;
     /** The order in which to query the controllers: the last leader first, and unresponsive ones last. */
     private final List<ControllerConnection> order;
 
+    private final CommittedVoters voters;
+    private volatile QuorumView quorum;
     private PartitionImage image = new PartitionImage();
     private Position position = Position.START;
     private boolean loading = true;
@@ -57,13 +61,16 @@ public final class MetadataLogFollower implements AutoCloseable {
         this.controllers = List.copyOf(controllers);
         this.order = new ArrayList<>(controllers);
         this.decoder = decoder;
+        this.voters = new CommittedVoters(
+                controllers.stream().map(ControllerConnection::nodeId).toList());
+        this.quorum = new QuorumView(OptionalInt.empty(), voters.ids(), false);
     }
 
-    /** Creates a follower that connects lazily. {@code voters} has the address of every controller, by node id. */
-    public static MetadataLogFollower of(Map<Integer, InetSocketAddress> voters, MetadataDecoder decoder) {
+    /** Creates a follower that connects lazily. {@code addresses} has the address of every controller, by node id. */
+    public static MetadataLogFollower of(Map<Integer, InetSocketAddress> addresses, MetadataDecoder decoder) {
         return new MetadataLogFollower(
-                voters.entrySet().stream()
-                        .map(voter -> new ControllerConnection(voter.getKey(), voter.getValue()))
+                addresses.entrySet().stream()
+                        .map(node -> new ControllerConnection(node.getKey(), node.getValue()))
                         .toList(),
                 decoder);
     }
@@ -74,7 +81,13 @@ public final class MetadataLogFollower implements AutoCloseable {
      */
     public Optional<Update> poll() {
         try {
-            return failed ? Optional.empty() : findLeader().flatMap(this::follow);
+            Optional<Leader> leader = failed ? Optional.empty() : findLeader();
+            Optional<Update> update = leader.flatMap(this::follow);
+            quorum = new QuorumView(
+                    leader.stream().mapToInt(found -> found.connection.nodeId()).findFirst(),
+                    voters.ids(),
+                    update.filter(Update::upToDate).isPresent());
+            return update;
         } catch (RuntimeException e) {
             LOG.warn("stopped following the metadata log at offset {}", position.offset(), e);
             failed = true;
@@ -82,17 +95,22 @@ public final class MetadataLogFollower implements AutoCloseable {
         }
     }
 
+    /** Returns the quorum as of the last poll. Any thread may call it. */
+    public QuorumView quorum() {
+        return quorum;
+    }
+
     /** Queries controllers until a majority confirms a leader. Otherwise, returns the leader of the latest epoch. */
     private Optional<Leader> findLeader() {
-        List<Integer> epochs = new ArrayList<>();
+        Map<Integer, Integer> epochs = new HashMap<>();
         Optional<Leader> latest = Optional.empty();
         for (ControllerConnection controller : List.copyOf(order)) {
             try {
                 Reply reply = controller.fetch(position);
-                epochs.add(reply.epoch());
+                epochs.put(controller.nodeId(), reply.epoch());
                 if (!(reply instanceof Reply.NotLeader)
                         && latest.stream().allMatch(other -> other.reply.epoch() < reply.epoch())) {
-                    latest = Optional.of(new Leader(controller, reply, false));
+                    latest = Optional.of(new Leader(controller, reply, List.of()));
                     order.remove(controller);
                     order.add(0, controller);
                 }
@@ -100,17 +118,22 @@ public final class MetadataLogFollower implements AutoCloseable {
                 order.remove(controller);
                 order.add(controller);
             }
-            if (latest.filter(leader -> isConfirmed(leader, epochs)).isPresent()) {
-                return latest.map(leader -> new Leader(leader.connection, leader.reply, true));
+            latest = latest.map(
+                    leader -> new Leader(leader.connection, leader.reply, notLater(epochs, leader.reply.epoch())));
+            if (latest.filter(this::isConfirmed).isPresent()) {
+                return latest;
             }
         }
         return latest;
     }
 
-    private boolean isConfirmed(Leader leader, List<Integer> epochs) {
-        long notLater =
-                epochs.stream().filter(epoch -> epoch <= leader.reply.epoch()).count();
-        return 2 * notLater > controllers.size();
+    private static List<Integer> notLater(Map<Integer, Integer> epochs, int epoch) {
+        return epochs.keySet().stream().filter(id -> epochs.get(id) <= epoch).toList();
+    }
+
+    /** The result can change while the log is read, because the voter set is part of it. */
+    private boolean isConfirmed(Leader leader) {
+        return voters.isMajority(leader.notLater);
     }
 
     private Optional<Update> follow(Leader leader) {
@@ -125,7 +148,7 @@ public final class MetadataLogFollower implements AutoCloseable {
             return Optional.empty();
         }
         Update update =
-                new Update(loading ? List.of() : changes, image.states(), loading, caughtUp && leader.confirmed);
+                new Update(loading ? List.of() : changes, image.states(), loading, caughtUp && isConfirmed(leader));
         loading = false;
         return Optional.of(update);
     }
@@ -141,7 +164,7 @@ public final class MetadataLogFollower implements AutoCloseable {
                 }
             } else if (reply instanceof Reply.Snapshot snapshot) {
                 reload(leader.connection.fetchSnapshot(snapshot.end()).batches(), snapshot.end());
-            } else if (reply instanceof Reply.Diverged && leader.confirmed) {
+            } else if (reply instanceof Reply.Diverged && isConfirmed(leader)) {
                 LOG.warn("the quorum has lost committed metadata records below offset {}", position.offset());
                 reload(List.of(), Position.START);
             } else {
@@ -175,7 +198,9 @@ public final class MetadataLogFollower implements AutoCloseable {
 
     private void apply(RecordBatch batch) {
         batch.ensureValid();
-        if (!batch.isControlBatch()) {
+        if (batch.isControlBatch()) {
+            voters.apply(batch);
+        } else {
             batch.forEach(entry -> decoder.apply(entry.value(), image));
         }
     }

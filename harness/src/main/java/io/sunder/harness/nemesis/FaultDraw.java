@@ -5,6 +5,7 @@ import io.sunder.harness.fault.Selector.ClusterRole;
 import io.sunder.harness.fault.Selector.PartitionRole;
 import io.sunder.workloads.client.PartitionNames;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** The inputs of a {@link FaultTemplate}: a partition, randomly chosen nodes, and further random choices. */
@@ -46,11 +47,13 @@ public final class FaultDraw extends RandomDraws {
     }
 
     /**
-     * Chooses nodes by id, in a cluster of the brokers 1 to 3 and the controller 101.
+     * Chooses brokers by id, in a cluster of the brokers 1 to 3. The only controller is chosen by its id too, so that it
+     * can be selected while it is down.
      *
      * @param topic a topic with a partition for each of the {@link #BROKER_ORDERS}, so that every broker has every role
+     * @param episode the properties of the episode
      */
-    public FaultDraw(String topic, RandomGenerator random) {
+    public FaultDraw(String topic, Set<Precondition> episode, RandomGenerator random) {
         super(random);
         // Only two partitions are used, so that operations on a single partition often coincide.
         partition = topic + "-" + oneOf(0, 3);
@@ -61,7 +64,9 @@ public final class FaultDraw extends RandomDraws {
         candidate = broker;
         follower = new Selector.ById(order.get(1));
         followers = Selector.of(order.subList(1, 3));
-        controller = new Selector.ById(101);
+        controller = episode.contains(Precondition.QUORUM)
+                ? new Selector.ByClusterRole(ClusterRole.CONTROLLER)
+                : new Selector.ById(101);
     }
 
     private Selector role(PartitionRole role) {

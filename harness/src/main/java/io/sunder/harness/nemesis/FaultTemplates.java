@@ -164,8 +164,8 @@ public final class FaultTemplates {
 
     /** The templates for all runtimes. */
     public static final List<FaultTemplate> ALL = Stream.of(
-                    GENERAL // one line for each area
-                    )
+                    GENERAL, // one line for each area
+                    QuorumTemplates.ALL)
             .flatMap(List::stream)
             .toList();
 

@@ -10,6 +10,8 @@ public enum Precondition {
 
     /** The episode runs in simulation. */
     SIMULATION,
+    /** The cluster has several controllers. */
+    QUORUM,
 
     /** The clients use no coordinator. */
     PLAIN,

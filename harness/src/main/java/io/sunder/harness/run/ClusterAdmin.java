@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -146,7 +147,7 @@ final class ClusterAdmin implements AutoCloseable {
     /** Returns when a controller last fetched from the active controller; empty for the active one, or if unknown. */
     OptionalLong lastFetchMs(int controller) {
         return quorum().stream()
-                .flatMap(info -> info.voters().stream())
+                .flatMap(info -> Stream.concat(info.voters().stream(), info.observers().stream()))
                 .filter(voter -> voter.replicaId() == controller)
                 .map(QuorumInfo.ReplicaState::lastFetchTimestamp)
                 .findFirst()

@@ -5,6 +5,7 @@ import io.sunder.harness.metadata.MetadataLogFollower;
 import io.sunder.harness.metadata.MetadataLogFollower.Update;
 import io.sunder.harness.metadata.PartitionImage.Change;
 import io.sunder.harness.metadata.PartitionState;
+import io.sunder.harness.metadata.QuorumView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,6 +28,11 @@ final class ControllerObserver implements AutoCloseable {
         this.follower = cluster.target()
                 .jvm()
                 .map(target -> MetadataLogFollower.of(cluster.controllerAddresses(), target.metadataDecoder()));
+    }
+
+    /** Returns the quorum as of the last poll; empty if Sunder cannot read the log. Does not wait for a poll. */
+    Optional<QuorumView> quorum() {
+        return follower.map(MetadataLogFollower::quorum);
     }
 
     /** Reads the log up to now without recording it. Changes from before the run do not belong in its history. */

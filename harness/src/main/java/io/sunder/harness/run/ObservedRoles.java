@@ -3,6 +3,7 @@ package io.sunder.harness.run;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.fault.Roles;
 import io.sunder.harness.fault.Selector.CoordinatorRole;
+import io.sunder.harness.metadata.QuorumView;
 import io.sunder.harness.run.ClusterView.PartitionView;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
@@ -10,6 +11,7 @@ import io.sunder.harness.target.Node;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -24,16 +26,23 @@ final class ObservedRoles implements Roles {
     private final Brokers brokers;
     private final Duration changeTimeout;
     private final Observer observer;
+    private final ControllerObserver controllers;
     private final ClusterAdmin admin;
     private final List<String> partitions;
     private final List<Node> nodes;
     private final boolean followersServeClients;
 
-    ObservedRoles(BrokerCluster cluster, Scenario scenario, Observer observer, ClusterAdmin admin) {
+    ObservedRoles(
+            BrokerCluster cluster,
+            Scenario scenario,
+            Observer observer,
+            ControllerObserver controllers,
+            ClusterAdmin admin) {
         this.brokers = Brokers.of(cluster);
         this.partitions = scenario.partitions();
         this.changeTimeout = scenario.cluster().defaults().roleTimeout();
         this.observer = observer;
+        this.controllers = controllers;
         this.admin = admin;
         this.nodes = cluster.nodes();
         this.followersServeClients = Racks.allowFollowerReads(scenario);
@@ -71,7 +80,13 @@ final class ObservedRoles implements Roles {
 
     @Override
     public OptionalInt controller() {
-        if (nodes.stream().anyMatch(node -> node.role() == Node.Role.CONTROLLER)) {
+        // A broker may be cut off from the active controller, or may still forward requests to a deposed one.
+        Optional<QuorumView> quorum =
+                controllers.quorum().filter(any -> controllerIds().size() > 1);
+        if (quorum.isPresent()) {
+            return quorum.get().leader();
+        }
+        if (!controllerIds().isEmpty()) {
             return admin.controller();
         }
         if (!admin.supports(ApiKeys.DESCRIBE_QUORUM)) {
@@ -80,6 +95,18 @@ final class ObservedRoles implements Roles {
         return admin.controller().stream()
                 .flatMap(id -> brokers.number(id).stream())
                 .findFirst();
+    }
+
+    @Override
+    public List<Integer> voters() {
+        return controllers.quorum().map(QuorumView::voters).orElseGet(this::controllerIds);
+    }
+
+    private List<Integer> controllerIds() {
+        return nodes.stream()
+                .filter(node -> node.role() == Node.Role.CONTROLLER)
+                .map(Node::id)
+                .toList();
     }
 
     @Override

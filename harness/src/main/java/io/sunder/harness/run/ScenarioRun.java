@@ -213,7 +213,8 @@ public final class ScenarioRun {
                             .begin(directory.trace(), traceBytes, journal.originNanos(), journal::nextIndex)) {
                 observer.repeat(NodeJournal.POLL_INTERVAL, nodes::poll);
                 ServerLogs logs = recordClusterState(bed, observer, controller, journal, directory);
-                new WorkloadPhase(context(directory), bed, admin, observer, journal, listener).execute(clients, nodes);
+                new WorkloadPhase(context(directory), bed, admin, observer, controller, journal, listener)
+                        .execute(clients, nodes);
                 controller.poll(journal, observer::watches);
                 saveEvidence("the nodes' last log lines", () -> logs.poll(journal.elapsed()));
                 if (target.jvm().isPresent()) {

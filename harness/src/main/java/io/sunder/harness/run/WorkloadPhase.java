@@ -41,6 +41,7 @@ final class WorkloadPhase {
             TestBed bed,
             ClusterAdmin admin,
             Observer observer,
+            ControllerObserver controllers,
             RunJournal journal,
             RunListener listener) {
         this.run = run;
@@ -50,7 +51,7 @@ final class WorkloadPhase {
         this.observer = observer;
         this.journal = journal;
         this.listener = listener;
-        this.roles = new ObservedRoles(bed.cluster(), scenario, observer, admin);
+        this.roles = new ObservedRoles(bed.cluster(), scenario, observer, controllers, admin);
         this.schedule = new ScheduleFile(run.settings(), roles::replicas);
         this.time = new ScheduleClock(journal::elapsed, run.clock());
         this.faults = new FaultContext(bed.cluster(), bed.mesh(), roles, admin.administrator(run.clock()::nanoTime));

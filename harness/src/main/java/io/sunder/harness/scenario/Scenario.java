@@ -91,6 +91,11 @@ public record Scenario(
             return Map.copyOf(byId);
         }
 
+        /** Returns a copy with another number of controllers. */
+        public ClusterSettings withControllers(int count) {
+            return new ClusterSettings(brokers, count, properties, images, features, defaults);
+        }
+
         /** Returns a copy with other node properties. */
         public ClusterSettings withProperties(Map<String, String> newProperties) {
             return new ClusterSettings(brokers, controllers, newProperties, images, features, defaults);

@@ -42,6 +42,11 @@ class SelectorTest {
             }
 
             @Override
+            public List<Integer> voters() {
+                return List.of(101, 102, 104);
+            }
+
+            @Override
             public List<String> partitions() {
                 return List.of("orders-0");
             }
@@ -91,6 +96,19 @@ class SelectorTest {
         assertEquals(2, resolve("minority", 7).size());
         assertEquals(3, resolve("majority", 7).size());
         assertEquals(1, resolve("any", 7).size());
+    }
+
+    @Test
+    void drawsControllersAmongTheVoters() {
+        Set<List<Integer>> standbys = new HashSet<>();
+        Set<List<Integer>> majorities = new HashSet<>();
+        for (int seed = 0; seed < 50; seed++) {
+            standbys.add(resolve("standby-controller", seed));
+            majorities.add(resolve("controller-majority", seed));
+        }
+
+        assertEquals(Set.of(List.of(102), List.of(104)), standbys);
+        assertEquals(Set.of(List.of(101, 102), List.of(101, 104), List.of(102, 104)), majorities);
     }
 
     @Test

@@ -5,9 +5,11 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchSnapshotResponseData;
+import org.apache.kafka.common.message.VotersRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
@@ -44,6 +46,15 @@ final class FakeController extends ControllerConnection {
 
     void commit(ApiMessage... messages) {
         List.of(messages).forEach(this::append);
+        highWatermark = log.size();
+    }
+
+    void commitVoters(Integer... ids) {
+        VotersRecord voters = new VotersRecord()
+                .setVoters(Stream.of(ids)
+                        .map(id -> new VotersRecord.Voter().setVoterId(id))
+                        .toList());
+        log.add(MemoryRecords.withVotersRecord(log.size(), 0, epoch, ByteBuffer.allocate(1024), voters));
         highWatermark = log.size();
     }
 

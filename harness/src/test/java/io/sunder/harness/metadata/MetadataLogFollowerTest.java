@@ -8,6 +8,7 @@ import io.sunder.harness.metadata.MetadataLogFollower.Update;
 import io.sunder.harness.metadata.PartitionImage.Change;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.ClearElrRecord;
 import org.apache.kafka.common.metadata.NoOpRecord;
@@ -79,6 +80,18 @@ class MetadataLogFollowerTest {
         electSecond();
         second.down = true;
         assertFalse(poll().upToDate());
+    }
+
+    @Test
+    void onlyVotersConfirmALeader() {
+        first.commitVoters(101, 103);
+        third.down = true;
+        assertFalse(poll().upToDate());
+        assertEquals(new QuorumView(OptionalInt.of(101), List.of(101, 103), false), follower.quorum());
+
+        first.commitVoters(101);
+        second.down = true;
+        assertTrue(poll().upToDate());
     }
 
     @Test

@@ -13,6 +13,7 @@ public final class Features {
     /** All features, ordered by scope. If two set the same property, the later one wins. */
     public static final List<Feature> ALL = Stream.of(
                     WorkloadFeatures.ALL, // one line for each area
+                    QuorumFeatures.ALL, //
                     TopicFeatures.ALL, //
                     ProducerFeatures.ALL, //
                     ConsumerFeatures.ALL)

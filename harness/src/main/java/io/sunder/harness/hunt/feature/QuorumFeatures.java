@@ -1,0 +1,40 @@
+package io.sunder.harness.hunt.feature;
+
+import static io.sunder.harness.hunt.feature.Feature.Scope.CLUSTER;
+import static io.sunder.harness.nemesis.Precondition.QUORUM;
+
+import io.sunder.harness.nemesis.RandomDraws;
+import io.sunder.harness.target.Target;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The controller quorum of an episode's cluster. */
+final class QuorumFeatures {
+    private static final Predicate<Target> KAFKA = Features.kafkaSince("3.9.0");
+
+    static final List<Feature> ALL = List.of(
+            Feature.of(CLUSTER, "three-controllers", 16, (episode, draws) -> controllers(episode, 3))
+                    .providing(QUORUM)
+                    .onlyOn(KAFKA),
+            Feature.of(CLUSTER, "five-controllers", 4, (episode, draws) -> controllers(episode, 5))
+                    .excluding(QUORUM)
+                    .providing(QUORUM)
+                    .onlyOn(KAFKA),
+            Feature.of(CLUSTER, "metadata-snapshots", 20, QuorumFeatures::snapshots)
+                    .onlyOn(KAFKA));
+
+    private QuorumFeatures() {}
+
+    /** A failover takes less than a second, so that an episode has time for several. */
+    private static EpisodeBuilder controllers(EpisodeBuilder episode, int count) {
+        return episode.changeCluster(cluster -> cluster.withControllers(count))
+                .nodeProperty("controller.quorum.fetch.timeout.ms", 700)
+                .nodeProperty("controller.quorum.election.timeout.ms", 200)
+                .nodeProperty("controller.quorum.election.backoff.max.ms", 100);
+    }
+
+    /** A node that restarts then loads a snapshot, and a broker with an empty disk fetches one. */
+    private static void snapshots(EpisodeBuilder episode, RandomDraws draws) {
+        episode.nodeProperty("metadata.log.max.record.bytes.between.snapshots", draws.oneOf(1_000, 4_000));
+    }
+}
