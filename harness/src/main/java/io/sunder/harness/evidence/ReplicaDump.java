@@ -2,10 +2,12 @@ package io.sunder.harness.evidence;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.sunder.harness.target.StateFile;
+import io.sunder.workloads.client.WorkloadRecords;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -219,6 +221,12 @@ public record ReplicaDump(
                         transaction = ControlRecordType.parse(record.key()) + MARKER;
                     } else if (withValues && record.valueSize() >= Long.BYTES) {
                         values.put(record.offset(), record.value().getLong());
+                    } else if (withValues && !record.hasValue()) {
+                        Optional.ofNullable(WorkloadRecords.tombstonePayload(record.headers()))
+                                .filter(payload -> payload.length >= Long.BYTES)
+                                .ifPresent(payload -> values.put(
+                                        record.offset(),
+                                        ByteBuffer.wrap(payload).getLong()));
                     }
                 }
             }

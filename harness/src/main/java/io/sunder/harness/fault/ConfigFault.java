@@ -51,6 +51,8 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
             "min.insync.replicas",
             "unclean.leader.election.enable",
             "log.cleanup.policy",
+            "log.cleaner.delete.retention.ms",
+            "log.cleaner.min.compaction.lag.ms",
             "log.retention.ms",
             "log.retention.minutes",
             "log.retention.hours",

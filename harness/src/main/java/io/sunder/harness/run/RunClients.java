@@ -140,6 +140,9 @@ public final class RunClients implements AutoCloseable {
                         (workload.needsBuiltInClient() ? "the workload " + workload.name() : "'misbehave'")
                                 + " works only with the built-in client, 'java'");
             }
+            if (scenario.workload().get(Workload.TOMBSTONE_PERCENT) > 0) {
+                throw invalidClient(client, "'tombstone-percent' works only with the built-in client, 'java'");
+            }
         });
     }
 

@@ -113,9 +113,12 @@ final class RunHeader {
         Duration maxAge = maxRecordAge(scenario);
         try {
             return configurations(initial, configChanges(topic, scenario)).stream()
-                    .map(config -> TopicGuarantees.of(topic.replicationFactor(), config, maxAge, maxRecordBytes))
                     .distinct()
-                    .map(guarantees -> scenario.workload().contract(Racks.of(scenario), guarantees))
+                    .map(config -> scenario.workload()
+                            .contract(
+                                    Racks.of(scenario),
+                                    TopicGuarantees.of(topic.replicationFactor(), config, maxAge, maxRecordBytes))
+                            .withLifetimes(RunLifetimes.of(config, scenario)))
                     .reduce(Contract::orWeaker)
                     .orElseThrow()
                     .withEligibleLeaderReplicas(settings.eligibleLeaderReplicas())

@@ -34,6 +34,7 @@ final class RunWorkload {
 
     /** Throws {@link ScenarioException} if the target does not support the workload. Starts nothing. */
     static void requireWorkloadSupported(Scenario scenario) {
+        requireKeysForTombstones(scenario);
         Workload workload = scenario.workload().kind();
         Set<String> unsupported = Target.parse(scenario.target()).unsupportedFeatures();
         if (workload.feature().filter(unsupported::contains).isPresent()) {
@@ -49,6 +50,17 @@ final class RunWorkload {
                     "the workload " + workload.name() + " needs " + feature + ", which the built-in broker does not"
                             + " support; use --target kafka, or run the built-in broker with the workload "
                             + String.join(", ", supported.subList(0, last)) + " or " + supported.get(last));
+        }
+    }
+
+    private static void requireKeysForTombstones(Scenario scenario) {
+        if (scenario.workload().get(Workload.TOMBSTONE_PERCENT) > 0
+                && scenario.workload().get(Workload.RECORD_KEYS) == 0
+                && scenario.topics().stream().noneMatch(topic -> isCompacted(topic, scenario))) {
+            throw new ScenarioException(
+                    scenario.name(),
+                    "'tombstone-percent' needs records with keys; set 'record-keys', or give a topic"
+                            + " 'cleanup.policy: compact'");
         }
     }
 

@@ -15,6 +15,7 @@ import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.Contract.RetentionLimits;
 import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.Lifetimes;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -128,6 +129,16 @@ class RunHeaderTest {
                   - {at: 2s, config: {topic: a, set: {cleanup.policy: delete}}}
                 """);
         assertEquals(100, header.contract().retentionLimits().orElseThrow().retentionMs());
+    }
+
+    @Test
+    void eachLifetimeIsTheShortestOfTheRun() {
+        HistoryHeader header = header("""
+                topics: [{name: a, config: {cleanup.policy: compact, delete.retention.ms: 900, min.compaction.lag.ms: 7}}]
+                properties: {producer.id.expiration.ms: 5000, producer.id.expiration.ms@2: 4000, offsets.retention.minutes: 2}
+                faults: [{at: 1s, config: {topic: a, set: {delete.retention.ms: 100}}}]
+                """);
+        assertEquals(new Lifetimes(100, 7, 4_000, 120_000), header.contract().lifetimes());
     }
 
     @Test

@@ -40,6 +40,16 @@ class RunWorkloadTest {
     }
 
     @Test
+    void tombstonesNeedRecordKeys() {
+        ScenarioException refused = assertThrows(
+                ScenarioException.class,
+                () -> RunWorkload.requireWorkloadSupported(of("workload: {tombstone-percent: 5}")));
+        assertTrue(refused.getMessage().contains("record-keys"), refused.getMessage());
+        assertDoesNotThrow(
+                () -> RunWorkload.requireWorkloadSupported(of("workload: {tombstone-percent: 5, record-keys: 9}")));
+    }
+
+    @Test
     void theLogsOfAllBrokersAreReadAsInTheirRacks() {
         ClusterAddresses addresses = RunWorkload.addresses(
                 scenario("brokers: 2", "{name: log}", "racks: [a, b]"), "127.0.0.1:1", Map.of(2, TWO, 1, ONE));

@@ -8,7 +8,6 @@ import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.Contract.RetentionLimits;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The guarantees that the effective configuration of a run gives for a topic. Written to the history header and to the
@@ -30,6 +29,7 @@ import java.util.concurrent.TimeUnit;
  * @param retentionLimits the settings against which {@link RecordRetention#LIMITED} retention is measured; if they are
  *     unknown, any prefix of the log may be deleted
  * @param orderedSends whether a producer writes overlapping sends in the order of their invocation, as Kafka's does
+ * @param lifetimes the times before which the log cleaner removes nothing, and producer ids and offsets do not expire
  */
 public record Contract(
         Acks acks,
@@ -45,7 +45,8 @@ public record Contract(
         boolean retries,
         boolean eligibleLeaderReplicas,
         Optional<RetentionLimits> retentionLimits,
-        boolean orderedSends) {
+        boolean orderedSends,
+        Lifetimes lifetimes) {
 
     public Contract {
         if (minInsyncReplicas < 1 || replicationFactor < 1) {
@@ -54,6 +55,9 @@ public record Contract(
         }
         if (retention == RecordRetention.UNLIMITED) {
             retentionLimits = Optional.empty();
+        }
+        if (cleanupPolicy != CleanupPolicy.COMPACT) {
+            lifetimes = lifetimes.withCompaction(0, 0);
         }
     }
 
@@ -85,7 +89,8 @@ public record Contract(
                 retries,
                 eligibleLeaderReplicas,
                 Optional.empty(),
-                true);
+                true,
+                Lifetimes.DEFAULT);
     }
 
     /**
@@ -120,6 +125,10 @@ public record Contract(
         return ContractJson.read(ContractJson.write(this).put(ContractJson.ORDERED_SENDS, value), this);
     }
 
+    public Contract withLifetimes(Lifetimes value) {
+        return ContractJson.read(ContractJson.write(value, ContractJson.write(this)), this);
+    }
+
     public Contract withEligibleLeaderReplicas(boolean value) {
         return ContractJson.read(ContractJson.write(this).put("eligible-leader-replicas", value), this);
     }
@@ -145,7 +154,8 @@ public record Contract(
                 retries,
                 eligibleLeaderReplicas,
                 weakerLimits(other),
-                orderedSends);
+                orderedSends,
+                lifetimes.orWeaker(other.lifetimes));
     }
 
     private Optional<RetentionLimits> weakerLimits(Contract other) {
@@ -178,11 +188,6 @@ public record Contract(
             }
             retentionMs = Math.max(NO_LIMIT, retentionMs);
             retentionBytes = Math.max(NO_LIMIT, retentionBytes);
-        }
-
-        /** Returns whether {@code retention.ms} may delete a record that is at most this old, in nanoseconds. */
-        public boolean mayDeleteByTime(long maxAgeNanos) {
-            return retentionMs != NO_LIMIT && maxAgeNanos >= TimeUnit.MILLISECONDS.toNanos(retentionMs);
         }
 
         /**

@@ -7,6 +7,7 @@ import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.Contract.RetentionLimits;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -25,6 +26,10 @@ public final class ContractJson {
     private static final String RETENTION_MS = "retention-ms";
     private static final String RETENTION_BYTES = "retention-bytes";
     private static final String MAX_RECORD_BYTES = "max-record-bytes";
+    private static final String DELETE_RETENTION_MS = "delete-retention-ms";
+    private static final String MIN_COMPACTION_LAG_MS = "min-compaction-lag-ms";
+    private static final String PRODUCER_ID_EXPIRATION_MS = "producer-id-expiration-ms";
+    private static final String OFFSETS_RETENTION_MS = "offsets-retention-ms";
     private static final RetentionLimits NO_LIMITS = new RetentionLimits(
             RetentionLimits.NO_LIMIT, RetentionLimits.NO_LIMIT, RetentionLimits.DEFAULT_MAX_RECORD_BYTES);
 
@@ -35,7 +40,9 @@ public final class ContractJson {
      * "unclean-leader-election":false,"min-insync-replicas":2,"replication-factor":3,"cleanup-policy":"delete",
      * "retention":"unlimited","assignment":"assign","follower-reads":false,"retries":true,
      * "eligible-leader-replicas":true}}. Known retention settings add {@code retention-ms}, {@code retention-bytes} and
-     * {@code max-record-bytes}. {@code ordered-sends} is present only if it is false.
+     * {@code max-record-bytes}. {@code ordered-sends} is present only if it is false. A compacted topic has
+     * {@code delete-retention-ms} and {@code min-compaction-lag-ms}. The other {@link Lifetimes} are present if they
+     * differ from Kafka's defaults.
      */
     public static ObjectNode write(Contract contract) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
@@ -55,7 +62,21 @@ public final class ContractJson {
         if (!contract.orderedSends()) {
             node.put(ORDERED_SENDS, false);
         }
+        write(contract.lifetimes(), node);
+        if (contract.cleanupPolicy() != CleanupPolicy.COMPACT) {
+            node.remove(List.of(DELETE_RETENTION_MS, MIN_COMPACTION_LAG_MS));
+        }
+        if (contract.lifetimes().withCompaction(0, 0).equals(Lifetimes.DEFAULT)) {
+            node.remove(List.of(PRODUCER_ID_EXPIRATION_MS, OFFSETS_RETENTION_MS));
+        }
         return node;
+    }
+
+    static ObjectNode write(Lifetimes lifetimes, ObjectNode node) {
+        return node.put(DELETE_RETENTION_MS, lifetimes.tombstoneMs())
+                .put(MIN_COMPACTION_LAG_MS, lifetimes.uncompactedMs())
+                .put(PRODUCER_ID_EXPIRATION_MS, lifetimes.producerIdMs())
+                .put(OFFSETS_RETENTION_MS, lifetimes.committedOffsetMs());
     }
 
     private static void write(RetentionLimits limits, ObjectNode node) {
@@ -90,7 +111,16 @@ public final class ContractJson {
                 flag(node, "retries", defaults.retries()),
                 flag(node, "eligible-leader-replicas", defaults.eligibleLeaderReplicas()),
                 retentionLimits(node, defaults.retentionLimits()),
-                flag(node, ORDERED_SENDS, defaults.orderedSends()));
+                flag(node, ORDERED_SENDS, defaults.orderedSends()),
+                lifetimes(node, defaults.lifetimes()));
+    }
+
+    private static Lifetimes lifetimes(JsonNode node, Lifetimes defaults) {
+        return new Lifetimes(
+                number(node, DELETE_RETENTION_MS, defaults.tombstoneMs()),
+                number(node, MIN_COMPACTION_LAG_MS, defaults.uncompactedMs()),
+                number(node, PRODUCER_ID_EXPIRATION_MS, defaults.producerIdMs()),
+                number(node, OFFSETS_RETENTION_MS, defaults.committedOffsetMs()));
     }
 
     private static boolean hasRetentionSetting(JsonNode node) {
@@ -171,6 +201,7 @@ public final class ContractJson {
     private static void parseField(String field, String value, ObjectNode node) {
         ObjectNode known = write(Contract.strictest()).put(ORDERED_SENDS, true);
         write(NO_LIMITS, known);
+        write(Lifetimes.DEFAULT, known);
         if (!known.has(field)) {
             throw new IllegalArgumentException(
                     "a contract has no field '" + field + "'; it has " + String.join(", ", known.propertyNames()));

@@ -2,6 +2,7 @@ package io.sunder.histories.history;
 
 import io.sunder.histories.history.Contract.Acks;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -81,6 +82,8 @@ public final class Event {
     /** Indexed by micro-operation, counting both sends and polls. */
     private long[] recordKeys = NO_RECORD_KEYS;
 
+    private final BitSet tombstones = new BitSet(0);
+
     private int[] sendPositions = {};
     private int ranges;
     private int[] rangePartitions = {};
@@ -106,6 +109,7 @@ public final class Event {
         error = null;
         value = Optional.empty();
         recordKeys = NO_RECORD_KEYS;
+        tombstones.clear();
         ranges = 0;
         leaderEpochs = 0;
         sends = 0;
@@ -245,6 +249,11 @@ public final class Event {
         return position < recordKeys.length ? recordKeys[position] : NO_RECORD_KEY;
     }
 
+    /** Returns whether the record deletes its key. Its value then only identifies it. */
+    public boolean isTombstone(int i) {
+        return tombstones.get(i < sendPositions.length ? sendPositions[i] : i) && recordKey(i) != NO_RECORD_KEY;
+    }
+
     /**
      * For a transaction's completion, returns the number of consumed offset ranges, each in one partition. For a share
      * group acknowledgement, returns the number of offsets.
@@ -370,6 +379,10 @@ public final class Event {
             sendPositions = Arrays.copyOf(sendPositions, Math.max(4, 2 * sends));
         }
         sendPositions[sends - 1] = position;
+    }
+
+    void setTombstone(int microOperation) {
+        tombstones.set(microOperation);
     }
 
     void setRecordKeys(long[] byMicroOperation) {

@@ -117,6 +117,7 @@ public final class EventParser {
                     event.setRecordKeys(microOps.recordKeys(parser));
                 }
             }
+            case "tombstones" -> MicroOps.tombstones(parser, event);
             case "consumed" -> consumed(parser);
             case "leader-epochs" -> leaderEpochs(parser);
             case "error" -> error(parser);

@@ -27,6 +27,10 @@ public final class HistoryPacker implements Rows.Handler {
     static final int TO_BEGINNING = 4;
     static final int SEND_DETAILS = 8;
     static final int RARE_FIELDS = 16;
+
+    /** Precedes the key of a tombstone. The key of another record follows a 1. */
+    static final int TOMBSTONE = 2;
+
     static final int IN_SLICE = 32;
     static final int FLAG_BITS = 6;
 
@@ -220,7 +224,8 @@ public final class HistoryPacker implements Rows.Handler {
             }
             value(partition, event.sendValue(i));
             if (more) {
-                partition.column.put(event.recordKey(i) == Event.NO_RECORD_KEY ? 0 : 1);
+                partition.column.put(
+                        event.recordKey(i) == Event.NO_RECORD_KEY ? 0 : event.isTombstone(i) ? TOMBSTONE : 1);
                 if (event.recordKey(i) != Event.NO_RECORD_KEY) {
                     value(partition, event.recordKey(i));
                 }

@@ -57,6 +57,7 @@ public final class HistoryRecorder implements AutoCloseable {
     private static final byte[] ACKS = ascii(",\"acks\":");
     private static final byte[] IDEMPOTENCE = ascii(",\"idempotence\":");
     private static final byte[] RECORD_KEYS = ascii(",\"record-keys\":");
+    private static final byte[] TOMBSTONES = ascii(",\"tombstones\":");
     private static final byte[] GROUP = ascii(",\"group\":");
     private static final byte[] ERROR = ascii(",\"error\":");
     private static final byte[] SEEK = ascii(",\"seek-to-beginning?\":");
@@ -116,13 +117,16 @@ public final class HistoryRecorder implements AutoCloseable {
 
     /** Records the invocation of a send, with its producer and its record key, if it has one. */
     public long invokeSend(
-            int process, String partition, long value, ProducerInfo producer, @Nullable String recordKey) {
+            int process, String partition, long value, ProducerInfo producer, @Nullable RecordKey recordKey) {
         LineBuffer tail = encodeSend(process, partition, value);
         tail.put(PRODUCER).put(producer.number());
         producer.acks().ifPresent(acks -> tail.put(ACKS).putString(acks.json()));
         producer.idempotence().ifPresent(idempotent -> tail.put(IDEMPOTENCE).put(idempotent ? TRUE : FALSE));
         if (recordKey != null) {
-            tail.put(RECORD_KEYS).put('[').put(encoded(recordKey)).put(']');
+            tail.put(RECORD_KEYS).put('[').put(encoded(recordKey.name())).put(']');
+            if (recordKey.tombstone()) {
+                tail.put(TOMBSTONES).put('[').put(TRUE).put(']');
+            }
         }
         return append(tail);
     }
@@ -247,6 +251,9 @@ public final class HistoryRecorder implements AutoCloseable {
         transaction.write(tail, this::encoded, false);
         if (transaction.keyed()) {
             transaction.writeRecordKeys(tail.put(RECORD_KEYS), this::encoded);
+        }
+        if (transaction.deletesKeys()) {
+            transaction.writeTombstones(tail.put(TOMBSTONES));
         }
         return append(tail);
     }

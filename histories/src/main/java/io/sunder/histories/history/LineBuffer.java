@@ -148,6 +148,10 @@ final class LineBuffer {
             return length == 0;
         }
 
+        int size() {
+            return length / 2;
+        }
+
         /** Returns the first element of the last pair. */
         long lastFirst() {
             return numbers[length - 2];

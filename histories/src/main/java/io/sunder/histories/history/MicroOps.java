@@ -120,6 +120,21 @@ final class MicroOps {
         return found.toLongArray();
     }
 
+    /** Parses the flags that mark tombstones, one per micro-operation. */
+    static void tombstones(JsonParser parser, Event event) {
+        if (parser.currentToken() == JsonToken.VALUE_NULL) {
+            return;
+        }
+        Tokens.expect(parser, JsonToken.START_ARRAY, "a list of true and false");
+        for (int position = 0; parser.nextToken() != JsonToken.END_ARRAY; position++) {
+            if (parser.currentToken() == JsonToken.VALUE_TRUE) {
+                event.setTombstone(position);
+            } else {
+                Tokens.expect(parser, JsonToken.VALUE_FALSE, "true or false");
+            }
+        }
+    }
+
     private long value(JsonParser parser) {
         JsonToken token = parser.currentToken();
         if (token == JsonToken.VALUE_NUMBER_INT) {

@@ -178,7 +178,11 @@ public final class PackedHistory {
                     column.number() == 0 ? Event.UNKNOWN_OFFSET : offset(partition),
                     value(partition, column));
             if (recordKeys != null) {
-                recordKeys[i] = column.number() == 0 ? Event.NO_RECORD_KEY : value(partition, column);
+                long keyed = column.number();
+                recordKeys[i] = keyed == 0 ? Event.NO_RECORD_KEY : value(partition, column);
+                if (keyed == HistoryPacker.TOMBSTONE) {
+                    event.setTombstone(i);
+                }
             }
         }
     }

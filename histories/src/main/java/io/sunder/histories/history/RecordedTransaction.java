@@ -15,6 +15,8 @@ public final class RecordedTransaction {
     private static final long NEVER = -1;
 
     private static final byte[] NULL = LineBuffer.ascii("null");
+    private static final byte[] TRUE = LineBuffer.ascii("true");
+    private static final byte[] FALSE = LineBuffer.ascii("false");
 
     private final boolean polls;
     private final List<Send> sends = new ArrayList<>();
@@ -25,13 +27,17 @@ public final class RecordedTransaction {
     private static final class Send {
         private final String partition;
         private final long value;
-        private final @Nullable String recordKey;
+        private final @Nullable RecordKey recordKey;
         private long offset = HistoryRecorder.UNKNOWN_OFFSET;
 
-        Send(String partition, long value, @Nullable String recordKey) {
+        Send(String partition, long value, @Nullable RecordKey recordKey) {
             this.partition = partition;
             this.value = value;
             this.recordKey = recordKey;
+        }
+
+        boolean isTombstone() {
+            return recordKey != null && recordKey.tombstone();
         }
     }
 
@@ -43,7 +49,7 @@ public final class RecordedTransaction {
     }
 
     /** Adds a send, with its record key if it has one. Call this before the invocation is recorded. */
-    public RecordedTransaction send(String partition, long value, @Nullable String recordKey) {
+    public RecordedTransaction send(String partition, long value, @Nullable RecordKey recordKey) {
         sends.add(new Send(Objects.requireNonNull(partition), value, recordKey));
         return this;
     }
@@ -95,6 +101,10 @@ public final class RecordedTransaction {
         return sends.stream().anyMatch(send -> send.recordKey != null);
     }
 
+    boolean deletesKeys() {
+        return sends.stream().anyMatch(Send::isTombstone);
+    }
+
     void writeConsumed(LineBuffer line, Function<String, byte[]> encoded) {
         line.put('{').putString("group").put(':').put(encoded.apply(consumed.get(0).group));
         for (Consumed part : consumed) {
@@ -117,8 +127,18 @@ public final class RecordedTransaction {
             line.put(NULL);
         }
         for (Send send : sends) {
-            line.next().put(send.recordKey == null ? NULL : encoded.apply(send.recordKey));
+            line.next().put(send.recordKey == null ? NULL : encoded.apply(send.recordKey.name()));
         }
+        line.put(']');
+    }
+
+    /** Writes for each micro-operation whether it sends a tombstone. */
+    void writeTombstones(LineBuffer line) {
+        line.put('[');
+        if (polls) {
+            line.put(FALSE);
+        }
+        sends.forEach(send -> line.next().put(send.isTombstone() ? TRUE : FALSE));
         line.put(']');
     }
 

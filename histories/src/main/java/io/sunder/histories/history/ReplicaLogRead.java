@@ -77,6 +77,20 @@ public final class ReplicaLogRead {
         return this;
     }
 
+    /** Adds the logs of another read of this replica. */
+    public void addAll(ReplicaLogRead other) {
+        logs.addAll(other.logs);
+    }
+
+    /** Returns whether the current log has the same range, and as many records and markers, as that of an earlier read. */
+    public boolean repeats(ReplicaLogRead earlier) {
+        return !earlier.logs.isEmpty()
+                && last().start == earlier.last().start
+                && last().highWatermark == earlier.last().highWatermark
+                && last().records.size() == earlier.last().records.size()
+                && last().transactions.equals(earlier.last().transactions);
+    }
+
     private Log last() {
         if (logs.isEmpty()) {
             throw new IllegalStateException("no log has been started");

@@ -49,13 +49,10 @@ class HistoryHeaderTopicsTest {
     @Test
     void retentionDeletesOnlyAtItsLimits() {
         RetentionLimits limits = new RetentionLimits(5000, 1000, 300);
-        assertFalse(limits.mayDeleteByTime(4_999_999_999L));
-        assertTrue(limits.mayDeleteByTime(5_000_000_000L));
         assertFalse(limits.mayDeleteBySize(3));
         assertTrue(limits.mayDeleteBySize(4));
 
         RetentionLimits none = new RetentionLimits(-1, -1, 300);
-        assertFalse(none.mayDeleteByTime(Long.MAX_VALUE));
         assertFalse(none.mayDeleteBySize(Long.MAX_VALUE));
     }
 

@@ -59,7 +59,8 @@ class HistoryRecorderTest {
             recorder.nemesis("cut", Map.of("id", "f1"));
             assertEquals(12, recorder.observe(Map.of("orders-0", Map.of("leader", 2))));
             recorder.invokeSend(3, "orders-0", 320, new ProducerInfo(4, Optional.of(Acks.LEADER)), null);
-            recorder.invokeSend(6, "orders-0", 321, new ProducerInfo(5, Optional.empty()), "user-1");
+            recorder.invokeSend(
+                    6, "orders-0", 321, new ProducerInfo(5, Optional.empty()), new RecordKey("user-1", true));
             recorder.rebalance(
                     7, "sunder", Map.of("orders-0", HistoryRecorder.UNKNOWN_OFFSET), List.of("orders-1"), List.of());
             recorder.acknowledge(EventType.INVOKE, 8, Map.of("orders-0", List.of(3L, 5L)), null);
@@ -88,7 +89,7 @@ class HistoryRecorderTest {
                         "{'index':13,'time':7,'process':3,'type':'invoke','f':'send','value':[['send','orders-0',320]],"
                                 + "'producer':4,'acks':'1'}",
                         "{'index':14,'time':7,'process':6,'type':'invoke','f':'send','value':[['send','orders-0',321]],"
-                                + "'producer':5,'record-keys':['user-1']}",
+                                + "'producer':5,'record-keys':['user-1'],'tombstones':[true]}",
                         "{'index':15,'time':7,'process':7,'type':'info','f':'rebalance','value':{'group':'sunder',"
                                 + "'assigned':{'orders-0':null},'revoked':['orders-1'],'lost':[]}}",
                         "{'index':16,'time':7,'process':8,'type':'invoke','f':'acknowledge','value':{'orders-0':[3,5]}}"),

@@ -58,6 +58,20 @@ class RecordedTransactionTest {
                         .toList());
     }
 
+    @Test
+    void marksItsTombstones() throws IOException {
+        Path file = folder.resolve("history.jsonl");
+        try (HistoryRecorder recorder = HistoryRecorder.create(file, HistoryRecorderTest.header(), () -> 7)) {
+            recorder.invokeTransaction(
+                    1,
+                    new RecordedTransaction(true)
+                            .send("out-0", 10, new RecordKey("a", true))
+                            .send("out-0", 11, new RecordKey("b", false)));
+        }
+        String line = Files.readAllLines(file).get(1);
+        assertTrue(line.endsWith("\"record-keys\":[null,\"a\",\"b\"],\"tombstones\":[false,true,false]}"), line);
+    }
+
     /** The checkers detect a read of a record whose recorded transaction aborted. */
     @Test
     void isReadBackByTheCheckers() {
@@ -79,8 +93,9 @@ class RecordedTransactionTest {
     }
 
     private static RecordedTransaction transaction(HistoryRecorder recorder, int process, @Nullable String recordKey) {
-        RecordedTransaction transaction =
-                new RecordedTransaction(true).send("out-0", 10, null).send("out-1", 11, recordKey);
+        RecordedTransaction transaction = new RecordedTransaction(true)
+                .send("out-0", 10, null)
+                .send("out-1", 11, recordKey == null ? null : new RecordKey(recordKey, false));
         recorder.invokeTransaction(process, transaction);
         PolledRecords records = new PolledRecords();
         records.add("orders-0", 3, 9);

@@ -83,6 +83,7 @@ final class Transcript implements HistoryVisitor {
                     .append(event.sendOffset(i));
             text.append('=').append(values.text(event.sendValue(i)));
             text.append(event.recordKey(i) == Event.NO_RECORD_KEY ? "" : " of " + values.text(event.recordKey(i)));
+            text.append(event.isTombstone(i) ? " (tombstone)" : "");
         }
         for (int range = 0; range < event.ranges(); range++) {
             text.append(' ').append(keys.name(event.rangePartition(range))).append('[');

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  * 1: ok 5 | 1: ok ? | 1: fail | 1: info    it completes: offset 5, unknown offset, failed, unknown effect
  * 1: send a 10 @ 5                         both: invocation and ok
  * 1: send a 10 of u1 by 3 @ 5              the record's own key is u1, producer 3 sends it; either may be left out
+ * 1: send a 10 deletes u1 @ 5              the record is a tombstone for the key u1
  * 1: txn a 10                              the same as a transaction
  * 1: begin a 10 | b 11 | poll              invokes a transaction of several micro-operations
  * 1: commit a 10 @ 5 | b 11 @ ? | poll a 3=7 4=8, b 0=1     it committed; also as commit[42] with commit-invoked
@@ -116,8 +117,10 @@ public final class HistoryText {
     }
 
     private static String jsonField(String name, String value) {
-        boolean bare =
-                value.equals("true") || value.equals("false") || (name.endsWith("replicas") || name.endsWith("factor"));
+        boolean bare = value.equals("true")
+                || value.equals("false")
+                || (name.endsWith("replicas") || name.endsWith("factor"))
+                || name.endsWith("-ms");
         return "\"" + name + "\":" + (bare ? value : "\"" + value + "\"");
     }
 
@@ -200,6 +203,7 @@ public final class HistoryText {
             extra += record[i].equals("by")
                     ? ",\"producer\":" + record[i + 1]
                     : ",\"record-keys\":[\"" + record[i + 1] + "\"]";
+            extra += record[i].equals("deletes") ? ",\"tombstones\":[true]" : "";
         }
         row(process, "invoke", verb, "[[\"send\",\"" + record[0] + "\"," + record[1] + "]]", extra);
         if (halves.length == 2) {

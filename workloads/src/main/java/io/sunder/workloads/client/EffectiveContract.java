@@ -7,6 +7,7 @@ import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.Contract.RetentionLimits;
+import io.sunder.histories.history.Lifetimes;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
@@ -134,7 +135,8 @@ public final class EffectiveContract {
                 producerConfig.getInt(ProducerConfig.RETRIES_CONFIG) > 0,
                 true,
                 topic.retention(),
-                true);
+                true,
+                Lifetimes.DEFAULT);
     }
 
     /** Returns whether a producer with these properties is effectively idempotent. */

@@ -107,7 +107,10 @@ public abstract class RecordedReader {
     }
 
     private void add(String partition, ConsumerRecord<byte[], byte[]> message) {
-        long value = records.decode(message.value());
+        long value = records.decode(
+                message.value() == null
+                        ? WorkloadRecords.tombstonePayload(message.headers().toArray())
+                        : message.value());
         Optional<Integer> leaderEpoch = message.leaderEpoch();
         if (leaderEpoch.isPresent() && leaderEpoch.get() >= 0) {
             polled.add(partition, message.offset(), value, leaderEpoch.get());

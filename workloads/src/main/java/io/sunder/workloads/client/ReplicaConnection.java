@@ -10,15 +10,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.apache.kafka.common.requests.ListOffsetsResponse;
 
 /**
  * Fetches from one broker's local replica, whether leader or follower (KIP-392). Requests carry the broker's own rack,
@@ -33,6 +39,8 @@ public class ReplicaConnection implements Closeable {
      * 12.
      */
     private static final short VERSION = 11;
+
+    private static final short LIST_OFFSETS_VERSION = 4;
 
     private static final int PARTITION_BYTES = 1024 * 1024;
 
@@ -72,7 +80,7 @@ public class ReplicaConnection implements Closeable {
         }
     }
 
-    /** One record of a replica's log. {@code value} is empty if the record's value is null. */
+    /** One record of a replica's log. {@code value} is the payload, also that in a tombstone's header. */
     public record Message(long offset, Optional<ByteBuffer> value) {}
 
     /** A batch's leader epoch and first offset. */
@@ -94,6 +102,22 @@ public class ReplicaConnection implements Closeable {
         } catch (RuntimeException e) { // corrupt records are the broker's fault
             throw new IOException("malformed response: " + e, e);
         }
+    }
+
+    /** Returns the replica's log start offset, or empty if the broker refuses. The debugging id makes a follower respond. */
+    public OptionalLong logStartOffset(TopicPartition partition) throws IOException {
+        var query = new ListOffsetsPartition()
+                .setPartitionIndex(partition.partition())
+                .setTimestamp(ListOffsetsRequest.EARLIEST_TIMESTAMP);
+        var request = ListOffsetsRequest.Builder.forReplica(
+                        LIST_OFFSETS_VERSION, ListOffsetsRequest.DEBUGGING_REPLICA_ID)
+                .setTargetTimes(List.of(
+                        new ListOffsetsTopic().setName(partition.topic()).setPartitions(List.of(query))));
+        return connection.send(request, ListOffsetsResponse.class).topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .filter(result -> result.errorCode() == Errors.NONE.code() && result.offset() >= 0)
+                .mapToLong(ListOffsetsPartitionResponse::offset)
+                .findFirst();
     }
 
     private FetchRequest.Builder request(TopicPartition partition, long offset) {
@@ -133,7 +157,7 @@ public class ReplicaConnection implements Closeable {
                     continue;
                 }
                 if (!batch.isControlBatch()) {
-                    messages.add(new Message(message.offset(), Optional.ofNullable(message.value())));
+                    messages.add(new Message(message.offset(), payload(message)));
                 }
                 entryType(batch, message)
                         .ifPresent(type ->
@@ -143,6 +167,13 @@ public class ReplicaConnection implements Closeable {
         long start = Math.max(0, data.logStartOffset());
         return new FetchResult(
                 Optional.empty(), false, start, data.highWatermark(), messages, epochs, transactions, next);
+    }
+
+    private static Optional<ByteBuffer> payload(Record message) {
+        return message.hasValue()
+                ? Optional.of(message.value())
+                : Optional.ofNullable(WorkloadRecords.tombstonePayload(message.headers()))
+                        .map(ByteBuffer::wrap);
     }
 
     /** Returns the part of a record in a transaction. Control records other than markers have none. */

@@ -1,5 +1,6 @@
 package io.sunder.workloads.client;
 
+import io.sunder.histories.history.RecordKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -7,12 +8,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * one partition of a topic.
  *
  * <p>The payload repeats the value's eight big-endian bytes, so that mixed, torn or flipped bytes are not mistaken for
- * a value that was sent.
+ * a value that was sent. A tombstone has no payload, so a header carries its value.
  */
 public final class WorkloadRecords {
     /**
@@ -30,12 +34,16 @@ public final class WorkloadRecords {
      */
     public static final int MAX_OVERHEAD_BYTES = 158;
 
+    /** Has one letter, so that a tombstone stays within {@link #MAX_OVERHEAD_BYTES}. */
+    private static final String VALUE_HEADER = "v";
+
     private record PartitionEntry(TopicPartition partition, String name, List<String> recordKeys) {}
 
     private final List<PartitionEntry> entries;
     private final Map<TopicPartition, String> names = new HashMap<>();
     private final int recordSize;
     private final Map<String, Long> firstOffsets;
+    private final int tombstonePercent;
 
     /**
      * Creates the mapping for a list of partitions.
@@ -58,10 +66,13 @@ public final class WorkloadRecords {
                                 recordKeys(partition, partitions, recordKeys.applyAsInt(partition.topic()))))
                         .toList(),
                 recordSize,
-                Map.of());
+                Map.of(),
+                0);
     }
 
-    private WorkloadRecords(List<PartitionEntry> entries, int recordSize, Map<String, Long> firstOffsets) {
+    private WorkloadRecords(
+            List<PartitionEntry> entries, int recordSize, Map<String, Long> firstOffsets, int tombstonePercent) {
+        this.tombstonePercent = tombstonePercent;
         this.firstOffsets = firstOffsets;
         this.entries = entries;
         this.recordSize = recordSize;
@@ -91,12 +102,22 @@ public final class WorkloadRecords {
     }
 
     private WorkloadRecords only(Predicate<PartitionEntry> kept) {
-        return new WorkloadRecords(entries.stream().filter(kept).toList(), recordSize, firstOffsets);
+        return new WorkloadRecords(entries.stream().filter(kept).toList(), recordSize, firstOffsets, tombstonePercent);
     }
 
     /** Returns a mapping that omits the records below the offsets from the history, because they predate the run. */
     public WorkloadRecords from(Map<String, Long> offsets) {
-        return new WorkloadRecords(entries, recordSize, offsets);
+        return new WorkloadRecords(entries, recordSize, offsets, tombstonePercent);
+    }
+
+    /** Returns a mapping in which a percentage of the records with a key are tombstones. */
+    public WorkloadRecords withTombstones(int percent) {
+        return new WorkloadRecords(entries, recordSize, firstOffsets, percent);
+    }
+
+    /** Returns whether the records of the partition with an index have keys. */
+    public boolean hasKeys(int index) {
+        return !entries.get(index).recordKeys().isEmpty();
     }
 
     /** Returns the offset at which the run's own records start. */
@@ -148,20 +169,24 @@ public final class WorkloadRecords {
 
     /** Returns the record key for a value sent to a partition, or null if records have no keys. */
     @Nullable
-    String recordKey(int index, long value) {
+    RecordKey recordKey(int index, long value) {
         List<String> keys = entries.get(index).recordKeys();
-        return keys.isEmpty() ? null : keys.get((int) (value % keys.size()));
+        // The hash keeps the choice of tombstones independent of the choice of keys.
+        boolean tombstone = Math.floorMod(new SplittableRandom(value).nextInt(), 100) < tombstonePercent;
+        return keys.isEmpty() ? null : new RecordKey(keys.get((int) (value % keys.size())), tombstone);
     }
 
     /** Returns the producer record for a non-negative value. */
     ProducerRecord<byte[], byte[]> message(int index, long value) {
-        String recordKey = recordKey(index, value);
+        RecordKey recordKey = recordKey(index, value);
+        boolean tombstone = recordKey != null && recordKey.tombstone();
         TopicPartition to = partition(index);
         return new ProducerRecord<>(
                 to.topic(),
                 to.partition(),
-                recordKey == null ? null : recordKey.getBytes(StandardCharsets.UTF_8),
-                encode(value));
+                recordKey == null ? null : recordKey.name().getBytes(StandardCharsets.UTF_8),
+                tombstone ? null : encode(value),
+                tombstone ? List.of(new RecordHeader(VALUE_HEADER, encode(value))) : List.of());
     }
 
     /** Returns the payload for a value. */
@@ -172,6 +197,11 @@ public final class WorkloadRecords {
             System.arraycopy(bytes, 0, bytes, filled, Math.min(filled, recordSize - filled));
         }
         return bytes;
+    }
+
+    /** Returns the bytes to {@link #decode} for a record with a null value, or null if it is not a workload's tombstone. */
+    public static byte @Nullable [] tombstonePayload(Header[] headers) {
+        return headers.length == 1 && headers[0].key().equals(VALUE_HEADER) ? headers[0].value() : null;
     }
 
     /**

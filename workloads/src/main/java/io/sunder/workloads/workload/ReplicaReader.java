@@ -42,6 +42,9 @@ final class ReplicaReader implements Runnable {
     /** Bounds the read of a log whose fetches make almost no progress. */
     private static final int MAX_FETCHES = 100_000;
 
+    /** Bounds the attempts to read a log while the cleaner does not change it. */
+    private static final int MAX_SNAPSHOT_ATTEMPTS = 5;
+
     private final int broker;
     private final ReplicaConnection connection;
     private final HistoryRecorder history;
@@ -121,7 +124,9 @@ final class ReplicaReader implements Runnable {
         List<String> refusals = new ArrayList<>();
         try {
             for (int index : indexes) {
-                log(index, full, read).ifPresent(refusals::add);
+                Optional<String> refusal =
+                        full && records.hasKeys(index) ? snapshot(index, read) : log(index, full, read);
+                refusal.ifPresent(refusals::add);
             }
         } catch (IOException e) {
             // A read has no effect, so its failure is definite.
@@ -136,6 +141,24 @@ final class ReplicaReader implements Runnable {
         return true;
     }
 
+    /**
+     * Reads a log that may be compacted until two reads agree. Between two fetches of one read, the cleaner may remove a
+     * value together with its tombstone, or a transaction with its marker, and the read would then have only the former.
+     */
+    private Optional<String> snapshot(int index, ReplicaLogRead read) throws IOException {
+        ReplicaLogRead previous = new ReplicaLogRead(broker);
+        for (int attempt = 0; attempt < MAX_SNAPSHOT_ATTEMPTS; attempt++) {
+            ReplicaLogRead current = new ReplicaLogRead(broker);
+            Optional<String> refusal = log(index, true, current);
+            if (refusal.isPresent() || current.repeats(previous)) {
+                read.addAll(current);
+                return refusal;
+            }
+            previous = current;
+        }
+        return Optional.of(records.name(index) + " kept changing while it was read");
+    }
+
     /** Reads one log in full or incrementally. Returns the reason if it cannot be read. */
     private Optional<String> log(int index, boolean full, ReplicaLogRead read) throws IOException {
         TopicPartition partition = records.partition(index);
@@ -146,7 +169,9 @@ final class ReplicaReader implements Runnable {
         if (response.outOfRange()) {
             // The offset was deleted or truncated away. A fetch at the last read position may show which.
             FetchResult last = connection.fetch(partition, highWatermarks[index]);
-            start = Math.max(first, last.outOfRange() ? 0 : last.start());
+            start = Math.max(
+                    first,
+                    last.outOfRange() ? connection.logStartOffset(partition).orElse(0) : last.start());
             response = connection.fetch(partition, start);
         }
         if (response.refusal().isPresent()) {

@@ -111,6 +111,7 @@ public final class RunningWorkload implements AutoCloseable {
                         cluster.partitions(),
                         topic -> cluster.recordKeys(topic, settings),
                         settings.get(Workload.RECORD_SIZE))
+                .withTombstones(settings.get(Workload.TOMBSTONE_PERCENT))
                 .from(cluster.firstOffsets());
         this.recording = new Recording(history, records);
         this.clients = new RecordedClients(

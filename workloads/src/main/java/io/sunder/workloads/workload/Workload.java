@@ -57,6 +57,9 @@ public abstract class Workload {
     public static final Setting<Integer> RECORD_KEYS = Setting.numberOrNone(
             "record-keys", 1_000_000, "number of distinct record keys; default: none, or 50 in a compacted topic");
 
+    public static final Setting<Integer> TOMBSTONE_PERCENT = Setting.numberOrNone(
+            "tombstone-percent", 100, "percentage of the records with a key that delete it; default: none");
+
     public static final Setting<String> CLIENT = Setting.text(
             "client",
             "java",
@@ -73,7 +76,8 @@ public abstract class Workload {
             PRODUCER,
             CONSUMER,
             PRODUCER_ACKS,
-            RECORD_KEYS);
+            RECORD_KEYS,
+            TOMBSTONE_PERCENT);
 
     private final String name;
     private final String description;

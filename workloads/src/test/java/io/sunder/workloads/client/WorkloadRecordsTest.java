@@ -89,13 +89,32 @@ class WorkloadRecordsTest {
         assertNotEquals(records.decode(new byte[] {1}), records.decode(new byte[] {2}));
     }
 
+    @Test
+    void aTombstoneHasNoPayloadAndCarriesItsValueInAHeader() {
+        WorkloadRecords records = new WorkloadRecords(TOPICS, 100, 16).withTombstones(30);
+        int tombstones = 0;
+        for (long value = 0; value < 1_000; value++) {
+            var message = records.message(0, value);
+            assertEquals(records.recordKey(0, value).tombstone(), message.value() == null);
+            if (message.value() == null) {
+                tombstones++;
+                assertEquals(
+                        value,
+                        records.decode(WorkloadRecords.tombstonePayload(
+                                message.headers().toArray())));
+            }
+        }
+        assertEquals(300, tombstones, 50);
+    }
+
     private static WorkloadRecords ofSize(int recordSize) {
         return new WorkloadRecords(TOPICS, 0, recordSize);
     }
 
     private static Set<String> recordKeys(WorkloadRecords keys, int key) {
         Set<String> all = new TreeSet<>();
-        LongStream.range(0, 20).forEach(value -> all.add(keys.recordKey(key, value)));
+        LongStream.range(0, 20)
+                .forEach(value -> all.add(keys.recordKey(key, value).name()));
         return all;
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.history.TransactionEntry;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
+import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.FakeClock;
 import io.sunder.workloads.client.RecordedRun;
 import io.sunder.workloads.client.Recording;
@@ -22,6 +23,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongPredicate;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,6 +43,7 @@ class ReplicaReaderTest {
     private final class Log extends ReplicaConnection {
         private final List<Long> asked = new ArrayList<>();
         private final List<TransactionEntry> transactions = new ArrayList<>();
+        private LongPredicate cleaned = offset -> false;
         private long start;
         private long end = 3;
         private long highWatermark = 3;
@@ -69,7 +73,7 @@ class ReplicaReaderTest {
                     false,
                     start,
                     highWatermark,
-                    more
+                    more && !cleaned.test(offset)
                             ? List.of(new Message(offset, Optional.of(ByteBuffer.wrap(records.encode(100 + offset)))))
                             : List.of(),
                     more ? List.of(new BatchEpoch(offset < 2 ? 0 : 1, offset)) : List.of(),
@@ -77,6 +81,11 @@ class ReplicaReaderTest {
                             .filter(entry -> entry.offset() == offset)
                             .toList(),
                     more ? offset + 1 : offset);
+        }
+
+        @Override
+        public OptionalLong logStartOffset(TopicPartition partition) {
+            return OptionalLong.of(start);
         }
 
         @Override
@@ -187,6 +196,27 @@ class ReplicaReaderTest {
         assertTrue(
                 run.lines().get(5).contains("\"start\":995,\"hw\":1000,"),
                 run.lines().get(5));
+    }
+
+    @Test
+    void findsALogStartBeyondEverythingThatItHasRead() {
+        Log log = new Log();
+        log.start = 2;
+        reader(log, 1).readFully();
+        assertTrue(
+                run.lines().get(1).contains("\"start\":2,\"hw\":3,"),
+                run.lines().get(1));
+    }
+
+    @Test
+    void readsALogAgainThatTheCleanerChangedDuringTheRead() {
+        Log log = new Log();
+        log.cleaned = offset -> offset < 2 && log.asked.size() > 1;
+        WorkloadRecords keyed = new WorkloadRecords(List.of(records.partition(0)), 5, records.encode(0).length);
+        new ReplicaReader(2, log, new Recording(run.recorder(), keyed), Duration.ZERO, Clock.system()).readFully();
+        assertTrue(
+                run.lines().get(1).contains("\"records\":[[2,102]]"),
+                run.lines().get(1));
     }
 
     @Test

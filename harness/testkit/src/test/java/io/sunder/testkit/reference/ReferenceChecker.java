@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -247,14 +248,38 @@ final class ReferenceChecker {
 
     private boolean mayCompact(Occurrence record, int shown) {
         boolean ofFinalRead = finalComplete && finalAnswer.event() == shown;
+        boolean provenCommitted =
+                record.wasRead() && !record.failed() && contract.isolation() == Isolation.READ_COMMITTED;
         return !record.hasOffset()
-                || (record.inTransaction() && !record.sendSucceeded())
+                || (record.inTransaction() && !record.sendSucceeded() && !provenCommitted)
                 || story.occurrences.stream()
                         .filter(other -> !other.failed() && (ofFinalRead || other.invoked() < shown))
-                        .anyMatch(other -> other.hasOffset()
-                                ? other.offset() > record.offset()
-                                : !finalComplete
-                                        || Math.max(other.invoked(), other.completed()) >= finalAnswer.requested());
+                        .anyMatch(other -> mayFollow(other, record));
+    }
+
+    private boolean mayFollow(Occurrence other, Occurrence record) {
+        boolean mayBeInFinalLog = other.hasOffset()
+                ? other.offset() > record.offset()
+                : !finalComplete || Math.max(other.invoked(), other.completed()) >= finalAnswer.requested();
+        boolean mayBeUnseen =
+                !other.hasOffset() || (!contract.idempotence() && contract.retries() && !other.inTransaction());
+        return mayBeInFinalLog || (mayBeUnseen && hasRoomForCompactedRecordAfter(record));
+    }
+
+    /** A record that no client saw needs an offset without a committed record, and a later record that replaced it. */
+    private boolean hasRoomForCompactedRecordAfter(Occurrence record) {
+        long end = Math.max(
+                story.answers.stream()
+                        .mapToLong(answer -> answer.endOffset())
+                        .max()
+                        .orElse(0),
+                story.occurrences.stream().mapToLong(Occurrence::offset).max().orElse(0) + 1);
+        Predicate<Occurrence> committed =
+                one -> one.wasRead() || (one.acknowledged() && (contract.acks() == Acks.ALL || one.inTransaction()));
+        return story.occurrences.stream().anyMatch(later -> !later.failed() && later.offset() > record.offset())
+                && LongStream.range(record.offset() + 1, end)
+                        .anyMatch(offset -> story.occurrences.stream()
+                                .noneMatch(one -> one.offset() == offset && committed.test(one)));
     }
 
     private Stream<Pass> passesOver(Occurrence record) {

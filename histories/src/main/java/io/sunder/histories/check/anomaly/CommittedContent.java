@@ -171,7 +171,7 @@ final class CommittedContent {
     private long recordKey(int row) {
         return row == Records.NONE
                 ? Event.NO_RECORD_KEY
-                : partition.index().sendAttributes().recordKey(row);
+                : partition.index().sendAttributes().recordKey(records.original(row));
     }
 
     private Optional<Difference> inLatestValues() {
@@ -181,6 +181,7 @@ final class CommittedContent {
         Map<Long, Witness> latest = new HashMap<>();
         logs.forEach(log -> committedRecords(log).forEach(witness -> keepLatest(latest, witness)));
         consumedRecords().forEach(witness -> keepLatest(latest, witness));
+        acknowledgedTombstones().forEach(witness -> keepLatest(latest, witness));
         List<Witness> inOrder = latest.values().stream()
                 .sorted(Comparator.comparingLong(Witness::offset))
                 .toList();
@@ -215,7 +216,10 @@ final class CommittedContent {
         return IntStream.range(0, observed.size())
                 .filter(i -> log.covers(observed.offset(i)) && log.isCommitted(observed.offset(i)))
                 .mapToObj(i -> new Witness(observed.offset(i), records.rowOf(observed.value(i)), observed.event()))
-                .filter(witness -> witness.row != Records.NONE && !mayBeAborted(witness.row));
+                .filter(witness -> witness.row != Records.NONE
+                        && (log.entries.containsKey(witness.offset)
+                                ? !records.failed(witness.row)
+                                : !mayBeAborted(witness.row)));
     }
 
     /** A replica's log need not show its transactions, so the outcome that the producer saw also counts. */
@@ -232,6 +236,16 @@ final class CommittedContent {
                         && !partition.reportedRecords().lost(row))
                 .filter(row -> records.offset(row) != Event.UNKNOWN_OFFSET)
                 .mapToObj(row -> new Witness(records.offset(row), row, records.firstRead(row)));
+    }
+
+    /** A tombstone may expire before any client has read it. */
+    private Stream<Witness> acknowledgedTombstones() {
+        return IntStream.range(0, records.size())
+                .filter(row -> partition.evidence().isTombstone(row) && records.ackedWithOffset(row))
+                .filter(row -> partition.evidence().acks(row) == Contract.Acks.ALL && !records.conflicting(row))
+                .filter(row -> !partition.hasViolation(row)
+                        && !partition.reportedRecords().lost(row))
+                .mapToObj(row -> new Witness(records.offset(row), row, records.completed(row)));
     }
 
     /** Returns the highest offset that the log lacks and whose record key no event shows, or -1. */
@@ -269,7 +283,7 @@ final class CommittedContent {
     }
 
     private boolean isTombstone(Witness witness) {
-        return partition.history().values().isTombstone(records.value(witness.row));
+        return partition.evidence().isTombstone(witness.row);
     }
 
     private String describe(Witness witness) {

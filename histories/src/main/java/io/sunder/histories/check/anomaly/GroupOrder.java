@@ -131,6 +131,9 @@ public final class GroupOrder {
                 .rules()
                 .commits()
                 .loss(commit.event(), move.event())
+                .or(() -> mayBeLogStart(move)
+                        ? partition.rules().commits().expiry(commit.event(), move.event())
+                        : Ruling.FORBIDDEN)
                 .or(() -> partition.losses().ofPosition(commit.acknowledged(), commit.event(), move.event()))
                 .or(() -> partition.losses().ofPosition(move.from(), move.fromEvent(), move.event()));
     }
@@ -167,7 +170,7 @@ public final class GroupOrder {
                 .commits()
                 .loss(commitEvent, fetch.event())
                 .or(() -> fetch.offset() < 0
-                        ? Ruling.FORBIDDEN
+                        ? partition.rules().commits().expiry(commitEvent, fetch.event())
                         : partition.losses().ofPosition(fetch.committed().acknowledged(), commitEvent, fetch.event()));
         found.addAnomaly(
                 AnomalyKind.LOST_COMMIT,
@@ -253,6 +256,7 @@ public final class GroupOrder {
                         .cleanup()
                         .retention(from, move.event())
                         .or(() -> partition.rules().commits().loss(positionEvent, move.event()))
+                        .or(() -> partition.rules().commits().expiry(positionEvent, move.event()))
                 : Ruling.FORBIDDEN;
         Optional<PartitionCheck.RuledRecord> strictest = partition.strictest(
                 from,

@@ -9,7 +9,6 @@ import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.CleanupPolicy;
-import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.ArrayList;
@@ -29,7 +28,6 @@ import java.util.Set;
 public final class ReplicaAgreement {
     private final PartitionCheck partition;
     private final boolean compacts;
-    private final boolean deletes;
     private boolean hasViolation;
 
     private final PartitionFindings found;
@@ -39,7 +37,6 @@ public final class ReplicaAgreement {
         this.partition = found.partition();
         Contract contract = partition.contract();
         this.compacts = contract.cleanupPolicy() == CleanupPolicy.COMPACT;
-        this.deletes = compacts || contract.retention() == RecordRetention.LIMITED;
     }
 
     public static PartitionFindings check(PartitionCheck partition) {
@@ -106,7 +103,8 @@ public final class ReplicaAgreement {
             if (at >= to) {
                 return Optional.empty();
             }
-            boolean differs = atA == atB ? a.value(i) != b.value(j) : !deletes || survivesCompaction(at);
+            boolean differs =
+                    atA == atB ? a.value(i) != b.value(j) : !compacts || survivesCompaction(at, atA == at ? b : a);
             if (differs) {
                 return Optional.of(difference(a, atA == at ? i : Records.NONE, b, atB == at ? j : Records.NONE, at));
             }
@@ -115,13 +113,10 @@ public final class ReplicaAgreement {
         }
     }
 
-    /** Returns whether the record at an offset is the newest for its key, and therefore survives compaction. */
-    private boolean survivesCompaction(long offset) {
+    /** Returns whether compaction cannot have removed the record at an offset from a log. */
+    private boolean survivesCompaction(long offset, ObservedLog log) {
         int row = partition.records().at(offset);
-        return compacts
-                && partition.contract().retention() == RecordRetention.UNLIMITED
-                && row != Records.NONE
-                && !partition.rules().cleanup().mayCompact(row);
+        return row != Records.NONE && !partition.rules().cleanup().mayCompact(row, log.event());
     }
 
     private Difference difference(ObservedLog a, int i, ObservedLog b, int j, long offset) {
@@ -251,8 +246,8 @@ public final class ReplicaAgreement {
             return false;
         }
         long committedEvent = partition.evidence().committedEvent(row);
-        boolean removed =
-                position == Records.NONE && (partition.rules().cleanup().mayCompact(row) || mayHaveHoles(log));
+        boolean removed = position == Records.NONE
+                && (partition.rules().cleanup().mayCompact(row, log.event()) || mayHaveHoles(log));
         long detectedEvent = Math.max(committedEvent, log.event());
         return committedEvent != EventIndex.NEVER
                 && !removed

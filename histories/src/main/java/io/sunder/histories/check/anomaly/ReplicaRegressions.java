@@ -99,7 +99,7 @@ public final class ReplicaRegressions {
             int row = partition.records().at(truncation.offsets().getLong(first));
             boolean known = row != Records.NONE
                     && partition.records().value(row) == truncation.values().getLong(first);
-            if (known && !partition.rules().cleanup().mayCompact(row)) {
+            if (known && !partition.rules().cleanup().mayCompact(row, truncation.event())) {
                 break;
             }
             first++;

@@ -52,14 +52,15 @@ public final class FinalReads {
     /** One attempt at a final read; {@code highestOffset} gives the highest offset read, by partition. */
     private record Attempt(
             long process, Int2ObjectOpenHashMap<EndOffsetResponse> endOffsets, IntToLongFunction highestOffset) {
-        Optional<PartitionFinalRead> of(int partition, PartitionIndex index, boolean transactions) {
+        Optional<PartitionFinalRead> of(int partition, PartitionIndex index, boolean transactions, boolean deletes) {
             EndOffsetResponse response = endOffsets.get(partition);
             if (response == null) {
                 return Optional.empty();
             }
             long reached = highestOffset.applyAsLong(partition) + 1;
             boolean complete = reached >= response.endOffset
-                    || (transactions && hasNoKnownRecords(index, reached, response.endOffset));
+                    || (transactions && hasNoKnownRecords(index, reached, response.endOffset))
+                    || (deletes && isDeleted(index, reached, response));
             return Optional.of(new PartitionFinalRead(
                     process, response.endOffset, response.requestEvent, response.responseEvent, reached, complete));
         }
@@ -128,17 +129,25 @@ public final class FinalReads {
      * Returns the final read of a partition, if there was one.
      *
      * @param transactions whether the history has transactions, whose markers occupy offsets that consumers do not see
+     * @param deletes whether retention or compaction may remove the last records of the log
      */
-    public Optional<PartitionFinalRead> of(int partition, PartitionIndex index, boolean transactions) {
+    public Optional<PartitionFinalRead> of(int partition, PartitionIndex index, boolean transactions, boolean deletes) {
         Optional<PartitionFinalRead> incomplete = Optional.empty();
         for (Iterator<Attempt> newestFirst = attempts.descendingIterator(); newestFirst.hasNext(); ) {
-            Optional<PartitionFinalRead> read = newestFirst.next().of(partition, index, transactions);
+            Optional<PartitionFinalRead> read = newestFirst.next().of(partition, index, transactions, deletes);
             if (read.filter(PartitionFinalRead::complete).isPresent()) {
                 return read;
             }
             incomplete = incomplete.or(() -> read);
         }
         return incomplete;
+    }
+
+    /** Returns whether a later read of a replica shows that no record is left from an offset to the end offset. */
+    private static boolean isDeleted(PartitionIndex index, long from, EndOffsetResponse end) {
+        return index.replicas().logs().stream()
+                .filter(log -> log.invoked() > end.responseEvent && log.highWatermark() >= end.endOffset)
+                .anyMatch(log -> log.atOrBeyond(from) == log.atOrBeyond(end.endOffset));
     }
 
     private static boolean hasNoKnownRecords(PartitionIndex index, long from, long to) {

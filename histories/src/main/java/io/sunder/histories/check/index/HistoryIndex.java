@@ -288,7 +288,11 @@ public final class HistoryIndex implements HistoryVisitor {
 
     /** Returns the final read of a partition, if there was one. */
     public Optional<PartitionFinalRead> finalRead(int partition) {
-        return finalReads.of(partition, byPartition.get(partition), transactions.any());
+        PartitionIndex index = byPartition.get(partition);
+        Contract contract = contract(index.name());
+        boolean deletes = contract.cleanupPolicy() == Contract.CleanupPolicy.COMPACT
+                || contract.retention() == Contract.RecordRetention.LIMITED;
+        return finalReads.of(partition, index, transactions.any(), deletes);
     }
 
     public ProgressTracker progress() {

@@ -5,6 +5,7 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
 import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -272,10 +273,11 @@ public final class PartitionIndex {
         return highestUnassignedReadEvent;
     }
 
-    /** Optional attributes of each send: its producer and its record key. */
+    /** Optional attributes of each send: its producer, its record key, and whether it is a tombstone. */
     public static final class SendAttributes {
         private final SparseColumn producers = new SparseColumn();
         private final SparseColumn recordKeys = new SparseColumn();
+        private final BitSet tombstones = new BitSet(0);
 
         /** A column that stays empty until a value is set. */
         private static final class SparseColumn {
@@ -302,6 +304,7 @@ public final class PartitionIndex {
             }
             if (event.recordKey(i) != Event.NO_RECORD_KEY) {
                 recordKeys.set(row, event.recordKey(i));
+                tombstones.set(row, event.isTombstone(i));
             }
         }
 
@@ -318,6 +321,11 @@ public final class PartitionIndex {
         /** Returns the producer of a record, or {@link Event#UNKNOWN_PRODUCER}. */
         public long producer(int row) {
             return producers.get(row, Event.UNKNOWN_PRODUCER);
+        }
+
+        /** Returns whether a send was marked as a tombstone. */
+        public boolean isTombstone(int row) {
+            return tombstones.get(row);
         }
 
         /** Returns the value id of a record's key, or {@link Event#NO_RECORD_KEY}. */

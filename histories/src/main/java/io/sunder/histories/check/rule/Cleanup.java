@@ -1,21 +1,13 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.Gaps;
-import io.sunder.histories.check.timeline.EventIndex;
-import io.sunder.histories.history.Contract;
-import io.sunder.histories.history.Contract.CleanupPolicy;
 
 /** Rules on records that the topic's cleanup policy may have deleted. Deletion never lowers an end offset or reuses an offset. */
 public final class Cleanup {
-    private static final Ruling COMPACTED =
-            Ruling.permitted("cleanup-policy=compact: older records with the same key may be removed");
-
-    private final Contract contract;
     private final Compaction compaction;
     private final Retention retention;
 
     Cleanup(PartitionEvidence partition) {
-        this.contract = partition.contract();
         this.compaction = new Compaction(partition);
         this.retention = new Retention(partition);
     }
@@ -27,15 +19,14 @@ public final class Cleanup {
      * @param detectedEvent index of the event that reveals the gap
      */
     public Ruling deletion(int row, Gaps.Kind kind, long detectedEvent) {
-        if (contract.cleanupPolicy() == CleanupPolicy.COMPACT && compaction.mayRemove(row, detectedEvent)) {
-            return COMPACTED;
-        }
-        return kind == Gaps.Kind.WITHIN_POLL ? Ruling.FORBIDDEN : retention.ofRecord(row, detectedEvent);
+        return compaction
+                .ofRecord(row, detectedEvent)
+                .or(() -> kind == Gaps.Kind.WITHIN_POLL ? Ruling.FORBIDDEN : retention.ofRecord(row, detectedEvent));
     }
 
-    /** Returns whether compaction may have removed a record. */
-    public boolean mayCompact(int row) {
-        return contract.cleanupPolicy() == CleanupPolicy.COMPACT && compaction.mayRemove(row, EventIndex.NEVER);
+    /** Returns whether compaction may have removed a record from a replica's log by an event. */
+    public boolean mayCompact(int row, long readEvent) {
+        return !compaction.ofRecord(row, readEvent).isForbidden();
     }
 
     /** Rules on a log that no longer has an offset at the given event, whether that of a record or of a marker. */

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.rule;
 
+import java.util.concurrent.TimeUnit;
+
 /** Rules on a group's committed offset that is no longer in effect. Commits are records of the offsets topic. */
 public final class CommittedOffsets {
     private final PartitionEvidence partition;
@@ -19,5 +21,14 @@ public final class CommittedOffsets {
             return Ruling.permitted("the topic was deleted and recreated, so its old offsets are obsolete");
         }
         return InternalTopic.consumerOffsets(partition).loss(committedEvent, committedEvent, detectedEvent);
+    }
+
+    /** Rules on a group that has no committed offset any more. The coordinator expires the offsets of an empty group. */
+    public Ruling expiry(long committedEvent, long detectedEvent) {
+        long retentionMs = partition.contract().lifetimes().committedOffsetMs();
+        return Ruling.permittedIf(
+                new Ages(partition.history()).mayReach(retentionMs, committedEvent, detectedEvent),
+                "offsets.retention.minutes=" + TimeUnit.MILLISECONDS.toMinutes(retentionMs)
+                        + ": the group's offsets may have expired");
     }
 }

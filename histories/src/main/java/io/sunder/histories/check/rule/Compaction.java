@@ -2,29 +2,31 @@ package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.PartitionIndex.SendAttributes;
 import io.sunder.histories.check.index.Records;
-import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.Contract.CleanupPolicy;
+import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.ValueIds;
-import it.unimi.dsi.fastutil.ints.IntArrays;
-import it.unimi.dsi.fastutil.longs.Long2LongOpenHashMap;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether compaction may have removed a record. Compaction keeps the newest record for each record key. The
- * keys come from the history ({@code record-keys}). If it has none for a partition and all values are strings of the
+ * Decides whether compaction may have removed a record. Compaction keeps the newest record for each record key, and
+ * a tombstone for {@code delete.retention.ms}. It removes nothing before {@code min.compaction.lag.ms}.
+ *
+ * <p>The keys come from the history ({@code record-keys}). If it has none for a partition and all values are strings of the
  * form {@code KEY=VALUE}, the keys come from the values. Otherwise, only the newest record of the partition is certain
  * to remain.
  */
 final class Compaction {
     private static final long UNKEYED = Event.NO_RECORD_KEY;
+    private static final Ruling SUPERSEDED =
+            Ruling.permitted("cleanup-policy=compact: older records with the same key may be removed");
 
     private final PartitionEvidence partition;
     private final Records records;
+    private final Ages ages;
 
     private long @Nullable [] supersededEvents;
 
@@ -38,22 +40,49 @@ final class Compaction {
     Compaction(PartitionEvidence partition) {
         this.partition = partition;
         this.records = partition.records();
+        this.ages = new Ages(partition.history());
     }
 
-    /** Returns whether compaction may have removed a record that is missing at an event. */
-    boolean mayRemove(int row, long detectedEvent) {
-        if (!partition.history().recordsSends()) {
-            return true; // the record may be a tombstone, or have a successor that the history lacks
+    /** Rules on the removal by compaction of a record that is missing at an event. */
+    Ruling ofRecord(int row, long detectedEvent) {
+        if (partition.contract().cleanupPolicy() != CleanupPolicy.COMPACT) {
+            return Ruling.FORBIDDEN;
         }
-        if (records.inTransaction(row) && !partition.history().transactions().committed(records.operation(row))) {
-            return true; // the log cleaner removes all records of an aborted transaction
+        if (!partition.history().recordsSends()) {
+            return SUPERSEDED; // the record may be a tombstone, or have a successor that the history lacks
+        }
+        if (mayBeAborted(row)) {
+            return SUPERSEDED; // the log cleaner removes all records of an aborted transaction
         }
         if (supersededEvents == null) {
-            supersededEvents = supersededEvents();
+            recordKeys = recordKeys();
+            supersededEvents = Successors.firstEvents(partition, recordKeys);
         }
-        return records.offset(row) == Event.UNKNOWN_OFFSET
-                || supersededEvents[row] < partition.deletedBy(detectedEvent)
-                || (partition.history().values().isTombstone(records.value(row)) && !hasOlderValue(row, detectedEvent));
+        long removedEvent = partition.deletedBy(detectedEvent);
+        boolean superseded = records.offset(row) == Event.UNKNOWN_OFFSET || supersededEvents[row] < removedEvent;
+        Ruling removal = superseded ? SUPERSEDED : expiredTombstone(row, detectedEvent);
+        long lagMs = partition.contract().lifetimes().uncompactedMs();
+        Ruling byLag = ages.ofRemoval("min.compaction.lag.ms", lagMs, records.invoked(row), removedEvent);
+        return byLag.isStricterThan(removal) ? byLag : removal;
+    }
+
+    /** Under read_committed, a read proves the commit of a transaction whose outcome is unknown. */
+    private boolean mayBeAborted(int row) {
+        return records.inTransaction(row)
+                && !partition.history().transactions().committed(records.operation(row))
+                && !(records.wasRead(row)
+                        && !records.failed(row)
+                        && partition.contract().isolation() == Isolation.READ_COMMITTED);
+    }
+
+    private Ruling expiredTombstone(int row, long detectedEvent) {
+        return partition.isTombstone(row) && !hasOlderValue(row, detectedEvent)
+                ? ages.ofRemoval(
+                        "delete.retention.ms",
+                        partition.contract().lifetimes().tombstoneMs(),
+                        records.invoked(row),
+                        partition.deletedBy(detectedEvent))
+                : Ruling.FORBIDDEN;
     }
 
     /** A tombstone expires only after the older values of its key are gone. Returns whether a poll still returned one. */
@@ -62,7 +91,7 @@ final class Compaction {
         if (valuesByPoll == null) {
             valuesByPoll = new HashMap<>();
             for (int row = 0; row < records.size(); row++) {
-                if (records.wasRead(row) && !partition.history().values().isTombstone(records.value(row))) {
+                if (records.wasRead(row) && !partition.isTombstone(row) && !records.failed(row)) {
                     for (long event : new long[] {records.firstRead(row), records.lastRead(row)}) {
                         valuesByPoll.merge(
                                 new PolledKey(event, recordKeys.applyAsLong(row)), records.offset(row), Math::min);
@@ -72,38 +101,6 @@ final class Compaction {
         }
         return key != UNKEYED
                 && valuesByPoll.getOrDefault(new PolledKey(pollEvent, key), Long.MAX_VALUE) < records.offset(tombstone);
-    }
-
-    /** Returns for each row the first invocation of a send with the same key that may have a higher offset. */
-    private long[] supersededEvents() {
-        recordKeys = recordKeys();
-        long[] events = new long[records.size()];
-        int[] rows = IntStream.range(0, records.size()).toArray();
-        IntArrays.quickSort(rows, (a, b) -> Long.compare(maxOffset(b), maxOffset(a)));
-        Long2LongOpenHashMap firstByKey = new Long2LongOpenHashMap();
-        firstByKey.defaultReturnValue(EventIndex.NEVER);
-        for (int first = 0, end = 0; first < rows.length; first = end) {
-            for (; end < rows.length && maxOffset(rows[end]) == maxOffset(rows[first]); end++) {
-                events[rows[end]] = firstByKey.get(recordKeys.applyAsLong(rows[end]));
-            }
-            Arrays.stream(rows, first, end)
-                    .filter(row -> !records.failed(row))
-                    .forEach(row -> firstByKey.merge(recordKeys.applyAsLong(row), records.invoked(row), Math::min));
-        }
-        return events;
-    }
-
-    /** Returns the highest offset that the record may have. */
-    private long maxOffset(int row) {
-
-        boolean known = records.offset(row) != Event.UNKNOWN_OFFSET;
-        return !known && mayBeAnywhere(row) ? Long.MAX_VALUE : records.offset(row);
-    }
-
-    /** Returns whether a record with an unknown offset may be the newest. A complete final read would have found it. */
-    private boolean mayBeAnywhere(int row) {
-        long sent = Math.max(records.invoked(row), records.completed(row));
-        return partition.finalRead().filter(read -> sent < read.requestEvent()).isEmpty();
     }
 
     private IntToLongFunction recordKeys() {

@@ -62,6 +62,12 @@ public record PartitionEvidence(
                 : read;
     }
 
+    /** Returns whether a record deletes its key. */
+    public boolean isTombstone(int row) {
+        return index.sendAttributes().isTombstone(records().original(row))
+                || history.values().isTombstone(records().value(row));
+    }
+
     /** Returns whether the complete final read found the record at its offset. */
     public boolean survived(int row) {
         Records records = records();

@@ -2,13 +2,9 @@ package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
-import io.sunder.histories.check.timeline.EventIndex;
-import io.sunder.histories.check.timeline.EventTimes;
-import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.Contract.RetentionLimits;
 import io.sunder.histories.history.Event;
-import io.sunder.histories.history.FaultEffects.Effect;
 import it.unimi.dsi.fastutil.longs.LongList;
 import java.util.Collections;
 import java.util.OptionalLong;
@@ -30,9 +26,8 @@ final class Retention {
      *
      * @param maxEntries the maximum number of records and markers that were ever appended
      * @param sendEvents the sorted invocation indexes of the sends that {@code maxEntries} is known to include
-     * @param clockSkewEvent index of the first fault that changed a clock, or {@link EventIndex#NEVER}
      */
-    private record Bounds(long maxEntries, LongList sendEvents, long clockSkewEvent) {}
+    private record Bounds(long maxEntries, LongList sendEvents) {}
 
     Retention(PartitionEvidence partition) {
         this.partition = partition;
@@ -97,23 +92,10 @@ final class Retention {
     }
 
     private Ruling byTime(RetentionLimits limits, long sendEvent, long deadlineEvent) {
-        if (limits.retentionMs() == RetentionLimits.NO_LIMIT) {
-            return Ruling.FORBIDDEN;
-        }
-        String setting = "retention.ms=" + limits.retentionMs();
-        EventTimes times = partition.history().times();
-        if (limits.mayDeleteByTime(times.latestNanos(deadlineEvent) - times.earliestNanos(sendEvent))) {
-            return Ruling.permitted(setting + ": the record may have expired");
-        }
-        if (!times.advances()) {
-            return Ruling.undecided(setting + ", but the history has no times");
-        }
-        if (sendEvent == Records.NONE) {
-            return Ruling.undecided(setting + ", but the history does not show when the record was sent");
-        }
-        return bounds().clockSkewEvent < deadlineEvent
-                ? Ruling.undecided(setting + ", but the history does not show the record's age on a skewed clock")
-                : Ruling.FORBIDDEN;
+        return limits.retentionMs() == RetentionLimits.NO_LIMIT
+                ? Ruling.FORBIDDEN
+                : new Ages(partition.history())
+                        .ofRemoval("retention.ms", limits.retentionMs(), sendEvent, deadlineEvent);
     }
 
     private int sendsAfter(long event) {
@@ -135,12 +117,7 @@ final class Retention {
                     .sorted()
                     .distinct()
                     .toArray();
-            long clockSkewEvent = partition.history().faults().all().stream()
-                    .filter(fault -> fault.effects().any(Effect.CLOCK_SKEW))
-                    .mapToLong(RecordedFault::beginIndex)
-                    .min()
-                    .orElse(EventIndex.NEVER);
-            bounds = new Bounds(maxEntries, LongList.of(sendEvents), clockSkewEvent);
+            bounds = new Bounds(maxEntries, LongList.of(sendEvents));
         }
         return bounds;
     }

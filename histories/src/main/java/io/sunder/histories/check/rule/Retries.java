@@ -1,5 +1,6 @@
 package io.sunder.histories.check.rule;
 
+import io.sunder.histories.check.index.PartitionIndex.SendAttributes;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
@@ -36,7 +37,8 @@ public final class Retries {
                                 Ruling.permitted("its producer gave up on value " + partition.value(earlier) + " ("
                                         + partition.history().times().describe(records.completed(earlier))
                                         + "), and may resend the records that were in flight after it (KAFKA-14034)"))
-                        .orElse(Ruling.FORBIDDEN));
+                        .orElse(Ruling.FORBIDDEN))
+                .or(() -> forgottenProducer(row, detectedEvent));
     }
 
     /** Rules on a record that was written after a record that its producer sent later. */
@@ -44,7 +46,28 @@ public final class Retries {
         return retried(row, "a retry may be written after later sends")
                 .or(() -> Ruling.permittedIf(
                         (!records.acked(row) || partition.acks(row) == Acks.NONE) && !isIdempotent(row),
-                        "idempotence=false: a request without a response may arrive after later ones"));
+                        "idempotence=false: a request without a response may arrive after later ones"))
+                .or(() -> forgottenProducer(row, records.firstSeen(row)));
+    }
+
+    /**
+     * A broker accepts any sequence number from a producer whose id has expired. The id expires by the timestamp of the
+     * producer's last batch, which is at least as new as the last record that was acknowledged before this one was sent.
+     */
+    private Ruling forgottenProducer(int row, long writtenEvent) {
+        SendAttributes sends = partition.index().sendAttributes();
+        int previous = records.original(row) - 1;
+        while (previous >= 0
+                && !(sends.producer(previous) == sends.producer(records.original(row))
+                        && records.acked(previous)
+                        && records.completed(previous) < records.invoked(row))) {
+            previous--;
+        }
+        long expirationMs = partition.contract().lifetimes().producerIdMs();
+        long activeEvent = records.invoked(previous < 0 ? row : previous);
+        return Ruling.permittedIf(
+                new Ages(partition.history()).mayReach(expirationMs, activeEvent, writtenEvent),
+                "producer.id.expiration.ms=" + expirationMs + ": the broker may have forgotten the producer");
     }
 
     private Ruling retried(int row, String effect) {

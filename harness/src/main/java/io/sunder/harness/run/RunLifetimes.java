@@ -1,0 +1,47 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.fault.ConfigFault;
+import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.history.Lifetimes;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Derives the {@link Lifetimes} of a topic's contract from the settings of a run. */
+final class RunLifetimes {
+    private RunLifetimes() {}
+
+    /** Returns the lifetimes under a topic configuration, with the shortest times that any broker has during the run. */
+    static Lifetimes of(Map<String, String> topicConfig, Scenario scenario) {
+        List<Map<String, String>> topic = List.of(topicConfig);
+        List<Map<String, String>> brokers = Stream.concat(
+                        Stream.of(scenario.cluster().properties()),
+                        scenario.faults().stream()
+                                .map(FaultSpec::fault)
+                                .filter(ConfigFault.class::isInstance)
+                                .map(fault -> ((ConfigFault) fault).settings()))
+                .toList();
+        OptionalLong offsetsMinutes = lowest(brokers, "offsets.retention.minutes");
+        return new Lifetimes(
+                lowest(topic, "delete.retention.ms").orElse(0),
+                lowest(topic, "min.compaction.lag.ms").orElse(0),
+                lowest(brokers, "producer.id.expiration.ms").orElse(Lifetimes.DEFAULT.producerIdMs()),
+                offsetsMinutes.isPresent()
+                        ? TimeUnit.MINUTES.toMillis(offsetsMinutes.getAsLong())
+                        : Lifetimes.DEFAULT.committedOffsetMs());
+    }
+
+    /** A property can be set for one broker only, as in {@code producer.id.expiration.ms@2}. */
+    private static OptionalLong lowest(List<Map<String, String>> configurations, String name) {
+        return configurations.stream()
+                .flatMap(configuration -> configuration.entrySet().stream())
+                .filter(setting -> setting.getKey().split("@", 2)[0].equals(name))
+                .map(setting -> setting.getValue().strip())
+                .filter(value -> value.matches("\\d{1,18}"))
+                .mapToLong(Long::parseLong)
+                .min();
+    }
+}

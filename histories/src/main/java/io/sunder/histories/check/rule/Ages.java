@@ -1,0 +1,45 @@
+package io.sunder.histories.check.rule;
+
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.EventTimes;
+import io.sunder.histories.history.FaultEffects.Effect;
+import java.util.concurrent.TimeUnit;
+
+/** Measures the age of data against a Kafka setting that is a time. Ages are upper bounds. */
+final class Ages {
+    private final HistoryIndex history;
+
+    Ages(HistoryIndex history) {
+        this.history = history;
+    }
+
+    /** Returns whether the time between two events may have reached a limit. */
+    boolean mayReach(long limitMs, long fromEvent, long toEvent) {
+        EventTimes times = history.times();
+        return times.latestNanos(toEvent) - times.earliestNanos(fromEvent) >= TimeUnit.MILLISECONDS.toNanos(limitMs);
+    }
+
+    /**
+     * Rules on the removal of a record that a setting protects until it has a certain age.
+     *
+     * @param sendEvent index of the record's invocation, or {@link Records#NONE}
+     * @param removedEvent index of an event by which the record was removed
+     */
+    Ruling ofRemoval(String setting, long limitMs, long sendEvent, long removedEvent) {
+        String limit = setting + "=" + limitMs;
+        if (mayReach(limitMs, sendEvent, removedEvent)) {
+            return Ruling.permitted(limit + ": the record may have expired");
+        }
+        if (!history.times().advances()) {
+            return Ruling.undecided(limit + ", but the history has no times");
+        }
+        if (sendEvent == Records.NONE) {
+            return Ruling.undecided(limit + ", but the history does not show when the record was sent");
+        }
+        return history.faults().all().stream()
+                        .anyMatch(fault -> fault.effects().any(Effect.CLOCK_SKEW) && fault.beginIndex() < removedEvent)
+                ? Ruling.undecided(limit + ", but the history does not show the record's age on a skewed clock")
+                : Ruling.FORBIDDEN;
+    }
+}
