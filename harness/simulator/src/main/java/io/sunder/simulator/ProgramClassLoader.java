@@ -31,6 +31,16 @@ public final class ProgramClassLoader extends URLClassLoader {
                 .toList();
     }
 
+    /** Adds a rewritten jar to the end of the class path, unless it is there already. Does not affect a simulation. */
+    public void append(Path rewrittenJar) {
+        Isolation.enterInitializer();
+        try {
+            addURL(url(rewrittenJar));
+        } finally {
+            Isolation.exitInitializer();
+        }
+    }
+
     private static URL url(Path jar) {
         try {
             return jar.toUri().toURL();
