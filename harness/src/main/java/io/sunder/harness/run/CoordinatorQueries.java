@@ -1,6 +1,7 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.target.Target;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.histories.history.OpenTransaction;
@@ -19,15 +20,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeProducersResult.PartitionProducerState;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.ProducerState;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
@@ -66,31 +71,75 @@ final class CoordinatorQueries {
         if (topics.contains(Topic.TRANSACTION_STATE_TOPIC_NAME)
                 && Stream.of(ApiKeys.DESCRIBE_PRODUCERS, ApiKeys.LIST_TRANSACTIONS, ApiKeys.DESCRIBE_TRANSACTIONS)
                         .allMatch(supported)) {
-            recordOpenTransactions(partitions);
+            // On an existing cluster, the offsets topic also has the transactions of other applications.
+            boolean shared = Target.parse(scenario.target()).existingCluster().isPresent();
+            recordOpenTransactions(Stream.concat(
+                            partitions.stream(), (shared ? List.<TopicPartition>of() : offsetsPartitions()).stream())
+                    .toList());
         }
-        if (topics.contains(Topic.GROUP_METADATA_TOPIC_NAME)
-                && !topics.contains(Topic.SHARE_GROUP_STATE_TOPIC_NAME)
-                && supported.test(ApiKeys.OFFSET_FETCH)) {
-            recordCommittedOffsets(ClientDefaults.group(scenario.workload().get(Workload.CONSUMER)), partitions);
+        String group = ClientDefaults.group(scenario.workload().get(Workload.CONSUMER));
+        if (topics.contains(Topic.SHARE_GROUP_STATE_TOPIC_NAME)) {
+            if (supported.test(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS)) {
+                recordStartOffsets(group, partitions);
+            }
+        } else if (topics.contains(Topic.GROUP_METADATA_TOPIC_NAME) && supported.test(ApiKeys.OFFSET_FETCH)) {
+            recordCommittedOffsets(group, partitions);
         }
+    }
+
+    /** Returns the partitions of the offsets topic, or none if the cluster does not describe their producers. */
+    private List<TopicPartition> offsetsPartitions() throws InterruptedException {
+        String topic = Topic.GROUP_METADATA_TOPIC_NAME;
+        Request<List<TopicPartition>> request = () -> {
+            List<TopicPartition> partitions =
+                    await(admin.describeTopics(List.of(topic)).topicNameValues().get(topic)).partitions().stream()
+                            .map(partition -> new TopicPartition(topic, partition.partition()))
+                            .toList();
+            await(admin.describeProducers(partitions).all());
+            return partitions;
+        };
+        return attempt(request, error -> {}).orElse(List.of());
     }
 
     /** Requests only stable offsets, because the marker of a committed transaction may still be on its way. */
     void recordCommittedOffsets(String group, List<TopicPartition> partitions) throws InterruptedException {
+        recordOffsets(
+                group,
+                partitions,
+                OffsetAndMetadata::offset,
+                () -> await(admin.listConsumerGroupOffsets(
+                                Map.of(group, new ListConsumerGroupOffsetsSpec().topicPartitions(partitions)),
+                                new ListConsumerGroupOffsetsOptions().requireStable(true))
+                        .partitionsToOffsetAndMetadata(group)));
+    }
+
+    /** Records the offsets below which a share group will deliver nothing more. */
+    private void recordStartOffsets(String group, List<TopicPartition> partitions) throws InterruptedException {
+        recordOffsets(
+                group,
+                partitions,
+                SharePartitionOffsetInfo::startOffset,
+                () -> await(admin.listShareGroupOffsets(
+                                Map.of(group, new ListShareGroupOffsetsSpec().topicPartitions(partitions)))
+                        .partitionsToOffsetInfo(group)));
+    }
+
+    private <T> void recordOffsets(
+            String group,
+            List<TopicPartition> partitions,
+            ToLongFunction<T> offset,
+            Request<Map<TopicPartition, T>> request)
+            throws InterruptedException {
         Map<String, Long> offsets = new TreeMap<>();
         partitions.forEach(partition -> offsets.put(partition.toString(), HistoryRecorder.UNKNOWN_OFFSET));
         history.committedOffsets(EventType.INVOKE, process, group, offsets, null);
-        attempt(
-                        () -> await(admin.listConsumerGroupOffsets(
-                                        Map.of(group, new ListConsumerGroupOffsetsSpec().topicPartitions(partitions)),
-                                        new ListConsumerGroupOffsetsOptions().requireStable(true))
-                                .partitionsToOffsetAndMetadata(group)),
-                        error -> history.committedOffsets(EventType.FAIL, process, group, offsets, error))
+        attempt(request, error -> history.committedOffsets(EventType.FAIL, process, group, offsets, error))
                 .ifPresent(response -> {
                     // The client omits a partition that had an error, and maps one without an offset to null.
                     Map<String, Long> committed = new TreeMap<>();
-                    response.forEach((partition, offset) -> committed.put(
-                            partition.toString(), offset == null ? HistoryRecorder.UNKNOWN_OFFSET : offset.offset()));
+                    response.forEach((partition, found) -> committed.put(
+                            partition.toString(),
+                            found == null ? HistoryRecorder.UNKNOWN_OFFSET : offset.applyAsLong(found)));
                     history.committedOffsets(EventType.OK, process, group, committed, null);
                 });
     }

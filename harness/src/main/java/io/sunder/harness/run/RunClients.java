@@ -14,6 +14,7 @@ import io.sunder.workloads.client.JavaAdapter;
 import io.sunder.workloads.client.ProgramClients;
 import io.sunder.workloads.client.ProgramException;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
+import io.sunder.workloads.workload.GroupWorkload;
 import io.sunder.workloads.workload.TxnWorkload;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -142,6 +143,9 @@ public final class RunClients implements AutoCloseable {
             }
             if (scenario.workload().get(Workload.TOMBSTONE_PERCENT) > 0) {
                 throw invalidClient(client, "'tombstone-percent' works only with the built-in client, 'java'");
+            }
+            if (scenario.workload().get(GroupWorkload.COMMIT_METADATA) > 0) {
+                throw invalidClient(client, "'commit-metadata' works only with the built-in client, 'java'");
             }
         });
     }

@@ -27,6 +27,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.GroupProtocol;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -37,6 +38,7 @@ public final class TargetFit {
     private static final Map<String, ApiKeys> API_BY_FEATURE = Map.of(
             "transactions", ApiKeys.END_TXN,
             "share groups", ApiKeys.SHARE_FETCH,
+            "the consumer group protocol", ApiKeys.CONSUMER_GROUP_HEARTBEAT,
             "groups", ApiKeys.OFFSET_COMMIT,
             "idempotent producers", ApiKeys.INIT_PRODUCER_ID);
 
@@ -89,6 +91,9 @@ public final class TargetFit {
         Stream.of(
                         workload.feature(),
                         workload.coordinatorTopics().stream().findFirst().map(any -> "groups"),
+                        Optional.of("the consumer group protocol")
+                                .filter(any ->
+                                        scenario.workload().groupProtocols().contains(GroupProtocol.CONSUMER)),
                         Optional.of("idempotent producers").filter(any -> idempotence))
                 .flatMap(Optional::stream)
                 .filter(feature -> !supported.test(API_BY_FEATURE.get(feature)))

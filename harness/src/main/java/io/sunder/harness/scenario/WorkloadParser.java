@@ -11,7 +11,9 @@ import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.Syntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
+import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
+import io.sunder.workloads.workload.GroupWorkload;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -79,6 +81,7 @@ final class WorkloadParser {
             throw entries.get(Workload.PRODUCER_ACKS.key())
                     .error("conflicts with 'acks' in 'producer', which applies to all producers");
         }
+        requireConsistentMembers(settings, entries);
         // Prevents a deliberate client error from being mistaken for a broker bug.
         if (settings.kind().mistake(settings).filter(Mistake::makesRunsInvalid).isPresent()
                 && !expected.equals("invalid")) {
@@ -86,6 +89,26 @@ final class WorkloadParser {
                     .error("clients that misbehave on purpose make a run invalid; 'expect: invalid' was expected");
         }
         return settings;
+    }
+
+    private static void requireConsistentMembers(WorkloadSettings settings, Map<String, YamlValue> entries) {
+        Map<String, String> consumer = settings.get(Workload.CONSUMER);
+        if (!settings.get(GroupWorkload.PROTOCOLS).isEmpty() && consumer.containsKey("group.protocol")) {
+            throw entries.get(GroupWorkload.PROTOCOLS.key())
+                    .error("conflicts with 'group.protocol' in 'consumer', which applies to all members");
+        }
+        if (!ClientDefaults.autoCommits(consumer)) {
+            return;
+        }
+        if (!(settings.kind() instanceof GroupWorkload)) {
+            throw entries.get(Workload.CONSUMER.key()).error("'enable.auto.commit' needs the workload group");
+        }
+        if (settings.get(GroupWorkload.COMMIT_METADATA) > 0
+                || settings.kind().mistake(settings).isPresent()) {
+            throw entries.get(Workload.CONSUMER.key())
+                    .error(
+                            "'enable.auto.commit' conflicts with 'commit-metadata' and 'misbehave', which need explicit commits");
+        }
     }
 
     private static <T> WorkloadSettings with(WorkloadSettings settings, Setting<T> setting, YamlValue value) {

@@ -43,6 +43,8 @@ public enum Fact {
                     + " outcome"),
     PRODUCER_EPOCH_SHARED("several transactions had that producer epoch, as in transaction version 1"),
     PRODUCER_EPOCH_PER_TRANSACTION("only this transaction had that producer epoch, as in transaction version 2"),
+    REPLACED_BY_DELAYED_COMMIT(
+            "a delayed request committed that offset again, after its client had committed a higher one"),
 
     AFTER_ELECTION(true, "the leader changed"),
     AFTER_UNCLEAN_ELECTION(true, "a replica outside the ISR was elected"),

@@ -179,6 +179,10 @@ public final class Signatures {
         if (violation.hasRecord() && violation.kind() == AnomalyKind.PHANTOM) {
             return List.of(producers.ofPhantom(violation));
         }
+        Optional<Set<Fact>> ofGroup = new GroupFacts(partition, trace).of(violation);
+        if (ofGroup.isPresent()) {
+            return List.of(ofGroup.get());
+        }
         // The trace proves a cause, which the replicas' role changes only suggest.
         Set<Fact> loss =
                 trace.ofLoss(partition.index().name(), violation).orElseGet(() -> replication.ofLoss(violation));

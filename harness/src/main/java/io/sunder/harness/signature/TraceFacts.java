@@ -1,5 +1,6 @@
 package io.sunder.harness.signature;
 
+import io.sunder.harness.signature.OvertakenCommits.OvertakenCommit;
 import io.sunder.harness.signature.SkippedFirstBatches.BatchSequence;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.FaultyStep;
@@ -23,6 +24,7 @@ final class TraceFacts {
 
     private final TraceFile trace;
     private @Nullable Set<BatchSequence> skippedFirstBatches;
+    private @Nullable List<OvertakenCommit> overtakenCommits;
 
     TraceFacts(List<Findings> invariants, Optional<Path> run) {
         this.invariants = invariants;
@@ -38,6 +40,17 @@ final class TraceFacts {
             skippedFirstBatches = SkippedFirstBatches.in(trace);
         }
         return skippedFirstBatches.contains(sequence);
+    }
+
+    /** Returns whether a delayed request committed the offset of a violation again, before that was detected. */
+    boolean hasOvertakenCommit(String partition, Violation violation) {
+        if (overtakenCommits == null) {
+            overtakenCommits = OvertakenCommits.in(trace);
+        }
+        return overtakenCommits.stream()
+                .anyMatch(commit -> commit.partition().equals(partition)
+                        && commit.offset() == violation.offset()
+                        && commit.eventsBefore() <= violation.lastEvent());
     }
 
     /** Returns the facts of a broken invariant, if the trace shows its mechanism. */

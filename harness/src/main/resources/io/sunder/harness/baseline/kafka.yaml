@@ -56,8 +56,14 @@ findings:
   - ticket: KAFKA-20734
     about: The transaction coordinator skips the markers of a partition without a leader.
     versions: {kafka: 4.3.0..4.4.0}
-    anomalies: [G1a, precommitted-read, lost-write, torn-txn, hanging-transaction]
+    anomalies: [G1a, precommitted-read, lost-write, torn-txn, hanging-transaction, no-progress]
     facts: [marker-missing, partition-without-leader]
+
+  - ticket: kafka-delayed-commit
+    about: A delayed OffsetCommit request replaces a later commit of the same member.
+    versions: {kafka: ..4.4.0}
+    anomalies: [lost-commit]
+    facts: [replaced-by-delayed-commit]
 
   - ticket: KAFKA-17754
     about: With transaction version 1, a delayed EndTxn request ends the producer's next transaction.

@@ -102,6 +102,9 @@ class WorkloadParserTest {
             {consumer: {isolation.level: read_comitted}}         | Invalid value read_comitted for configuration isolation.level
             {producer: {transactional.id: t}}                    | cannot be set in a scenario
             {producer-acks: [1], producer: {acks: all}}          | conflicts with 'acks' in 'producer'
+            {name: txn, consumer: {enable.auto.commit: true}}    | 'enable.auto.commit' needs the workload group
+            {name: group, commit-metadata: 9, consumer: {enable.auto.commit: true}}          | need explicit commits
+            {name: group, group-protocols: [classic], consumer: {group.protocol: consumer}}  | conflicts with 'group.protocol'
             """)
     void rejectsInvalidSettings(String workload, String problem) {
         ScenarioException refused = assertThrows(ScenarioException.class, () -> workload(workload));

@@ -44,6 +44,7 @@ public final class Event {
     OperationKind kind = OperationKind.OTHER;
     String f = "";
     boolean seekToBeginning;
+    boolean autoCommit;
     /** Set in the first event of a slice that has no header. */
     boolean inSlice;
 
@@ -97,6 +98,7 @@ public final class Event {
         index = -1;
         time = -1;
         seekToBeginning = false;
+        autoCommit = false;
         inSlice = false;
         commitInvoked = UNKNOWN_COMMIT;
         acks = null;
@@ -155,6 +157,11 @@ public final class Event {
     /** For an assignment, returns whether the process seeks to the beginning of its partitions. */
     public boolean seekToBeginning() {
         return seekToBeginning;
+    }
+
+    /** For a subscription, returns whether the member's client library commits offsets by itself, unrecorded. */
+    public boolean autoCommit() {
+        return autoCommit;
     }
 
     /**

@@ -98,6 +98,7 @@ public final class EventParser {
             case "process" -> process(parser);
             case "type" -> type(parser);
             case "f" -> f(parser);
+            case "auto-commit" -> event.autoCommit = parser.currentToken() == JsonToken.VALUE_TRUE;
             case "seek-to-beginning?" -> event.seekToBeginning = parser.currentToken() == JsonToken.VALUE_TRUE;
             case "commit-invoked" -> {
                 if (parser.currentToken() != JsonToken.VALUE_NULL) {

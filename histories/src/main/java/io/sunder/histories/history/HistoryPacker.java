@@ -32,7 +32,8 @@ public final class HistoryPacker implements Rows.Handler {
     static final int TOMBSTONE = 2;
 
     static final int IN_SLICE = 32;
-    static final int FLAG_BITS = 6;
+    static final int AUTO_COMMIT = 64;
+    static final int FLAG_BITS = 7;
 
     /** Marks a text in place of a value's delta. A value that happens to have this delta is packed as a text. */
     static final long TEXT = -64;
@@ -193,6 +194,7 @@ public final class HistoryPacker implements Rows.Handler {
                 | (event.polls ? POLLS : 0)
                 | (event.hasPollResults ? POLL_RESULTS : 0)
                 | (event.seekToBeginning ? TO_BEGINNING : 0)
+                | (event.autoCommit ? AUTO_COMMIT : 0)
                 | (event.inSlice ? IN_SLICE : 0)
                 | (more ? SEND_DETAILS : 0)
                 | (rare ? RARE_FIELDS : 0));

@@ -60,6 +60,7 @@ public final class HistoryRecorder implements AutoCloseable {
     private static final byte[] TOMBSTONES = ascii(",\"tombstones\":");
     private static final byte[] GROUP = ascii(",\"group\":");
     private static final byte[] ERROR = ascii(",\"error\":");
+    private static final byte[] AUTO_COMMIT = ascii(",\"auto-commit\":true");
     private static final byte[] SEEK = ascii(",\"seek-to-beginning?\":");
     private static final byte[] COMMIT_INVOKED = ascii(",\"commit-invoked\":");
     private static final byte[] CONSUMED = ascii(",\"consumed\":");
@@ -190,10 +191,20 @@ public final class HistoryRecorder implements AutoCloseable {
         return append(error(tail, error));
     }
 
-    /** Records the invocation or completion of a group member's subscription to topics. */
-    public long subscribe(EventType type, int process, String group, List<String> topics, @Nullable String error) {
-        return append(error(
-                group(partitions(startEvent(process, type, OperationKind.SUBSCRIBE), topics), group), error));
+    /**
+     * Records the invocation or completion of a group member's subscription to topics.
+     *
+     * @param autoCommit whether the client library commits offsets by itself
+     */
+    public long subscribe(
+            EventType type,
+            int process,
+            String group,
+            List<String> topics,
+            boolean autoCommit,
+            @Nullable String error) {
+        LineBuffer tail = group(partitions(startEvent(process, type, OperationKind.SUBSCRIBE), topics), group);
+        return append(error(autoCommit ? tail.put(AUTO_COMMIT) : tail, error));
     }
 
     /** Records the invocation or completion of an offset commit, with the offset to resume from for each partition. */

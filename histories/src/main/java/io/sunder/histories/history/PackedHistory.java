@@ -152,6 +152,7 @@ public final class PackedHistory {
         event.polls = (flags & HistoryPacker.POLLS) != 0;
         event.hasPollResults = (flags & HistoryPacker.POLL_RESULTS) != 0;
         event.seekToBeginning = (flags & HistoryPacker.TO_BEGINNING) != 0;
+        event.autoCommit = (flags & HistoryPacker.AUTO_COMMIT) != 0;
         event.inSlice = (flags & HistoryPacker.IN_SLICE) != 0;
         sends((flags & HistoryPacker.SEND_DETAILS) != 0);
         for (int groups = outline.integer(); groups > 0; groups--) {

@@ -23,8 +23,8 @@ class RecordedTransactionTest {
     void resultsAppearOnlyInTheCompletion() throws IOException {
         Path file = folder.resolve("history.jsonl");
         try (HistoryRecorder recorder = HistoryRecorder.create(file, HistoryRecorderTest.header(), () -> 7)) {
-            recorder.subscribe(EventType.INVOKE, 1, "sunder", List.of("orders"), null);
-            recorder.subscribe(EventType.OK, 1, "sunder", List.of("orders"), null);
+            recorder.subscribe(EventType.INVOKE, 1, "sunder", List.of("orders"), false, null);
+            recorder.subscribe(EventType.OK, 1, "sunder", List.of("orders"), false, null);
             RecordedTransaction transaction = transaction(recorder, 1, null);
             assertEquals(3, recorder.nextIndex());
             transaction.commitInvoked(recorder.nextIndex());

@@ -30,6 +30,8 @@ import java.util.stream.Collectors;
  * 2: read a 0=10 1=11, b 3=7               both: poll and ok; ?=10 without an offset
  * 2: assign a b | 2: assign-beginning a b  assignment, invoked and ok
  * 2: subscribe t                           subscription, invoked and ok
+ * 2: auto-subscribe t                      the same for a member whose client library commits by itself
+ * 2: committed a=5                         the coordinator returns a committed offset, or null; invoked and ok
  * 2: commits a=5 b=7                       an offset commit; invoked and ok
  * 2: commits a=5 ? | 2: commits a=5 !      the same of unknown outcome | refused
  * 2: rebalanced a=5 b=? -c                 the group assigns and revokes partitions; may occur within a poll
@@ -178,6 +180,12 @@ public final class HistoryText {
             case "assign" -> assign(process, "assign", rest, "");
             case "assign-beginning" -> assign(process, "assign", rest, ",\"seek-to-beginning?\":true");
             case "subscribe" -> assign(process, "subscribe", rest, "");
+            case "auto-subscribe" -> assign(process, "subscribe", rest, ",\"auto-commit\":true");
+            case "committed" -> {
+                String partition = "{\"" + rest.substring(0, rest.indexOf('=')) + "\":";
+                row(process, "invoke", "committed-offsets", partition + "null}", "");
+                row(process, "ok", "committed-offsets", partition + rest.substring(rest.indexOf('=') + 1) + "}", "");
+            }
             case "commits" -> commits(process, rest);
             case "rebalanced" -> rebalanced(process, rest);
             case "acknowledges" -> {

@@ -125,7 +125,8 @@ public final class ClientDefaults {
         Map<String, String> properties = new HashMap<>(MEMBER);
         properties.put(ConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE_CONFIG, "explicit");
         properties.putAll(overrides);
-        Map<String, Object> all = new HashMap<>(consumer(bootstrapServers, clientId, properties, Optional.empty()));
+        Map<String, Object> all = merged(bootstrapServers, clientId, CONSUMER);
+        all.putAll(properties);
         all.keySet().removeAll(UNSUPPORTED_BY_SHARE_CONSUMERS);
         return Collections.unmodifiableMap(all);
     }
@@ -137,7 +138,16 @@ public final class ClientDefaults {
             properties.putAll(CLASSIC_MEMBER);
         }
         properties.putAll(overrides);
-        return consumer(bootstrapServers, clientId, properties, Optional.empty());
+        Map<String, Object> merged = merged(bootstrapServers, clientId, CONSUMER);
+        merged.putAll(properties);
+        return Collections.unmodifiableMap(merged);
+    }
+
+    /** Returns whether the client library commits the offsets of members with these overrides. */
+    public static boolean autoCommits(Map<String, String> overrides) {
+        return Boolean.parseBoolean(overrides
+                .getOrDefault(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "")
+                .trim());
     }
 
     /**
@@ -162,16 +172,26 @@ public final class ClientDefaults {
         return Collections.unmodifiableMap(merged);
     }
 
-    /** Returns the properties of a consumer. Overrides take precedence, even over {@code rack} (client.rack). */
+    /**
+     * Returns the properties of a consumer outside the group, which never commits. Overrides take precedence, even over
+     * {@code rack} (client.rack).
+     */
     public static Map<String, Object> consumer(
             String bootstrapServers, String clientId, Map<String, String> overrides, Optional<String> rack) {
         Map<String, Object> merged = merged(bootstrapServers, clientId, CONSUMER);
         rack.ifPresent(value -> merged.put(ConsumerConfig.CLIENT_RACK_CONFIG, value));
         merged.putAll(overrides);
+        merged.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
+        merged.remove(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
+        merged.remove(ConsumerConfig.SHARE_ACQUIRE_MODE_CONFIG);
+        if (isClassic(overrides)) {
+            merged.remove(ConsumerConfig.GROUP_REMOTE_ASSIGNOR_CONFIG);
+        }
         return Collections.unmodifiableMap(merged);
     }
 
-    private static boolean isClassic(Map<String, String> overrides) {
+    /** Returns whether members with these overrides use the classic group protocol. */
+    public static boolean isClassic(Map<String, String> overrides) {
         String protocol = overrides.getOrDefault(ConsumerConfig.GROUP_PROTOCOL_CONFIG, "classic");
         return protocol.trim().equalsIgnoreCase("classic");
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
@@ -29,6 +30,16 @@ public interface ConsumerClient {
     ConsumerRecords<byte[], byte[]> poll(Duration timeout);
 
     void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout);
+
+    /** Returns whether {@link #committed} is supported. The protocol of client programs has no such operation. */
+    default boolean fetchesCommittedOffsets() {
+        return false;
+    }
+
+    /** Returns the group's committed offsets. A partition without one is omitted, or mapped to null. */
+    default Map<TopicPartition, OffsetAndMetadata> committed(Set<TopicPartition> partitions, Duration timeout) {
+        throw new UnsupportedOperationException("the client does not fetch committed offsets");
+    }
 
     void seek(TopicPartition partition, long offset);
 
@@ -75,6 +86,16 @@ public interface ConsumerClient {
             @Override
             public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
                 consumer.commitSync(offsets, timeout);
+            }
+
+            @Override
+            public boolean fetchesCommittedOffsets() {
+                return true;
+            }
+
+            @Override
+            public Map<TopicPartition, OffsetAndMetadata> committed(Set<TopicPartition> partitions, Duration timeout) {
+                return consumer.committed(partitions, timeout);
             }
 
             @Override

@@ -120,26 +120,20 @@ public final class RecordedClients {
     /**
      * Opens a transactional producer and its consumer.
      *
-     * @param n determines the transactional id; a replacement session uses the same number
      * @param consumed the partitions to poll
      * @param mistake the deliberate mistake that the transactor makes, if any
      */
-    public TransactionSession transactor(int n, WorkloadRecords consumed, Optional<Mistake> mistake) {
+    public TransactionSession transactor(
+            String transactionalId, MemberIdentity member, WorkloadRecords consumed, Optional<Mistake> mistake) {
         ClientPair pair = kafka.transactor(
-                ClientDefaults.transactional(
-                        bootstrapServers, id("transactor"), transactionalId(n), producerProperties),
-                ClientDefaults.member(bootstrapServers, id("transactor"), consumerProperties));
+                ClientDefaults.transactional(bootstrapServers, id("transactor"), transactionalId, producerProperties),
+                ClientDefaults.member(bootstrapServers, id("transactor"), member.properties(consumerProperties)));
         return new TransactionSession(
-                transactionalId(n),
+                transactionalId,
                 pair.producer(),
                 new RecordedConsumer(pair.consumer(), recording, consumed),
                 mistake,
                 recording);
-    }
-
-    /** Returns the transactional id of the transactor with an index. */
-    public static String transactionalId(int n) {
-        return "sunder-transactor-" + n;
     }
 
     /** Returns the isolation level of the consumers. */
@@ -164,8 +158,9 @@ public final class RecordedClients {
     }
 
     /** Opens a consumer that can join the workload's group. */
-    public RecordedConsumer member(String role, WorkloadRecords read) {
-        return recorded(ClientDefaults.member(bootstrapServers, id(role), consumerProperties), read);
+    public RecordedConsumer member(MemberIdentity member, WorkloadRecords read) {
+        return recorded(
+                ClientDefaults.member(bootstrapServers, id("member"), member.properties(consumerProperties)), read);
     }
 
     /** Opens a consumer that can join the workload's share group. */

@@ -1,14 +1,20 @@
 package io.sunder.workloads.client;
 
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.HistoryRecorder;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
@@ -66,7 +72,12 @@ public final class RecordedConsumer extends RecordedReader {
 
     /** Subscribes to all topics as a member of the configured group, making {@code mistake} if it is present. */
     public void subscribe(Optional<Mistake> mistake) {
-        subscribe(consumer.group(), () -> membership.subscribe(records.topics(), mistake));
+        subscribe(mistake, false);
+    }
+
+    /** Subscribes as a member whose client library, if {@code autoCommit} is set, is configured to commit by itself. */
+    public void subscribe(Optional<Mistake> mistake, boolean autoCommit) {
+        subscribe(consumer.group(), autoCommit, () -> membership.subscribe(records.topics(), mistake));
     }
 
     /** Returns whether the member has ever received an assignment, even an empty one. */
@@ -79,10 +90,36 @@ public final class RecordedConsumer extends RecordedReader {
     }
 
     /**
+     * Requests the committed offsets of the workload's partitions, if the client can. A failure is fatal: after a
+     * timeout, Kafka's consumer would return the response to this request from the next call.
+     */
+    public void fetchCommittedOffsets() {
+        if (!consumer.fetchesCommittedOffsets()) {
+            return;
+        }
+        List<TopicPartition> partitions = records.partitions();
+        Map<String, Long> offsets = new TreeMap<>();
+        partitions.forEach(partition -> offsets.put(records.name(partition), HistoryRecorder.UNKNOWN_OFFSET));
+        history.committedOffsets(EventType.INVOKE, process, membership.group(), offsets, null);
+        try {
+            consumer.committed(new LinkedHashSet<>(partitions), COMMIT_TIMEOUT)
+                    .forEach((partition, committed) -> offsets.put(
+                            records.name(partition),
+                            committed == null ? HistoryRecorder.UNKNOWN_OFFSET : committed.offset()));
+        } catch (RuntimeException e) {
+            history.committedOffsets(EventType.FAIL, process, membership.group(), offsets, ClientErrors.text(e));
+            throw fatal("the committed offsets could not be fetched", e);
+        }
+        history.committedOffsets(EventType.OK, process, membership.group(), offsets, null);
+    }
+
+    /**
      * Commits the polled records of the partitions that are still assigned. If the outcome is unknown, the process ends
      * and a fatal exception is thrown.
+     *
+     * @param metadataBytes the size of the metadata that one of the offsets has; a broker may reject that one alone
      */
-    public void commit() {
+    public void commit(int metadataBytes) {
         Map<TopicPartition, GroupMembership.Delivered> uncommitted = membership.uncommitted();
         if (uncommitted.isEmpty()) {
             return;
@@ -91,20 +128,29 @@ public final class RecordedConsumer extends RecordedReader {
         uncommitted.forEach((partition, range) -> offsets.put(records.name(partition), range.next()));
         String group = membership.group();
         history.commit(EventType.INVOKE, process, group, offsets, null);
+        Map<TopicPartition, OffsetAndMetadata> request = GroupMembership.offsets(uncommitted);
+        request.compute(
+                Collections.min(request.keySet(), Comparator.comparing(records::name)),
+                (partition, plain) ->
+                        new OffsetAndMetadata(plain.offset(), plain.leaderEpoch(), "m".repeat(metadataBytes)));
         try {
-            consumer.commitSync(GroupMembership.offsets(uncommitted), COMMIT_TIMEOUT);
+            consumer.commitSync(request, COMMIT_TIMEOUT);
         } catch (CommitFailedException | RebalanceInProgressException | ProgramException.Refused e) {
             history.commit(EventType.FAIL, process, group, offsets, ClientErrors.text(e));
             return;
         } catch (RuntimeException e) {
             history.commit(EventType.INFO, process, group, offsets, ClientErrors.text(e));
             end();
-            throw e instanceof WakeupException || e instanceof InterruptException
-                    ? e
-                    : new KafkaException("the outcome of a commit is unknown", e);
+            throw fatal("the outcome of a commit is unknown", e);
         }
         history.commit(EventType.OK, process, group, offsets, null);
         membership.committed();
+    }
+
+    private static RuntimeException fatal(String message, RuntimeException cause) {
+        return cause instanceof WakeupException || cause instanceof InterruptException
+                ? cause
+                : new KafkaException(message, cause);
     }
 
     @Override

@@ -38,7 +38,7 @@ public final class RecordedShareConsumer extends RecordedReader {
 
     /** Subscribes to all topics. */
     public void subscribe() {
-        subscribe(group, () -> consumer.subscribe(records.topics()));
+        subscribe(group, false, () -> consumer.subscribe(records.topics()));
     }
 
     /** Polls the client. The records of the previous poll must have been acknowledged. */

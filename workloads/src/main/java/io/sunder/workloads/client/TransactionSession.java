@@ -44,7 +44,10 @@ public final class TransactionSession {
     private final Recording recording;
     private final WorkloadRecords records;
     private final GroupMembership membership;
-    private Optional<ClientProgress.Client> client = Optional.empty();
+    private Runnable onCommit = () -> {};
+    private Duration processingTime = Duration.ZERO;
+    private Clock clock = Clock.system();
+    private int commits;
 
     /**
      * The contents of a transaction.
@@ -75,9 +78,20 @@ public final class TransactionSession {
         this.membership = consumer.membership();
     }
 
-    /** Counts the commits of this session as progress of a client, whose step is the transactional id. */
-    public void reportTo(ClientProgress.Client owner) {
-        client = Optional.of(owner);
+    /** Sets the action that follows each successful commit. */
+    public void onCommit(Runnable action) {
+        onCommit = action;
+    }
+
+    /** Makes each transaction wait between the acknowledgement of its writes and its end. */
+    public void keepOpenFor(Duration time, Clock timeSource) {
+        processingTime = time;
+        clock = timeSource;
+    }
+
+    /** Returns the number of transactions that this session has committed. */
+    public int commits() {
+        return commits;
     }
 
     /** Completes any transaction of an earlier session, and joins the group. Returns false if that fails. */
@@ -117,6 +131,7 @@ public final class TransactionSession {
             consumer.resetLeaderEpochs(); // the previous transaction may have been aborted, and its reads ignored
             attempt.recorded().polled(consumer.pollUnrecorded(membership.pollTimeout(POLL_TIMEOUT)));
             produceAndConsume(attempt);
+            clock.sleep(processingTime.toNanos());
         } catch (InterruptException e) {
             complete(EventType.FAIL, attempt, ClientErrors.text(e));
             throw e;
@@ -174,7 +189,8 @@ public final class TransactionSession {
                 producer.commitTransaction();
                 complete(EventType.OK, attempt, "");
                 membership.committed();
-                client.ifPresent(owner -> owner.advanced(transactionalId));
+                commits++;
+                onCommit.run();
                 return true;
             } catch (ProgramException.Refused e) {
                 return abort(attempt, e);

@@ -1,15 +1,19 @@
 package io.sunder.workloads.workload;
 
 import io.sunder.histories.history.Contract.Assignment;
+import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.client.MemberIdentity;
 import io.sunder.workloads.client.RecordedConsumer;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import io.sunder.workloads.client.RecordedReader;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.GroupProtocol;
 
 /**
  * A workload whose consumers form one group and commit what they poll. Each member leaves after a random time, with or
@@ -19,6 +23,16 @@ import java.util.stream.Collectors;
 public final class GroupWorkload extends Workload {
     public static final Setting<Duration> STAY = Setting.duration(
             "stay", Duration.ofSeconds(8), "average time until a member leaves, plus or minus 50 %; `0s`: never");
+
+    public static final Setting<List<GroupProtocol>> PROTOCOLS = Setting.keywords(
+            "group-protocols",
+            "group protocol",
+            List.of(GroupProtocol.CLASSIC, GroupProtocol.CONSUMER),
+            protocol -> protocol.name().toLowerCase(Locale.ROOT),
+            "a list of `classic` and `consumer` (KIP-848), from which each new member draws its protocol");
+
+    public static final Setting<Integer> COMMIT_METADATA = Setting.numberOrNone(
+            "commit-metadata", Short.MAX_VALUE, "maximum size in bytes of the metadata of one offset in each commit");
 
     static final Setting<Optional<Mistake>> MISBEHAVE =
             mistakes("members", Mistake.COMMIT_AHEAD, Mistake.FORGET_COMMIT);
@@ -30,6 +44,8 @@ public final class GroupWorkload extends Workload {
                 "group",
                 "like log, but the consumers form a group: they subscribe, commit, leave and rejoin",
                 STAY,
+                PROTOCOLS,
+                COMMIT_METADATA,
                 MISBEHAVE);
     }
 
@@ -50,6 +66,14 @@ public final class GroupWorkload extends Workload {
         return run.clock().random(run.seed(), FIRST_MEMBER_STREAM + member);
     }
 
+    /** Returns the identity of a new member that has a number, or that replaces the member with it. */
+    static MemberIdentity identity(Context run, int number, RandomGenerator random) {
+        List<GroupProtocol> protocols = run.get(PROTOCOLS);
+        return new MemberIdentity(
+                number,
+                protocols.isEmpty() ? Optional.empty() : Optional.of(protocols.get(random.nextInt(protocols.size()))));
+    }
+
     @Override
     public List<String> coordinatorTopics() {
         return List.of("__consumer_offsets");
@@ -67,9 +91,10 @@ public final class GroupWorkload extends Workload {
 
     @Override
     ReaderWorker<?> consumer(Context run, int n) {
+        RandomGenerator random = random(run, n);
         return new ReaderWorker<>(
-                () -> run.clients().member("member", run.records()),
-                new Member(run.get(STAY), run.get(MISBEHAVE), random(run, n), run.clock()),
+                () -> run.clients().member(identity(run, n, random), run.records()),
+                new Member(run.settings(), random, run.clock()),
                 run.clock());
     }
 
@@ -105,23 +130,30 @@ public final class GroupWorkload extends Workload {
         }
     }
 
-    /** Commits after every few non-empty polls. */
+    /**
+     * Commits after every few non-empty polls, unless its client library does. It first fetches the committed offsets,
+     * because its commit would hide the loss of the previous one.
+     */
     static final class Member extends TransientMember<RecordedConsumer> {
         private static final int POLLS_PER_COMMIT = 3;
 
         private final Optional<Mistake> mistake;
+        private final boolean autoCommit;
+        private final int maxMetadataBytes;
         private int uncommittedPolls;
 
-        Member(Duration stay, Optional<Mistake> mistake, RandomGenerator random, Clock clock) {
-            super(stay, random, clock);
-            this.mistake = mistake;
+        Member(WorkloadSettings settings, RandomGenerator random, Clock clock) {
+            super(settings.get(STAY), random, clock);
+            this.mistake = settings.get(MISBEHAVE);
+            this.autoCommit = ClientDefaults.autoCommits(settings.get(CONSUMER));
+            this.maxMetadataBytes = settings.get(COMMIT_METADATA);
         }
 
         @Override
         public void start(RecordedConsumer consumer) {
             super.start(consumer);
             uncommittedPolls = 0;
-            consumer.subscribe(mistake);
+            consumer.subscribe(mistake, autoCommit);
         }
 
         @Override
@@ -137,7 +169,10 @@ public final class GroupWorkload extends Workload {
             boolean lastOne = shouldReplace() && random.nextBoolean();
             if (uncommittedPolls >= POLLS_PER_COMMIT || (lastOne && uncommittedPolls > 0)) {
                 uncommittedPolls = 0;
-                consumer.commit();
+                consumer.fetchCommittedOffsets();
+                if (!autoCommit) {
+                    consumer.commit(maxMetadataBytes == 0 ? 0 : random.nextInt(maxMetadataBytes + 1));
+                }
             }
         }
     }

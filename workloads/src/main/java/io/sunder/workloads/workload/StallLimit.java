@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.GroupProtocol;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
 /**
@@ -44,10 +45,15 @@ public final class StallLimit {
         long sessionMs = switch (settings.kind().assignment()) {
             case ASSIGN -> 0;
             case SUBSCRIBE ->
-                millis(
-                        consumer,
-                        ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG,
-                        millis(brokerProperties, "group.consumer.session.timeout.ms", DEFAULT_SESSION_TIMEOUT_MS));
+                settings.groupProtocols().stream()
+                        .mapToLong(protocol -> protocol == GroupProtocol.CLASSIC
+                                ? millis(consumer, ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, DEFAULT_SESSION_TIMEOUT_MS)
+                                : millis(
+                                        brokerProperties,
+                                        "group.consumer.session.timeout.ms",
+                                        DEFAULT_SESSION_TIMEOUT_MS))
+                        .max()
+                        .orElseThrow();
             case SHARE -> millis(brokerProperties, "group.share.session.timeout.ms", DEFAULT_SESSION_TIMEOUT_MS);
         };
         return Duration.ofMillis(Math.max(timeoutMs, sessionMs))

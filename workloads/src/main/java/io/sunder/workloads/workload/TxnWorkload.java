@@ -2,10 +2,10 @@ package io.sunder.workloads.workload;
 
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.workloads.client.ClientProgress;
-import io.sunder.workloads.client.RecordedClients;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import io.sunder.workloads.client.TransactionSession;
 import io.sunder.workloads.client.WorkloadRecords;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -30,6 +30,12 @@ public final class TxnWorkload extends LogWorkload {
             100,
             "percentage of transactions that are aborted deliberately, until the final recovery");
 
+    public static final Setting<Duration> PROCESSING_TIME = Setting.duration(
+            "processing-time", Duration.ZERO, "time for which a transaction stays open after its writes");
+
+    public static final Setting<Integer> COMMITS_PER_ID = Setting.numberOrNone(
+            "commits-per-id", 1_000_000, "commits after which a transactor restarts with a new transactional id");
+
     static final Setting<Optional<Mistake>> MISBEHAVE =
             GroupWorkload.mistakes("transactors", Mistake.PROCESS_TWICE, Mistake.SKIP_PROCESSING);
 
@@ -42,6 +48,9 @@ public final class TxnWorkload extends LogWorkload {
                 TRANSACTORS,
                 SENDS,
                 ABORT_PERCENT,
+                PROCESSING_TIME,
+                COMMITS_PER_ID,
+                GroupWorkload.PROTOCOLS,
                 MISBEHAVE);
     }
 
@@ -89,27 +98,40 @@ public final class TxnWorkload extends LogWorkload {
         private final int abortPercent;
         private final ClientProgress progress;
         private final ClientProgress.Client commits;
+        private final String name;
+        private final Duration processingTime;
+        private final int commitsPerId;
+        private int abandonedIds;
         private boolean mayHaveOpenTransaction;
 
         Transactor(Context run, int n) {
             super(run, FIRST_TRANSACTOR_STREAM + n);
             WorkloadRecords input = run.records().ofFirstTopic();
             int all = run.records().count();
-            this.sessions = () -> run.clients().transactor(n, input, run.get(MISBEHAVE));
+            this.name = "sunder-transactor-" + n;
+            this.sessions = () -> run.clients()
+                    .transactor(transactionalId(), GroupWorkload.identity(run, n, random), input, run.get(MISBEHAVE));
+            this.processingTime = run.get(PROCESSING_TIME);
+            this.commitsPerId = run.get(COMMITS_PER_ID);
             this.partitions = IntStream.range(input.count() == all ? 0 : input.count(), all)
                     .boxed()
                     .toList();
             this.sends = run.get(SENDS);
             this.abortPercent = run.get(ABORT_PERCENT);
             this.progress = run.progress();
-            this.commits = progress.writer("transactor " + (n + 1), List.of(RecordedClients.transactionalId(n)));
+            this.commits = progress.writer("transactor " + (n + 1), List.of(name));
+        }
+
+        private String transactionalId() {
+            return abandonedIds == 0 ? name : name + "-" + abandonedIds;
         }
 
         @Override
         void work() throws InterruptedException {
             while (!stopping() || (mayHaveOpenTransaction && timeLeft())) {
                 TransactionSession session = sessions.get();
-                session.reportTo(commits);
+                session.onCommit(() -> commits.advanced(name));
+                session.keepOpenFor(processingTime, clock);
                 try {
                     perform(session);
                 } finally {
@@ -136,6 +158,11 @@ public final class TxnWorkload extends LogWorkload {
                         random.nextInt(100) >= abortPercent || progress.isTracking());
                 if (!session.transact(plan, this::timeLeft)) {
                     mayHaveOpenTransaction = true;
+                    return;
+                }
+                // A later marker of the same id would end a transaction that hangs, and so hide it.
+                if (commitsPerId > 0 && session.commits() == commitsPerId && !progress.isTracking()) {
+                    abandonedIds++;
                     return;
                 }
             }

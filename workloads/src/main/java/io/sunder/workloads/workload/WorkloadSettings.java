@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.GroupProtocol;
 
 /**
  * A workload and the values of its settings. Create instances with {@link #of} and {@link #with}.
@@ -91,6 +92,15 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
                 ClientDefaults.consumer(none, "contract", get(Workload.CONSUMER), kind.rack(racks, 0)),
                 kind.assignment(),
                 topic);
+    }
+
+    /** Returns the protocols that the members of a consumer group may use; empty if the workload has no such group. */
+    public List<GroupProtocol> groupProtocols() {
+        if (!has(GroupWorkload.PROTOCOLS) || !get(GroupWorkload.PROTOCOLS).isEmpty()) {
+            return get(GroupWorkload.PROTOCOLS);
+        }
+        return List.of(
+                ClientDefaults.isClassic(get(Workload.CONSUMER)) ? GroupProtocol.CLASSIC : GroupProtocol.CONSUMER);
     }
 
     /** Returns the properties of the plain producers, without their addresses, ids and individual acks. */

@@ -97,11 +97,11 @@ class ProgramClientsTest {
                 ok; ok; echo '{"assigned":["orders-0"]}'; ok '"records":[["orders-0",0,"AAAAAAAAAAU="]]'
                 echo '{"lost":["orders-0"]}'; ok '"records":[]'; ok""";
         List<String> events = runScript(script, clients -> {
-            RecordedConsumer member = clients.member("member", RECORDS);
+            RecordedConsumer member = clients.member(new MemberIdentity(0, Optional.empty()), RECORDS);
             member.subscribe(Optional.empty());
             assertEquals(1, member.poll(Duration.ZERO));
             member.poll(Duration.ZERO);
-            member.commit();
+            member.commit(0);
         });
         assertEquals(
                 List.of("invoke poll", "info rebalance", "ok poll", "invoke poll", "info rebalance", "ok poll"),
@@ -133,7 +133,8 @@ class ProgramClientsTest {
     void aFailedCommitIsUnknownUnlessTheErrorIsDefinite(String commit, String end) throws InterruptedException {
         List<String> events =
                 runScript("ok; ok; ok; ok; ok; ok '\"records\":[]'; ok '\"offset\":0'; " + commit, clients -> {
-                    TransactionSession session = clients.transactor(0, RECORDS, Optional.empty());
+                    TransactionSession session = clients.transactor(
+                            "sunder-transactor-0", new MemberIdentity(0, Optional.empty()), RECORDS, Optional.empty());
                     assertTrue(session.start());
                     session.transact(new TransactionSession.Plan(List.of(0), 5, true), () -> true);
                 });

@@ -16,9 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -44,6 +46,7 @@ class GroupWorkloadTest {
 
     private final WorkloadRecords records = ScriptedConsumer.records(1);
     private final FakeClock clock = new FakeClock();
+    private WorkloadSettings settings = WorkloadSettings.of(new GroupWorkload());
     private Optional<Mistake> mistake = Optional.empty();
     private @Nullable RecordedConsumer last;
     private RecordedRun run;
@@ -76,6 +79,13 @@ class GroupWorkloadTest {
             return super.position(partition, timeout);
         }
 
+        /** The mock would return the offset 0 for a partition that it does not own. */
+        @Override
+        public synchronized Map<TopicPartition, OffsetAndMetadata> committed(
+                Set<TopicPartition> partitions, Duration timeout) {
+            return commits.isEmpty() ? Map.of() : Map.of(ORDERS, commits.get(commits.size() - 1));
+        }
+
         @Override
         public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
             if (!refusals.isEmpty()) {
@@ -106,6 +116,36 @@ class GroupWorkloadTest {
         assertEquals(8, run.lines("poll").size());
         assertEquals("dummy.group.id", run.event("commit", 1).get("group").asString());
         assertEquals("dummy.group.id", run.event("subscribe", 0).get("group").asString());
+    }
+
+    @Test
+    void fetchesTheCommittedOffsetsBeforeEachCommit() {
+        reads(new Member(), Duration.ZERO, 6);
+        assertEquals(
+                List.of("0 ok committed-offsets {\"orders-0\":null}", "0 ok committed-offsets {\"orders-0\":3}"),
+                run.lines("committed-offsets").stream()
+                        .filter(line -> line.contains(" ok "))
+                        .toList());
+    }
+
+    @Test
+    void aMemberWithAutoCommitDeclaresItAndDoesNotCommit() {
+        settings = settings.with(Workload.CONSUMER, Map.of("enable.auto.commit", "true"));
+        reads(new Member(), Duration.ZERO, 3);
+        assertTrue(run.event("subscribe", 1).get("auto-commit").asBoolean());
+        assertEquals(List.of(), run.lines("commit"));
+        assertEquals(2, run.lines("committed-offsets").size());
+    }
+
+    @Test
+    void commitsHaveMetadataOfRandomSizes() {
+        settings = settings.with(GroupWorkload.COMMIT_METADATA, 100);
+        Member member = new Member();
+        reads(member, Duration.ZERO, 30);
+        IntSummaryStatistics sizes = member.commits.stream()
+                .mapToInt(commit -> commit.metadata().length())
+                .summaryStatistics();
+        assertTrue(sizes.getMin() < sizes.getMax() && sizes.getMax() <= 100, sizes::toString);
     }
 
     @Test
@@ -145,7 +185,7 @@ class GroupWorkloadTest {
         member.rebalance(List.of());
         member.rebalance(List.of(ORDERS));
         RecordedConsumer same = last;
-        same.commit();
+        same.commit(0);
         assertEquals(List.of(), run.lines("commit"));
     }
 
@@ -285,7 +325,10 @@ class GroupWorkloadTest {
     }
 
     private GroupWorkload.Member reading(Duration stay) {
-        return new GroupWorkload.Member(stay, mistake, clock.random(1, 1), clock);
+        return new GroupWorkload.Member(
+                settings.with(GroupWorkload.STAY, stay).with(GroupWorkload.MISBEHAVE, mistake),
+                clock.random(1, 1),
+                clock);
     }
 
     private RecordedConsumer consumer(Member member) {

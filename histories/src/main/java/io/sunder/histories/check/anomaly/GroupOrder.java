@@ -6,7 +6,6 @@ import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.GroupProgress.CommitAhead;
 import io.sunder.histories.check.index.GroupProgress.Commits;
 import io.sunder.histories.check.index.GroupProgress.Move;
-import io.sunder.histories.check.index.GroupProgress.RedeliveryAfterAck;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -44,8 +43,7 @@ public final class GroupOrder {
             GroupOrder order = new GroupOrder(found, progress);
             progress.moves().forEach(order::moved);
             progress.commitsAhead().forEach(order::ahead);
-            progress.lowFetches().forEach(order::fetchedBelowCommit);
-            progress.redeliveriesAfterAck().forEach(order::redeliveredAfterAck);
+            new CoordinatorState(found, progress).check();
         }
         return found;
     }
@@ -136,46 +134,6 @@ public final class GroupOrder {
                         : Ruling.FORBIDDEN)
                 .or(() -> partition.losses().ofPosition(commit.acknowledged(), commit.event(), move.event()))
                 .or(() -> partition.losses().ofPosition(move.from(), move.fromEvent(), move.event()));
-    }
-
-    /** Reports a redelivery after an acknowledgement. KIP-932: the broker replicates an acknowledgement before it
-     * responds.
-     */
-    private void redeliveredAfterAck(RedeliveryAfterAck record) {
-        int row = records.at(record.offset());
-        found.addAnomaly(
-                AnomalyKind.LOST_COMMIT,
-                partition.rules().commits().loss(record.acknowledged(), record.event()),
-                () -> found.evidence(
-                        record.offset(),
-                        row,
-                        "process " + record.process() + " of the share group received offset " + record.offset()
-                                + " of "
-                                + partition.name() + " (" + partition.at(record.event())
-                                + "), although a member had acknowledged it ("
-                                + partition.at(record.acknowledged()) + ")",
-                        record.acknowledged(),
-                        record.event()));
-    }
-
-    private void fetchedBelowCommit(GroupProgress.LowFetch fetch) {
-        long commitEvent = fetch.committed().event();
-        String text = "the coordinator of " + progress.group().describe() + " returned "
-                + (fetch.offset() < 0 ? "no committed offset" : "the committed offset " + fetch.offset()) + " for "
-                + partition.name() + " (" + partition.at(fetch.event()) + "), although the group had committed "
-                + fetch.committed().acknowledged() + " (" + partition.at(commitEvent) + ")";
-        // A member may follow a truncation back and commit there, but that never removes the committed offset.
-        Ruling ruling = partition
-                .rules()
-                .commits()
-                .loss(commitEvent, fetch.event())
-                .or(() -> fetch.offset() < 0
-                        ? partition.rules().commits().expiry(commitEvent, fetch.event())
-                        : partition.losses().ofPosition(fetch.committed().acknowledged(), commitEvent, fetch.event()));
-        found.addAnomaly(
-                AnomalyKind.LOST_COMMIT,
-                ruling,
-                () -> found.evidence(fetch.offset(), Records.NONE, text, commitEvent, fetch.event()));
     }
 
     private void checkRegression(Move move, int row, boolean rebalanced) {

@@ -25,7 +25,7 @@ public final class NoProgress {
             if (stall.isViolation()) {
                 found.addAnomaly(
                         AnomalyKind.NO_PROGRESS,
-                        Ruling.FORBIDDEN,
+                        ruling(partition, stall),
                         () -> found.evidence(
                                 Event.UNKNOWN_OFFSET,
                                 Records.NONE,
@@ -41,6 +41,18 @@ public final class NoProgress {
                 .orElseGet(OptionalLong::empty)
                 .ifPresent(limitMs -> unavailable(found, limitMs));
         return found;
+    }
+
+    /** A group cannot start from offsets that a hanging transaction has committed. */
+    private static Ruling ruling(PartitionCheck partition, StalledService stall) {
+        boolean blocked = stall.ofGroup()
+                && partition
+                        .history()
+                        .progress()
+                        .stableOffsets()
+                        .orphanedOffsetsPartition()
+                        .isPresent();
+        return blocked ? partition.rules().commits().lossOfMarker(stall.lastEvent()) : Ruling.FORBIDDEN;
     }
 
     /** The time before the run's first acknowledgement does not count, because it includes the start of the clients. */

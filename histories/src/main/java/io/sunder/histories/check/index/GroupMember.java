@@ -46,6 +46,10 @@ final class GroupMember {
         long time = Records.NONE;
         /** Index of the event after which the member fetches the committed offset. */
         long offsetFetchAfter;
+        /** In a share group, the index of the invocation of the last poll that returned records. */
+        long polledEvent;
+        /** In a share group, the index of an event that preceded the fetch of these records. */
+        long fetchedAfter;
     }
 
     /**
@@ -95,6 +99,11 @@ final class GroupMember {
         if (start != Event.UNKNOWN_OFFSET) {
             moved(progress, position, start, event, true);
             position.next = start;
+            // The start is a committed offset if one exists, and the rebalance has fenced all earlier commits.
+            if (group.autoCommits
+                    && progress.commits().floorSince(position.offsetFetchAfter).isPresent()) {
+                progress.commits().acknowledged(process, start, event.enclosingInvokeIndex(), event.index());
+            }
         }
         position.event = event.index();
         position.time = event.time();
@@ -114,9 +123,12 @@ final class GroupMember {
         if (!shared && (lowest != position.next || lowest <= position.last)) {
             moved(progress, position, lowest, event, false);
         }
+        // A poll that continues forwards may return the rest of an earlier response.
+        position.fetchedAfter = lowest <= position.last ? position.polledEvent : Math.max(position.fetchedAfter, since);
+        position.polledEvent = invoked;
         if (shared && (position.time == Records.NONE || event.time() - position.time < MIN_RECORD_LOCK_NANOS)) {
             for (int i = first; i < end; i++) {
-                progress.delivered(process, event.recordOffset(i), invoked, event.index());
+                progress.delivered(process, event.recordOffset(i), position.fetchedAfter, invoked, event.index());
             }
         }
         progress.received(event, first, end);

@@ -19,6 +19,7 @@ public final class GroupProgress {
     private final List<Move> moves = new ArrayList<>();
     private final List<CommitAhead> commitsAhead = new ArrayList<>();
     private final List<LowFetch> lowFetches = new ArrayList<>(0);
+    private final List<HighFetch> highFetches = new ArrayList<>(0);
     private final List<Consumption> consumptions = new ArrayList<>();
     /** For a share group, the index of the event that acknowledged each offset. */
     private final Long2LongOpenHashMap acknowledged = new Long2LongOpenHashMap(0);
@@ -58,7 +59,10 @@ public final class GroupProgress {
     }
 
     /** A committed offset that the coordinator returned, or -1 for none, although more had been committed. */
-    public record LowFetch(long offset, long event, Commits.Floor committed) {}
+    public record LowFetch(long offset, long requestEvent, long event, Commits.Floor committed) {}
+
+    /** A committed offset that the coordinator returned, although no recorded commit was beyond {@code from}. */
+    public record HighFetch(long from, long offset, long event) {}
 
     /** A commit of an offset beyond the records that the group had received. */
     public record CommitAhead(long process, long from, long committed, long event) {}
@@ -71,8 +75,12 @@ public final class GroupProgress {
      */
     public record Consumption(long from, long to, int transaction, boolean declared) {}
 
-    /** A record that a share group delivered again after a member had acknowledged it. */
-    public record RedeliveryAfterAck(long process, long offset, long acknowledged, long event) {}
+    /**
+     * A record that a share group delivered again after a member had acknowledged it.
+     *
+     * @param fetchedAfter index of an event that preceded the fetch of the record
+     */
+    public record RedeliveryAfterAck(long process, long offset, long acknowledged, long fetchedAfter, long event) {}
 
     GroupProgress(ObservedGroup group) {
         this.group = group;
@@ -100,6 +108,10 @@ public final class GroupProgress {
         return lowFetches;
     }
 
+    public List<HighFetch> highFetches() {
+        return highFetches;
+    }
+
     public List<CommitAhead> commitsAhead() {
         return commitsAhead;
     }
@@ -114,10 +126,10 @@ public final class GroupProgress {
     }
 
     /** Records that a poll of a share group member returned a record. */
-    void delivered(long process, long offset, long invoked, long event) {
+    void delivered(long process, long offset, long fetchedAfter, long invoked, long event) {
         long before = acknowledged.isEmpty() ? Records.NONE : acknowledged.get(offset);
         if (before != Records.NONE && before < invoked) {
-            redeliveriesAfterAck.add(new RedeliveryAfterAck(process, offset, before, event));
+            redeliveriesAfterAck.add(new RedeliveryAfterAck(process, offset, before, fetchedAfter, event));
         }
     }
 
@@ -199,6 +211,19 @@ public final class GroupProgress {
             newest = Optional.of(commit);
             highest = Math.max(highest, offset);
             changed(event);
+        }
+
+        /**
+         * Records an offset that a client library has committed by itself. The library does not wait for its commits,
+         * so an earlier one may still replace it. The bound therefore rises only when the group assigns the partition.
+         */
+        void observed(long process, long offset, long event) {
+            highest = Math.max(highest, offset);
+            if (newest.isEmpty()) {
+                candidates.add(new Commit(process, 0, event, event, true));
+                newest = Optional.of(new Commit(process, offset, event, event, true));
+                changed(event);
+            }
         }
 
         void failed(long process, long event) {

@@ -3,6 +3,8 @@ package io.sunder.histories.check.index;
 import io.sunder.histories.check.index.GroupProgress.CommitAhead;
 import io.sunder.histories.check.index.GroupProgress.Commits;
 import io.sunder.histories.check.index.GroupProgress.Consumption;
+import io.sunder.histories.check.index.GroupProgress.HighFetch;
+import io.sunder.histories.check.index.GroupProgress.LowFetch;
 import io.sunder.histories.check.timeline.Faults;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.Event;
@@ -84,6 +86,8 @@ public final class Groups {
         }
         if (subscribes && event.type() == EventType.OK) {
             ObservedGroup group = group(event.groupName());
+            group.autoCommits |= event.autoCommit();
+            group.commits |= event.autoCommit();
             join(member(event, group, true, operation.invokeIndex()), event);
         }
     }
@@ -206,22 +210,28 @@ public final class Groups {
         member.ifPresent(m -> m.position(partition).offsetFetchAfter = event.index() + 1);
     }
 
-    /** Records the offsets that the coordinator returned, if they are below an acknowledged commit. */
+    /** Records the offsets that the coordinator returned, if the group's commits do not account for them. */
     void offsetsFetched(Event event, OpenOperation operation) {
         if (event.type() != EventType.OK) {
             return;
         }
         ObservedGroup group = groupOf(event);
         for (int i = 0; i < event.partitionCount(); i++) {
+            GroupProgress progress = progress(group, event.partition(i));
             long offset = event.endOffset(i);
-            partitions
-                    .apply(event.partition(i))
-                    .progress(group)
-                    .ifPresent(progress -> progress.commits()
-                            .floorSince(operation.invokeIndex())
-                            .filter(floor -> offset < floor.offset())
-                            .ifPresent(floor -> progress.lowFetches()
-                                    .add(new GroupProgress.LowFetch(offset, event.index(), floor))));
+            Commits commits = progress.commits();
+            commits.floorSince(operation.invokeIndex())
+                    .filter(floor -> offset < floor.offset())
+                    .ifPresent(floor -> progress.lowFetches()
+                            .add(new LowFetch(offset, operation.invokeIndex(), event.index(), floor)));
+            // Before its first commit, a consumer group may start anywhere.
+            long from = assignment == Assignment.SHARE ? 0 : commits.highest();
+            if (from >= 0 && offset > from && !progress.received().covers(from, offset)) {
+                progress.highFetches().add(new HighFetch(from, offset, event.index()));
+            }
+            if (group.autoCommits && offset >= 0) {
+                commits.observed(event.process(), offset, event.index());
+            }
         }
     }
 

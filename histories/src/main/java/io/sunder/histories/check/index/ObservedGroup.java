@@ -12,6 +12,9 @@ public final class ObservedGroup {
     boolean rebalancesRecorded;
     boolean commits;
 
+    /** Whether a member's client library commits by itself. The history then lacks these commits. */
+    boolean autoCommits;
+
     ObservedGroup(String name) {
         this.name = name;
     }

@@ -67,6 +67,7 @@ final class Attempts {
                 : enoughChances && Stream.of(peers).anyMatch(peer -> peer.covers(firstNanos, lastNanos))
                         ? StalledService.Evidence.PEERS_SERVED
                         : StalledService.Evidence.UNATTRIBUTED;
-        return Optional.of(new StalledService(partition, description.get(), firstEvent, lastEvent, nanos, evidence));
+        return Optional.of(
+                new StalledService(partition, description.get(), firstEvent, lastEvent, nanos, evidence, false));
     }
 }

@@ -176,11 +176,14 @@ final class ReadProgress {
 
     List<StalledService> stalls() {
         return Stream.concat(
-                        groups.values().stream().flatMap(group -> group.values().stream()),
+                        groups.values().stream()
+                                .flatMap(group -> group.values().stream())
+                                .flatMap(position -> position.stall(deliveries).stream())
+                                .map(StalledService::asStallOfGroup),
                         readers.values().stream()
                                 .filter(reader -> reader.group.isEmpty())
-                                .flatMap(reader -> reader.positions.values().stream()))
-                .flatMap(position -> position.stall(deliveries).stream())
+                                .flatMap(reader -> reader.positions.values().stream())
+                                .flatMap(position -> position.stall(deliveries).stream()))
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.progress;
 
+import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.OpenTransaction;
@@ -61,6 +62,13 @@ public final class StableOffsetProgress {
                 .map(OpenTransaction::partition)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns a partition of the offsets topic with an orphaned transaction, whose offsets stay unstable (KIP-447). */
+    public Optional<String> orphanedOffsetsPartition() {
+        return orphanedPartitions().stream()
+                .filter(name -> name.startsWith(ClusterTimeline.OFFSETS_TOPIC + "-"))
+                .findFirst();
     }
 
     /** Returns the orphaned transactions of a partition. */

@@ -11,9 +11,16 @@ import java.util.concurrent.TimeUnit;
  * @param lastEvent index of the completion of the last one
  * @param nanos the length of the stall
  * @param evidence what the history shows about its cause
+ * @param ofGroup whether a group stalled, rather than a single client or a partition
  */
 public record StalledService(
-        int partition, String description, long firstEvent, long lastEvent, long nanos, Evidence evidence) {
+        int partition,
+        String description,
+        long firstEvent,
+        long lastEvent,
+        long nanos,
+        Evidence evidence,
+        boolean ofGroup) {
     /** What a history shows about the cause of a stall. */
     public enum Evidence {
         /** The timeouts and backoffs could explain a stall of this length. */
@@ -34,13 +41,19 @@ public record StalledService(
     /** Returns a copy that is not a violation. */
     public StalledService unattributed() {
         return isViolation()
-                ? new StalledService(partition, description, firstEvent, lastEvent, nanos, Evidence.UNATTRIBUTED)
+                ? new StalledService(
+                        partition, description, firstEvent, lastEvent, nanos, Evidence.UNATTRIBUTED, ofGroup)
                 : this;
     }
 
     /** Returns a copy for a stall during which a leader was fenced. It is not a violation. */
     public StalledService withFencedLeader() {
-        return new StalledService(partition, description, firstEvent, lastEvent, nanos, Evidence.LEADER_FENCED);
+        return new StalledService(
+                partition, description, firstEvent, lastEvent, nanos, Evidence.LEADER_FENCED, ofGroup);
+    }
+
+    StalledService asStallOfGroup() {
+        return new StalledService(partition, description, firstEvent, lastEvent, nanos, evidence, true);
     }
 
     /** Returns the description, the length and the evidence as one sentence. */

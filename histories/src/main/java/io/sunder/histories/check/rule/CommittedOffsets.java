@@ -1,5 +1,6 @@
 package io.sunder.histories.check.rule;
 
+import io.sunder.histories.check.timeline.EventIndex;
 import java.util.concurrent.TimeUnit;
 
 /** Rules on a group's committed offset that is no longer in effect. Commits are records of the offsets topic. */
@@ -30,5 +31,18 @@ public final class CommittedOffsets {
                 new Ages(partition.history()).mayReach(retentionMs, committedEvent, detectedEvent),
                 "offsets.retention.minutes=" + TimeUnit.MILLISECONDS.toMinutes(retentionMs)
                         + ": the group's offsets may have expired");
+    }
+
+    /** Rules on a response that lacks an acknowledged commit. A coordinator reads its own state, without a lease. */
+    public Ruling staleResponse(long committedEvent, long requestEvent) {
+        return InternalTopic.consumerOffsets(partition).staleRead(committedEvent, requestEvent);
+    }
+
+    /** Rules on the loss of the marker of a transaction that has committed offsets, or of that transaction's state. */
+    public Ruling lossOfMarker(long detectedEvent) {
+        return InternalTopic.consumerOffsets(partition)
+                .loss(EventIndex.NONE, detectedEvent, detectedEvent)
+                .or(() ->
+                        InternalTopic.transactionState(partition).loss(EventIndex.NONE, detectedEvent, detectedEvent));
     }
 }

@@ -78,6 +78,21 @@ final class DeposedLeaders {
                         election.wasObserved() ? staleEndOffset(election, committedEvent, response) : unobserved()));
     }
 
+    /**
+     * Rules on a response that only the leader before an election can have sent. An election that was not observed
+     * needs a fault as its possible cause.
+     *
+     * @param byEvent index of an event by which the election must have taken place
+     */
+    static Ruling ofEarlierLeader(PartitionEvidence partition, Election election, long byEvent, String clause) {
+        if (election.wasObserved()) {
+            return Ruling.permitted(clause + ": " + election.describe());
+        }
+        return partition.history().faults().all().stream().anyMatch(fault -> fault.beginIndex() < byEvent)
+                ? Ruling.undecided(clause + ", and the history does not record every election")
+                : Ruling.FORBIDDEN;
+    }
+
     private Ruling unobserved() {
         return partition.contract().replicationFactor() == 1
                 ? Ruling.FORBIDDEN

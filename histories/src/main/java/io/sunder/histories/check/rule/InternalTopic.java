@@ -24,6 +24,10 @@ final class InternalTopic {
         return new InternalTopic(partition, "__transaction_state");
     }
 
+    static InternalTopic shareGroupState(PartitionEvidence partition) {
+        return new InternalTopic(partition, "__share_group_state");
+    }
+
     /**
      * Rules on the loss of a record.
      *
@@ -32,14 +36,30 @@ final class InternalTopic {
      * @param detectedEvent index of the event that reveals the loss
      */
     Ruling loss(long writtenEvent, long committedEvent, long detectedEvent) {
+        return Ruling.anyOf(timelines()
+                .flatMap(timeline -> losses(timeline, writtenEvent, detectedEvent))
+                .filter(loss -> committedEvent >= loss.inSyncUntilEvent())
+                .map(LossyElections.Loss::ruling));
+    }
+
+    /** Rules on a read that misses a record: a later leader may have committed it, and a deposed one responded. */
+    Ruling staleRead(long committedEvent, long requestEvent) {
+        return Ruling.anyOf(timelines()
+                .flatMap(timeline -> timeline.elections().stream()
+                        .filter(election -> election.changesLeader()
+                                && election.earliestEvent() <= committedEvent
+                                && requestEvent < steppedDownBy(timeline, election))
+                        .map(election -> DeposedLeaders.ofEarlierLeader(
+                                partition,
+                                election,
+                                committedEvent,
+                                "a deposed coordinator may have returned stale offsets"))));
+    }
+
+    private Stream<PartitionTimeline> timelines() {
         ClusterTimeline cluster = partition.history().cluster();
         List<String> observed = cluster.partitionsOf(topic);
-        return Ruling.anyOf((observed.isEmpty() ? List.of(topic) : observed)
-                .stream()
-                        .map(cluster::partition)
-                        .flatMap(timeline -> losses(timeline, writtenEvent, detectedEvent))
-                        .filter(loss -> committedEvent >= loss.inSyncUntilEvent())
-                        .map(LossyElections.Loss::ruling));
+        return (observed.isEmpty() ? List.of(topic) : observed).stream().map(cluster::partition);
     }
 
     private Stream<LossyElections.Loss> losses(PartitionTimeline timeline, long writtenEvent, long detectedEvent) {

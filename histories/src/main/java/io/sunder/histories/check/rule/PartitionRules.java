@@ -7,6 +7,7 @@ public record PartitionRules(
         Cleanup cleanup,
         Retries retries,
         CommittedOffsets commits,
+        ShareDeliveries shares,
         ReplicaCopies copies) {
     /** Creates the rules. They derive what they need on first use. */
     public static PartitionRules of(PartitionEvidence partition) {
@@ -19,6 +20,7 @@ public record PartitionRules(
                 new Cleanup(partition),
                 new Retries(partition),
                 new CommittedOffsets(partition),
+                new ShareDeliveries(partition, deposed),
                 new ReplicaCopies(partition));
     }
 }

@@ -1,0 +1,112 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.index.GroupProgress;
+import io.sunder.histories.check.index.GroupProgress.HighFetch;
+import io.sunder.histories.check.index.GroupProgress.LowFetch;
+import io.sunder.histories.check.index.GroupProgress.RedeliveryAfterAck;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.CommittedOffsets;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.verdict.AnomalyKind;
+
+/**
+ * Checks what the brokers have stored about a group in one partition. {@code lost-commit}: the committed offset is below
+ * an acknowledged commit, or a share group delivers an acknowledged record again. {@code group-skip}: the committed
+ * offset is beyond a record that no member received, and no recorded commit accounts for that.
+ */
+final class CoordinatorState {
+    private final PartitionFindings found;
+    private final PartitionCheck partition;
+    private final GroupProgress progress;
+
+    CoordinatorState(PartitionFindings found, GroupProgress progress) {
+        this.found = found;
+        this.partition = found.partition();
+        this.progress = progress;
+    }
+
+    /** Adds the findings. A skip that a member's position has already shown is not repeated. */
+    void check() {
+        progress.lowFetches().forEach(this::fetchedBelowCommit);
+        progress.highFetches().forEach(this::fetchedBeyondRecord);
+        progress.redeliveriesAfterAck().forEach(this::redeliveredAfterAck);
+    }
+
+    private void fetchedBelowCommit(LowFetch fetch) {
+        long commitEvent = fetch.committed().event();
+        String text = returned(fetch.offset(), fetch.event()) + ", although the group had committed "
+                + fetch.committed().acknowledged() + " (" + partition.at(commitEvent) + ")";
+        CommittedOffsets commits = partition.rules().commits();
+        // A member may follow a truncation back and commit there, but that never removes the committed offset.
+        Ruling ruling = commits.loss(commitEvent, fetch.event())
+                .or(() -> commits.staleResponse(commitEvent, fetch.requestEvent()))
+                .or(() -> fetch.offset() < 0
+                        ? commits.expiry(commitEvent, fetch.event())
+                        : partition.losses().ofPosition(fetch.committed().acknowledged(), commitEvent, fetch.event()));
+        found.addAnomaly(
+                AnomalyKind.LOST_COMMIT,
+                ruling,
+                () -> found.evidence(fetch.offset(), Records.NONE, text, commitEvent, fetch.event()));
+    }
+
+    private void fetchedBeyondRecord(HighFetch fetch) {
+        partition
+                .strictest(fetch.from(), fetch.offset(), this::isUnreceived, row -> skip(row, fetch))
+                .ifPresent(strictest -> {
+                    int row = strictest.row();
+                    long offset = partition.records().offset(row);
+                    if (strictest.ruling().isForbidden()) {
+                        found.reportedRecords().addSkipped(progress, fetch.from(), fetch.offset());
+                    }
+                    String text = returned(fetch.offset(), fetch.event()) + ", although no member received value "
+                            + partition.value(row) + " at offset " + offset;
+                    found.addAnomaly(
+                            AnomalyKind.GROUP_SKIP,
+                            strictest.ruling(),
+                            () -> found.evidence(offset, row, text, partition.seenEvent(row), fetch.event()));
+                });
+    }
+
+    private boolean isUnreceived(int row) {
+        long offset = partition.records().offset(row);
+        return partition.isConsistent(row)
+                && !progress.received().has(offset)
+                && !found.reportedRecords().skipped(progress, offset)
+                && !Processing.skipped(partition.transactions(), progress, offset);
+    }
+
+    private Ruling skip(int row, HighFetch fetch) {
+        return partition
+                .skip(
+                        row,
+                        () -> partition.losses().ofPosition(fetch.offset(), EventIndex.NONE, fetch.event()),
+                        fetch.offset(),
+                        Gaps.Kind.BETWEEN_POLLS,
+                        fetch.event())
+                .or(() ->
+                        partition.rules().shares().archiving(partition.records().invoked(row), fetch.event()));
+    }
+
+    private String returned(long offset, long event) {
+        return "the coordinator of " + progress.group().describe() + " returned "
+                + (offset < 0 ? "no committed offset" : "the committed offset " + offset) + " for " + partition.name()
+                + " (" + partition.at(event) + ")";
+    }
+
+    private void redeliveredAfterAck(RedeliveryAfterAck record) {
+        found.addAnomaly(
+                AnomalyKind.LOST_COMMIT,
+                partition.rules().shares().redelivery(record),
+                () -> found.evidence(
+                        record.offset(),
+                        partition.records().at(record.offset()),
+                        "process " + record.process() + " of the share group received offset " + record.offset()
+                                + " of " + partition.name() + " (" + partition.at(record.event())
+                                + "), although a member had acknowledged it ("
+                                + partition.at(record.acknowledged()) + ")",
+                        record.acknowledged(),
+                        record.event()));
+    }
+}
