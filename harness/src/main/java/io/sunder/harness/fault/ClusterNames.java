@@ -97,6 +97,11 @@ public final class ClusterNames {
         return internal.contains(partition);
     }
 
+    /** Reads the name of a topic of the scenario, or of an internal topic that its workload uses. */
+    String observedTopic(YamlValue value) {
+        return isInternal(value.text() + "-0") ? value.text() : topic(value);
+    }
+
     String topic(YamlValue value) {
         if (!hasPartition(value.text() + "-0")) {
             throw value.error("there is no topic '" + value.text() + "' in this scenario");

@@ -77,7 +77,7 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
             throw set.error("at least one setting was expected, as in {flush.messages: 1}");
         }
         return entries.has("topic")
-                ? ofTopic(names.topic(entries.required("topic")), set.strings())
+                ? ofTopic(names.observedTopic(entries.required("topic")), set.strings())
                 : ofBrokers(entries.required("brokers"), set, names);
     }
 

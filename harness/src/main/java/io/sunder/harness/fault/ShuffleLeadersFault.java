@@ -52,8 +52,7 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
         if (pause.compareTo(MIN_PAUSE) < 0) {
             throw entries.required("every").error("at least " + DurationText.format(MIN_PAUSE) + " was expected");
         }
-        return new ShuffleLeadersFault(
-                names.isInternal(topic.text() + "-0") ? topic.text() : names.topic(topic), pause);
+        return new ShuffleLeadersFault(names.observedTopic(topic), pause);
     }
 
     @Override
