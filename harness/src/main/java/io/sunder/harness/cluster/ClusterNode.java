@@ -1,5 +1,6 @@
 package io.sunder.harness.cluster;
 
+import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeRecipe;
@@ -346,6 +347,12 @@ public abstract class ClusterNode {
         }
         // A change may replace the container, which loses its exit status.
         events.poll();
+    }
+
+    /** Creates or replaces a small file next to the node's settings, whether or not the node is running. */
+    public void writeFile(String name, String text) {
+        Path file = files.directory().resolve(name);
+        ClusterException.wrapIo(file + " cannot be written", () -> AtomicFile.write(file, text));
     }
 
     /** Returns the node's simulated disk and scheduler, or throws {@link ClusterException} if it is not simulated. */

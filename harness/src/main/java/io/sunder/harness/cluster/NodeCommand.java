@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The command that starts a node's JVM as a local process.
@@ -58,6 +59,12 @@ record NodeCommand(
                     ? Optional.empty()
                     : new ClassDataArchive(cache, classPath).findOrCreate(target, progress);
             return new NodeProgram(target, classPath, CacheDirectory.nativeLibrariesIn(cache), archive);
+        }
+
+        /** Returns a copy with more jars. The archive remains valid, because they follow its class path. */
+        NodeProgram appending(List<Path> jars) {
+            return new NodeProgram(
+                    target, Stream.concat(classPath.stream(), jars.stream()).toList(), nativeDirectory, archive);
         }
 
         /** Returns the command for a node whose files have been written. */

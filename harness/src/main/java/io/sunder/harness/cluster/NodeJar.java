@@ -23,8 +23,14 @@ public final class NodeJar {
     /** The name of a node's main class. The harness never loads it. */
     public static final String MAIN_CLASS = "io.sunder.harness.node.NodeMain";
 
-    private static final List<String> CLASSES =
-            List.of("io.sunder.harness.node.ClockReporter", "io.sunder.harness.node.CoverageReporter", MAIN_CLASS);
+    /** The name of the brokers' plug-in for the {@link RemoteStore}. The harness never loads it. */
+    static final String REMOTE_STORAGE_CLASS = "io.sunder.harness.node.FaultyRemoteStorage";
+
+    private static final List<String> CLASSES = List.of(
+            "io.sunder.harness.node.ClockReporter",
+            "io.sunder.harness.node.CoverageReporter",
+            REMOTE_STORAGE_CLASS,
+            MAIN_CLASS);
 
     private NodeJar() {}
 

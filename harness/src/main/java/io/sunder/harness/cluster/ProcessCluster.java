@@ -47,7 +47,9 @@ public final class ProcessCluster extends BrokerCluster {
         ProcessRecord.killOrphans(cache).forEach(progress::step);
         List<NodeProgram> programs = new ArrayList<>();
         for (Target target : spec.targets()) {
-            target.jvm().ifPresent(jvm -> programs.add(NodeProgram.prepare(jvm, spec.jvmOptions(), cache, progress)));
+            target.jvm()
+                    .ifPresent(jvm -> programs.add(NodeProgram.prepare(jvm, spec.jvmOptions(), cache, progress)
+                            .appending(RemoteStore.jars(spec, jvm, cache, progress))));
         }
         AddressClaim claim = AddressClaim.acquire(cache.resolve("clusters"), spec.topology(), progress);
         Map<Node, MountedDisk> disks = new HashMap<>();
@@ -90,7 +92,9 @@ public final class ProcessCluster extends BrokerCluster {
             return Map.of(spec.target(), ProgramLaunch.prepare(recipe.get(), node, files, addresses));
         }
         NodeLayout layout = addresses.layout(node, files.data().toString());
-        files.write(programs.get(0).target().files(layout, spec.propertiesOf(node)), addresses.hosts(node));
+        files.write(
+                programs.get(0).target().files(layout, RemoteStore.propertiesOf(spec, node, files)),
+                addresses.hosts(node));
         Map<Target, NodeLaunch> commands = new HashMap<>();
         for (NodeProgram program : programs) {
             commands.put(program.target(), program.commandFor(layout, spec, files, cluster));

@@ -1,12 +1,17 @@
 package io.sunder.harness.docker;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
+import com.github.dockerjava.api.model.Volume;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.NodeClock;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.NodeJar;
+import io.sunder.harness.cluster.RemoteStore;
+import io.sunder.harness.target.CacheDirectory;
+import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.JvmTarget.Server;
 import io.sunder.harness.target.KafkaConfiguration;
@@ -35,14 +40,21 @@ final class ContainerSetup {
 
     static final String DATA = HOME + "/data";
 
+    /** The mount point of the volume that holds the {@link RemoteStore}. */
+    static final String REMOTE_STORE = "/var/lib/sunder-remote-store";
+
     private static final String PROPERTIES = HOME + "/server.properties";
     private static final String LAUNCHER = "launcher.jar";
+
+    /** The jar of the remote store. The JVM ignores this entry of the class path if the file does not exist. */
+    private static final String PLUGIN = "plugin.jar";
 
     private final RunNetwork network;
     private final Images images;
     private final ContainerAddresses addresses;
     private final Node node;
     private final Optional<ContainerDisk> disk;
+    private final ClusterSpec spec;
     private final Map<String, String> environment = new TreeMap<>();
     private final Optional<NodeRecipe> recipe;
     /** The contents of the node's directory by file name. A name that ends in a slash is an empty directory. */
@@ -66,6 +78,7 @@ final class ContainerSetup {
         this.addresses = addresses;
         this.node = node;
         this.disk = disk;
+        this.spec = spec;
         this.recipe = addresses.recipe(node, spec, DATA, network.name());
         Map<String, String> texts = new TreeMap<>();
         spec.target().jvm().ifPresent(target -> texts.putAll(prepareJvm(target, spec)));
@@ -88,7 +101,8 @@ final class ContainerSetup {
             environment.putAll(ContainerClock.CLOCK.environment());
         }
         NodeLayout layout = addresses.layout(node, DATA);
-        Map<String, String> texts = new TreeMap<>(target.files(layout, spec.propertiesOf(node)));
+        Map<String, String> texts =
+                new TreeMap<>(target.files(layout, RemoteStore.propertiesOf(spec, node, REMOTE_STORE, HOME)));
         texts.put("start.sh", script(target, layout, network.name(), spec.jvmOptions(), adjustableClock));
         return texts;
     }
@@ -119,14 +133,15 @@ final class ContainerSetup {
         return """
                 #!/bin/sh
                 [ -e %1$s ] && shared=-XX:SharedArchiveFile=%1$s
-                exec java $shared %2$s -cp %3$s%4$s/%5$s %6$s
+                exec java $shared %2$s -cp %3$s%4$s/%5$s:%4$s/%7$s %6$s
                 """.formatted(
                         ImageBuilder.CLASS_DATA,
                         quoted(options),
                         ImageBuilder.jarsIn(target.image().jars()),
                         HOME,
                         LAUNCHER,
-                        quoted(arguments));
+                        quoted(arguments),
+                        PLUGIN);
     }
 
     private static String quoted(List<String> arguments) {
@@ -139,9 +154,24 @@ final class ContainerSetup {
 
     /** Sets the clock offset for future containers, and returns the file to write to the current one. */
     Map<String, byte[]> setClock(Duration skew) {
-        byte[] setting = NodeClock.setting(skew).getBytes(StandardCharsets.UTF_8);
-        contents.put(NodeClock.OFFSET_FILE, setting);
-        return Map.of(NodeClock.OFFSET_FILE, setting);
+        return setFile(NodeClock.OFFSET_FILE, NodeClock.setting(skew));
+    }
+
+    /** Adds a file to the directory of future containers, and returns it for the current one. */
+    Map<String, byte[]> setFile(String name, String text) {
+        byte[] content = text.getBytes(StandardCharsets.UTF_8);
+        contents.put(name, content);
+        return Map.of(name, content);
+    }
+
+    /** Returns whether the containers mount the {@link #remoteStoreVolume}. */
+    boolean hasRemoteStore() {
+        return node.isBroker() && spec.target().jvm().isPresent() && RemoteStore.isUsed(spec.properties());
+    }
+
+    /** Returns the name of the volume that the brokers of a run share. */
+    static String remoteStoreVolume(RunNetwork network) {
+        return network.name() + "-remote-store";
     }
 
     /** Returns the container name. */
@@ -158,7 +188,12 @@ final class ContainerSetup {
                         .map(entry -> entry.getKey() + ":" + entry.getValue())
                         .toArray(String[]::new))
                 .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE));
-        disk.ifPresent(each -> host.withBinds(each.bind()));
+        List<Bind> binds = new ArrayList<>();
+        disk.ifPresent(each -> binds.add(each.bind()));
+        if (hasRemoteStore()) {
+            binds.add(new Bind(remoteStoreVolume(network), new Volume(REMOTE_STORE)));
+        }
+        host.withBinds(binds);
         String image = recipe.flatMap(NodeRecipe::image).orElseGet(() -> images.nodes(program));
         CreateContainerCmd command = network.containerCommand(image, name(), host)
                 .withHostName(node.name())
@@ -173,6 +208,9 @@ final class ContainerSetup {
                 .getId();
         ContainerFiles files = new ContainerFiles(daemon, id);
         files.put(HOME, contents);
+        program.jvm().stream()
+                .flatMap(jvm -> RemoteStore.jars(spec, jvm, CacheDirectory.find(), ClusterProgress.silent()).stream())
+                .forEach(jar -> files.putPrograms(HOME, Map.of(PLUGIN, jar)));
         if (!images.nodeJars().isEmpty()) {
             files.putPrograms(
                     program.jvm().orElseThrow().image().jars(),

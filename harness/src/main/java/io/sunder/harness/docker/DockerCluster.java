@@ -6,6 +6,7 @@ import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.MeshCheck;
 import io.sunder.harness.cluster.NodeFiles;
+import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.link.EngineSockets;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
@@ -76,6 +77,12 @@ public final class DockerCluster extends BrokerCluster {
                     port -> engines.get(Addresses.CLIENT).hostAddress(port));
             startEngines(network, addresses, images, seed, engines);
             progress.step("creating the nodes' containers");
+            if (RemoteStore.isUsed(spec.properties())) {
+                String volume = ContainerSetup.remoteStoreVolume(network);
+                daemon.call(
+                        "create volume " + volume,
+                        docker -> docker.createVolumeCmd().withName(volume).withLabels(network.labels()));
+            }
             List<NodeContainer> containers = new ArrayList<>();
             for (Node node : spec.topology().hosts()) {
                 NodeFiles files = NodeFiles.of(directory, node);
@@ -170,6 +177,10 @@ public final class DockerCluster extends BrokerCluster {
 
     @Override
     protected void release(boolean allExited) {
-        Leftovers.removeRun(network.daemon(), network.name());
+        try {
+            containers.get(0).saveRemoteStore();
+        } finally {
+            Leftovers.removeRun(network.daemon(), network.name());
+        }
     }
 }

@@ -13,6 +13,7 @@ import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
 import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.cluster.NodeClock;
 import io.sunder.harness.cluster.NodeFiles;
+import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeRecipe;
@@ -254,6 +255,18 @@ final class NodeContainer extends ClusterNode {
     @Override
     protected void setClock(Duration skew) {
         containerFiles().put(ContainerSetup.HOME, setup.setClock(skew));
+    }
+
+    @Override
+    public synchronized void writeFile(String name, String text) {
+        containerFiles().put(ContainerSetup.HOME, setup.setFile(name, text));
+    }
+
+    /** Copies the remote store, if the node has used one, to the run directory. */
+    void saveRemoteStore() {
+        if (startCount() > 0 && setup.hasRemoteStore()) {
+            containerFiles().fetch(ContainerSetup.REMOTE_STORE, RemoteStore.directory(files()));
+        }
     }
 
     /** Uses the node's latest report, which is a fraction of a second old. */

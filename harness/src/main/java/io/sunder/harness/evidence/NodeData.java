@@ -2,6 +2,8 @@ package io.sunder.harness.evidence;
 
 import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.cluster.NodeFiles;
+import io.sunder.harness.cluster.RemoteStore;
+import io.sunder.harness.target.Node;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
@@ -40,7 +42,7 @@ public final class NodeData {
     private NodeData() {}
 
     /**
-     * Writes a {@link ReplicaDump} of each replica, then deletes index files and logs that exceed the size limit.
+     * Writes a {@link ReplicaDump} of each replica, then deletes index files, the remote store, and logs that exceed the size limit.
      *
      * @param run the run directory
      * @param findings the findings whose offsets the dumps must include
@@ -70,6 +72,9 @@ public final class NodeData {
                 }
             }
         }
+        if (!keep) {
+            DirectoryTree.delete(RemoteStore.directory(NodeFiles.of(run, Node.broker(1))));
+        }
     }
 
     /**
@@ -96,7 +101,8 @@ public final class NodeData {
     private static void dump(Path run, Path node, Path partition, boolean complete, List<Findings> findings)
             throws IOException {
         String name = partition.getFileName().toString();
-        ReplicaDump.of(partition, complete ? (first, last) -> true : relevantOffsets(name, findings))
+        RemoteSegments remote = RemoteSegments.of(RemoteStore.directory(new NodeFiles(node)), partition);
+        ReplicaDump.of(partition, remote, complete ? (first, last) -> true : relevantOffsets(name, findings))
                 .write(run, node.getFileName().toString(), name);
     }
 
@@ -135,7 +141,9 @@ public final class NodeData {
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                if (file.getFileName().toString().matches("(server|\\d{20})\\.log|leader-epoch-checkpoint")) {
+                if (file.getFileName()
+                        .toString()
+                        .matches("(server|\\d{20}(-.{22})?)\\.log|leader-epoch-checkpoint|partition\\.metadata")) {
                     Path copy = run.resolve(from.relativize(file));
                     Files.createDirectories(copy.getParent());
                     try {

@@ -113,12 +113,15 @@ public record ReplicaDump(
      * Reads a partition directory in Kafka's format. Retains the relevant batches with their neighbours, the batches
      * around each leader epoch change and at both ends of the log, and their transaction markers.
      *
+     * @param remote supplies the batches that precede the local segments
      * @param relevant tests whether a batch is relevant, given its first and last offset
      */
-    static ReplicaDump of(Path partition, BiPredicate<Long, Long> relevant) throws IOException {
+    static ReplicaDump of(Path partition, RemoteSegments remote, BiPredicate<Long, Long> relevant) throws IOException {
         Excerpt excerpt =
                 new Excerpt(relevant, !partition.getFileName().toString().startsWith("__"));
         List<String> damage = new ArrayList<>();
+        List<EpochStart> epochs = epochs(partition.resolve("leader-epoch-checkpoint"));
+        remote.forEachBelow(localStartOffset(partition), epochs, excerpt::add);
         for (Path segment : NodeData.list(partition)) {
             if (segment.toString().endsWith(".log")) {
                 try (FileChannel file = FileChannel.open(segment)) {
@@ -141,12 +144,17 @@ public record ReplicaDump(
         }
         List<DumpedBatch> kept = excerpt.finish();
         return new ReplicaDump(
-                kept.isEmpty() ? 0 : kept.get(0).first,
-                excerpt.end,
-                excerpt.total,
-                epochs(partition.resolve("leader-epoch-checkpoint")),
-                kept,
-                damage);
+                kept.isEmpty() ? 0 : kept.get(0).first, excerpt.end, excerpt.total, epochs, kept, damage);
+    }
+
+    /** Returns the base offset of the first segment, which is its name. */
+    private static long localStartOffset(Path partition) throws IOException {
+        return NodeData.list(partition).stream()
+                .map(file -> file.getFileName().toString())
+                .filter(name -> name.matches("00\\d{18}\\.log"))
+                .mapToLong(name -> Long.parseLong(name.substring(0, name.indexOf('.'))))
+                .findFirst()
+                .orElse(0);
     }
 
     private static List<EpochStart> epochs(Path checkpoint) throws IOException {

@@ -67,7 +67,8 @@ record CustomFault(String pattern) {
                 .replace("$P", draw.partition)
                 .replace("$T", draw.topic());
         List<String> partitions = episode.topic().partitionNames().toList();
-        List<String> internalTopics = episode.workload().kind().coordinatorTopics();
+        List<String> internalTopics =
+                episode.cluster().internalTopics(episode.workload().kind());
         ClusterSettings cluster = episode.cluster();
         FaultSpec spec = ScheduleReader.readOne(
                 "",

@@ -38,6 +38,9 @@ import org.apache.kafka.common.requests.MetadataResponse;
  */
 final class ObserverConnection implements Closeable {
     private static final short LIST_OFFSETS_VERSION = 5;
+    /** The first version that returns the local log start offset (KIP-405). */
+    private static final short LIST_LOCAL_OFFSETS_VERSION = 8;
+
     private static final short FETCH_VERSION = 11;
 
     /** A replica's end offset, and the leader epoch that the replica is in, if it reports one. */
@@ -133,7 +136,18 @@ final class ObserverConnection implements Closeable {
         return offsets;
     }
 
+    /** Returns the offsets of the broker's local replicas for a special timestamp of ListOffsets. */
+    Map<String, Long> localOffsets(Collection<String> partitions, long timestamp) {
+        return offsets(listOffsets(
+                partitions, ListOffsetsRequest.DEBUGGING_REPLICA_ID, timestamp, LIST_LOCAL_OFFSETS_VERSION));
+    }
+
     private Map<String, LogEnd> endOffsets(Collection<String> partitions, int replicaId) {
+        return listOffsets(partitions, replicaId, ListOffsetsRequest.LATEST_TIMESTAMP, LIST_OFFSETS_VERSION);
+    }
+
+    private Map<String, LogEnd> listOffsets(
+            Collection<String> partitions, int replicaId, long timestamp, short version) {
         Map<TopicPartition, ListOffsetsPartition> requested = new HashMap<>();
         partitions.stream()
                 .map(PartitionNames::parse)
@@ -141,8 +155,8 @@ final class ObserverConnection implements Closeable {
                         partition,
                         new ListOffsetsPartition()
                                 .setPartitionIndex(partition.partition())
-                                .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP)));
-        var request = ListOffsetsRequest.Builder.forReplica(LIST_OFFSETS_VERSION, replicaId)
+                                .setTimestamp(timestamp)));
+        var request = ListOffsetsRequest.Builder.forReplica(version, replicaId)
                 .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(requested));
         Map<String, LogEnd> ends = new HashMap<>();
         send(request, ListOffsetsResponse.class).stream()

@@ -190,7 +190,7 @@ public final class ScenarioRun {
             throws InterruptedException {
         List<String> watched = Stream.concat(
                         scenario.topics().stream().map(TopicSpec::name),
-                        scenario.workload().kind().coordinatorTopics().stream())
+                        scenario.cluster().internalTopics(scenario.workload().kind()).stream())
                 .toList();
         Target target = bed.cluster().target();
         stop.setCleanupRequired(target.existingCluster().isPresent()

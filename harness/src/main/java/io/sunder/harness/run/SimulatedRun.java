@@ -1,6 +1,8 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.InstrumentedJar;
+import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.fault.CommandFault;
 import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.report.Console;
@@ -14,12 +16,14 @@ import io.sunder.harness.simulation.WorkerInstallation.NodeClassPath;
 import io.sunder.harness.simulation.WorkerMessage;
 import io.sunder.harness.simulation.WorkerMessage.SimulationTotals;
 import io.sunder.harness.simulation.WorkerRequest;
+import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.workloads.workload.Workload;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -113,13 +117,18 @@ public final class SimulatedRun {
         WorkerInstallation installation = WorkerInstallation.get(console::progress);
         Map<String, String> builds = new HashMap<>(installation.builds());
         Map<String, List<String>> classPaths = new HashMap<>();
-        for (Target target : run.settings().cluster().targets()) {
+        Map<String, List<String>> plugins = new HashMap<>();
+        ClusterSpec cluster = run.settings().cluster();
+        for (Target target : cluster.targets()) {
             NodeClassPath classPath = installation.classPath(target.jvm().orElseThrow(), console::progress);
             classPaths.put(target.toString(), classPath.jars());
             builds.put(target.toString(), classPath.build());
+            List<Path> jars =
+                    RemoteStore.jars(cluster, target.jvm().orElseThrow(), CacheDirectory.find(), console::progress);
+            plugins.put(target.toString(), installation.plugins(jars));
         }
         console.progress("starting the simulation");
-        WorkerMessage result = simulate(run, installation, request(run, written, classPaths));
+        WorkerMessage result = simulate(run, installation, request(run, written, classPaths, plugins));
         if (run.stop().isRequested()) {
             throw new StoppedException("the simulation was stopped; the same seed repeats it");
         }
@@ -130,7 +139,8 @@ public final class SimulatedRun {
         }
     }
 
-    private static WorkerRequest request(RunContext run, Scenario written, Map<String, List<String>> classPaths) {
+    private static WorkerRequest request(
+            RunContext run, Scenario written, Map<String, List<String>> classPaths, Map<String, List<String>> plugins) {
         Duration readyTimeout = run.settings().readyTimeout();
         Duration timeLimit = written.limits()
                 .time()
@@ -145,6 +155,7 @@ public final class SimulatedRun {
                 readyTimeout.toMillis(),
                 timeLimit.toMillis(),
                 classPaths,
+                plugins,
                 run.settings().simulation().logLevel(),
                 run.settings().jvmOptions().contains(InstrumentedJar.OPTION));
     }

@@ -77,6 +77,7 @@ public final class TargetFit {
         if (!missing.isEmpty()) {
             missing.add("change the scenario, or use --adapt");
         }
+        missing.addAll(TieringFit.problems(scenario, target));
         rejectIfAny(missing);
     }
 

@@ -96,6 +96,7 @@ final class WorkloadPhase {
                 saveSchedule(nemesis, length);
             }
             listener.healed();
+            new RemotePrefixes(run, listener.workloadScenario(scenario), bed.brokers(), observer).record(journal);
             if (end.readAll() && !run.stop().isRequested()) {
                 admin.coordinators(journal.recorder(), workload.newProcess())
                         .record(listener.workloadScenario(scenario), admin::supports);

@@ -1,5 +1,6 @@
 package io.sunder.harness.scenario;
 
+import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.ConfigFault;
 import io.sunder.harness.nemesis.FaultSpec;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.types.Password;
 
 /**
@@ -96,6 +98,12 @@ public record Scenario(
             return new ClusterSettings(brokers, count, properties, images, features, defaults);
         }
 
+        /** Returns the internal topics that the nodes use, followed by those of a workload's coordinators. */
+        public List<String> internalTopics(Workload workload) {
+            return Stream.concat(RemoteStore.internalTopics(properties).stream(), workload.coordinatorTopics().stream())
+                    .toList();
+        }
+
         /** Returns a copy with other node properties. */
         public ClusterSettings withProperties(Map<String, String> newProperties) {
             return new ClusterSettings(brokers, controllers, newProperties, images, features, defaults);
@@ -162,7 +170,7 @@ public record Scenario(
     /** Returns the nodes and partitions that faults may refer to. */
     public ClusterNames names() {
         return new ClusterNames(
-                partitions(), workload.kind().coordinatorTopics(), cluster.brokers(), cluster.controllers());
+                partitions(), cluster.internalTopics(workload.kind()), cluster.brokers(), cluster.controllers());
     }
 
     /**

@@ -113,7 +113,7 @@ public final class ScenarioFile {
             List<String> partitions, Optional<WorkloadSettings> workload, ClusterSettings cluster) {
         // An error in the workload must not cause follow-up errors in the faults.
         List<String> internal = workload.map(one -> List.of(one.kind())).orElseGet(Workload::all).stream()
-                .flatMap(kind -> kind.coordinatorTopics().stream())
+                .flatMap(kind -> cluster.internalTopics(kind).stream())
                 .toList();
         return new ClusterNames(partitions, internal, cluster.brokers(), cluster.controllers());
     }

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.config.TopicConfig;
 
 /**
  * A topic of a run.
@@ -86,6 +87,12 @@ public record TopicSpec(
     /** Returns the names of the topic's partitions: {@code orders-0}, {@code orders-1} and so on. */
     public Stream<String> partitionNames() {
         return IntStream.range(0, partitions).mapToObj(partition -> name + "-" + partition);
+    }
+
+    /** Returns whether the topic moves its segments to a remote store (KIP-405). */
+    public boolean isTiered() {
+        return Boolean.parseBoolean(config.getOrDefault(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG, "")
+                .strip());
     }
 
     TopicSpec withoutSecrets() {

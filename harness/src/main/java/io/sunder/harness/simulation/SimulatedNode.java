@@ -5,6 +5,7 @@ import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.NodeJar;
+import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.cluster.SimulatedMachine;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.JvmTarget;
@@ -55,7 +56,9 @@ final class SimulatedNode extends ClusterNode {
         this.machine = machine;
         this.addresses = addresses;
         this.layout = addresses.layout(node, files.data().toString());
-        files.write(spec.target().jvm().orElseThrow().files(layout, spec.propertiesOf(node)), addresses.hosts(node));
+        files.write(
+                spec.target().jvm().orElseThrow().files(layout, RemoteStore.propertiesOf(spec, node, files)),
+                addresses.hosts(node));
     }
 
     /** Returns the current process, or the last one if it has exited. */

@@ -32,12 +32,15 @@ final class WorkerContext implements AutoCloseable {
         });
     }
 
+    /** Plug-ins join the target's loader, because a second loader would have to compile all classes again. */
     ClassLoader classLoader(Target target) {
-        return loaders.computeIfAbsent(
+        ProgramClassLoader loader = (ProgramClassLoader) loaders.computeIfAbsent(
                 request.classPaths().get(target.toString()),
                 jars -> new ProgramClassLoader(
                         jars.stream().map(Path::of).toList(),
                         List.of(LibraryHooks.class.getName(), CoverageProbes.class.getName())));
+        request.plugins().get(target.toString()).forEach(jar -> loader.append(Path.of(jar)));
+        return loader;
     }
 
     LogLevel logLevel() {

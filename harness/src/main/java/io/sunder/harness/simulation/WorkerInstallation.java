@@ -99,6 +99,7 @@ public final class WorkerInstallation {
     private final List<String> command;
     private final String harnessBuild;
     private final Map<Target, NodeClassPath> targets = new HashMap<>();
+    private final Map<Path, String> plugins = new HashMap<>();
     private ClusterProgress progress;
 
     /** The rewritten jars of a target, and a checksum of the originals. */
@@ -195,6 +196,20 @@ public final class WorkerInstallation {
                             new CoverageInstrumentation(target)));
             return new NodeClassPath(rewritten.stream().map(Path::toString).toList(), ProgramFiles.checksum(jars));
         });
+    }
+
+    /** Returns the rewritten jars of a target's plug-ins. Their code is not preempted. */
+    public synchronized List<String> plugins(List<Path> jars) {
+        return jars.stream()
+                .map(jar -> plugins.computeIfAbsent(jar, this::rewrittenPlugin))
+                .toList();
+    }
+
+    private String rewrittenPlugin(Path jar) {
+        List<Path> rewritten = ClusterException.wrapIo(
+                jar + " cannot be prepared for simulation",
+                () -> cache.rewritten(List.of(jar), List.of(LibraryHooks.class, ProcessLog.class), unused -> false));
+        return rewritten.get(0).toString();
     }
 
     /** Returns the builds for which a seed holds, apart from the targets: Sunder with its libraries, and the JDK. */

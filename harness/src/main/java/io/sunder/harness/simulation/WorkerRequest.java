@@ -11,6 +11,7 @@ import java.util.Map;
  * @param directory the absolute path of the run directory
  * @param timeLimitMillis the virtual time after which the simulation counts as stuck
  * @param classPaths the rewritten jars of each target that the nodes may run
+ * @param plugins the rewritten jars that each target needs in addition for this scenario
  * @param logLevel below INFO, each node also writes a {@code debug.log}
  * @param coverage whether to write the code coverage to the run directory
  */
@@ -21,5 +22,6 @@ public record WorkerRequest(
         long readyTimeoutMillis,
         long timeLimitMillis,
         Map<String, List<String>> classPaths,
+        Map<String, List<String>> plugins,
         LogLevel logLevel,
         boolean coverage) {}

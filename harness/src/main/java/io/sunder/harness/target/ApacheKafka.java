@@ -141,6 +141,19 @@ public sealed interface ApacheKafka extends JvmTarget {
         }
 
         @Override
+        public boolean supportsRemoteStore() {
+            return true;
+        }
+
+        @Override
+        public List<Path> remoteStoreJars(Path cacheDirectory, ClusterProgress progress) {
+            String name = FetchedKafka.remoteStoreName(version);
+            return FetchedKafka.jars(name)
+                    .orElseGet(() -> new ClassPathCache(cacheDirectory)
+                            .get(name, () -> new MavenClassPath(version, progress).resolveRemoteStore()));
+        }
+
+        @Override
         public List<Path> sources(ClusterProgress progress) {
             return new MavenClassPath(version, progress).resolveSources();
         }
@@ -178,6 +191,8 @@ public sealed interface ApacheKafka extends JvmTarget {
         private static final Pattern SERVER =
                 Pattern.compile("kafka_2\\.[0-9]+-([0-9][^/]*)(?<!-sources|-javadoc|-test)\\.jar");
 
+        private static final Pattern REMOTE_STORE = Pattern.compile("kafka-storage-[0-9].*-test(-fixtures)?\\.jar");
+
         public Home {
             if (!Files.isDirectory(directory.resolve("libs"))) {
                 throw new IllegalArgumentException(
@@ -209,6 +224,35 @@ public sealed interface ApacheKafka extends JvmTarget {
                     .filter(Matcher::matches)
                     .map(name -> name.group(1))
                     .findFirst();
+        }
+
+        @Override
+        public boolean supportsRemoteStore() {
+            return hasRemoteStore() || release().isPresent();
+        }
+
+        /** A build that lacks the jar uses that of the release with its version. */
+        @Override
+        public List<Path> remoteStoreJars(Path cacheDirectory, ClusterProgress progress) {
+            return hasRemoteStore()
+                    ? List.of()
+                    : release()
+                            .orElseThrow(() -> new ClusterException(this + " lacks LocalTieredStorage"))
+                            .remoteStoreJars(cacheDirectory, progress);
+        }
+
+        private boolean hasRemoteStore() {
+            return jarsIn(directory.resolve("libs")).stream()
+                    .anyMatch(jar ->
+                            REMOTE_STORE.matcher(jar.getFileName().toString()).matches());
+        }
+
+        private Optional<Release> release() {
+            try {
+                return expectedVersion().map(Release::new).filter(Release::isIdentified);
+            } catch (IllegalArgumentException unsupportedVersion) {
+                return Optional.empty();
+            }
         }
 
         @Override

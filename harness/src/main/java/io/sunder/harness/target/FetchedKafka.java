@@ -25,18 +25,24 @@ public final class FetchedKafka {
     }
 
     /**
-     * Installs a release atomically, unless it is already installed.
+     * Installs a release and its store for tiered storage, each atomically, unless it is already installed.
      *
      * @return the directory of the release
      * @throws ClusterException if the release cannot be downloaded or written
      */
     public static Path fetch(ApacheKafka.Release release, ClusterProgress progress) {
-        return install(release.version(), () -> release.jars(CacheDirectory.find(), progress));
+        Path directory = install(release.version(), () -> release.jars(CacheDirectory.find(), progress));
+        install(remoteStoreName(release.version()), () -> release.remoteStoreJars(CacheDirectory.find(), progress));
+        return directory;
     }
 
     /** Installs a release of kafka-clients, as {@link #fetch} installs one of the broker. */
     public static Path fetchClients(String version, ClusterProgress progress) {
         return install(clientsName(version), () -> ApacheKafka.clients(version, CacheDirectory.find(), progress));
+    }
+
+    static String remoteStoreName(String version) {
+        return "remote-store-" + version;
     }
 
     static String clientsName(String version) {

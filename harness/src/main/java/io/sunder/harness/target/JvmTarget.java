@@ -67,6 +67,20 @@ public interface JvmTarget extends Target {
      */
     List<Path> jars(Path cacheDirectory, ClusterProgress progress);
 
+    /** Returns whether the server has tiered storage, and {@link #remoteStoreJars} can provide a store for it. */
+    default boolean supportsRemoteStore() {
+        return false;
+    }
+
+    /**
+     * Returns the jars that add Kafka's {@code LocalTieredStorage} to the {@link #jars}, downloading them if necessary.
+     *
+     * @throws ClusterException if they are unavailable
+     */
+    default List<Path> remoteStoreJars(Path cacheDirectory, ClusterProgress progress) {
+        throw new ClusterException(this + " has no tiered storage");
+    }
+
     /** Returns the names of the settings that the server and its plug-ins define. Executes none of their code. */
     Set<String> settingNames();
 

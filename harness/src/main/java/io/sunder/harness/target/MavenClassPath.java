@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.apache.maven.artifact.versioning.ComparableVersion;
 import org.eclipse.aether.artifact.Artifact;
 import org.eclipse.aether.artifact.DefaultArtifact;
 import org.eclipse.aether.collection.CollectRequest;
@@ -90,6 +91,18 @@ final class MavenClassPath {
                             + " cannot be fetched; check the version, the network and Maven's settings.xml ("
                             + Objects.requireNonNullElse(e.getCause(), e).getMessage() + ")",
                     e);
+        }
+    }
+
+    /** Returns the jar with {@code LocalTieredStorage}. Kafka 4.4 moved that class from its tests to their fixtures. */
+    List<Path> resolveRemoteStore() {
+        progress.step("resolving the remote store of kafka:" + version);
+        boolean fixtures = new ComparableVersion(version).compareTo(new ComparableVersion("4.4.0-alpha")) >= 0;
+        String classifier = fixtures ? "test-fixtures" : "test";
+        try (Context maven = Runtimes.INSTANCE.getRuntime().create(settings)) {
+            return fetch(
+                    maven,
+                    List.of(new DefaultArtifact("org.apache.kafka", "kafka-storage", classifier, "jar", version)));
         }
     }
 

@@ -53,6 +53,11 @@ final class UnknownReasons {
         checked.partitions()
                 .forEach(partition ->
                         partition.shortReread().ifPresent(message -> unknown.add(Kind.INCOMPLETE_REREAD, message)));
+        RemoteReads.untestedTopics(history)
+                .forEach(topic -> unknown.add(
+                        Kind.NO_REMOTE_READ,
+                        "vacuous: no record of the tiered topic " + topic
+                                + " was read after all replicas had deleted it locally"));
         unknown.stalls(checked);
         unknown.unseen(checked.findings());
         unknown.undecided(checked.findings());

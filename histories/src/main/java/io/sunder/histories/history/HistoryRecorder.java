@@ -399,6 +399,11 @@ public final class HistoryRecorder implements AutoCloseable {
         return appendInfo("observer", RecoveryReport.F, report.json());
     }
 
+    /** Records, for each partition of the tiered topics, the offset below which no replica has records on its disk. */
+    public long observeLocalStartOffsets(Map<String, Long> offsets) {
+        return appendInfo("observer", "local-start-offsets", offsets);
+    }
+
     /** Blocks until all recorded events have been written to the operating system. */
     public void flush() {
         writer.flush();

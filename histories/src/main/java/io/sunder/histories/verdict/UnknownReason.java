@@ -33,6 +33,8 @@ public record UnknownReason(Kind kind, String message) {
         TOO_FEW_EFFECTIVE_FAULTS(Category.VACUOUS),
         /** No send was acknowledged before the last fault ended, so the faults had no record to act on. */
         NOTHING_ACKNOWLEDGED_BEFORE_HEAL(Category.VACUOUS),
+        /** No record of a tiered topic was read from the remote store. */
+        NO_REMOTE_READ(Category.VACUOUS),
         /** The run was stopped before the end of its schedule. */
         STOPPED_EARLY(Category.VACUOUS),
         /** The cluster did not become ready, so no workload ran. */

@@ -221,6 +221,16 @@ final class PartitionMonitor {
                 .flatMap(leadership -> ofUndefinedEnd(leadership, response, query)));
     }
 
+    /**
+     * Applies the error OFFSET_MOVED_TO_TIERED_STORAGE. Before its next fetch, the follower may replace its log with the
+     * state at the end of a remote segment, which also becomes its high watermark ({@code TierStateMachine}).
+     */
+    void onMovedToRemoteStore(TraceMessage response, FetchApi.Position position) {
+        if (response.handling() != Handling.DROPPED) {
+            partition.replica(response.toNode()).admitUnknownLog(position.currentLeaderEpoch());
+        }
+    }
+
     private Optional<BrokenInvariant> ofUndefinedEnd(
             LeaderTenure leadership, TraceMessage response, EpochEndApi.Query query) {
         return epochs.ofUndefinedEnd(leadership, response, query)
@@ -228,13 +238,19 @@ final class PartitionMonitor {
                         .orElse(wrong));
     }
 
-    /** Checks a successful Fetch response to a client. Only a consumer is limited to committed records. */
+    /**
+     * Checks a successful Fetch response to a client. Only a consumer is limited to committed records. A remote segment
+     * that starts below the broker's high watermark can end beyond it, because another leader may have uploaded it.
+     */
     void onClientFetched(
             TraceMessage request, TraceMessage response, int epoch, FetchApi.Result result, boolean consumer) {
         long readOffset = !consumer || result.batches().isEmpty()
                 ? -1
                 : result.batches().get(result.batches().size() - 1).lastOffset() + 1;
-        Claim claim = readOffset > result.highWatermark()
+        boolean beyond = readOffset > Math.max(0, result.highWatermark())
+                && !(result.batches().get(0).baseOffset() < result.highWatermark()
+                        && partition.mayBeRemote(readOffset));
+        Claim claim = beyond
                 ? new Claim(Kind.READ, response, readOffset)
                 : new Claim(Kind.HIGH_WATERMARK, response, result.highWatermark());
         Optional<LeaderTenure> leadership = partition.leadership(epoch, response.fromNode());

@@ -9,9 +9,11 @@ import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceMessage;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -27,6 +29,7 @@ final class RunFacts {
     private final Map<Integer, Registration> brokers = new HashMap<>();
     private final Map<String, Integer> lowestMinIsr = new HashMap<>();
     private final Map<String, Optional<Contract>> contracts = new HashMap<>();
+    private final Set<String> tieredTopics = new HashSet<>();
 
     RunFacts(HistoryIndex history) {
         this.history = history;
@@ -55,7 +58,15 @@ final class RunFacts {
         if (config.name().equals("min.insync.replicas")) {
             int value = config.value().matches("\\d{1,9}") ? Integer.parseInt(config.value()) : 1;
             lowestMinIsr.merge(config.topic(), value, Math::min);
+        } else if (config.name().equals("remote.storage.enable")
+                && Boolean.parseBoolean(config.value().strip())) {
+            tieredTopics.add(config.topic());
         }
+    }
+
+    /** Returns whether the partition can have segments in a remote store (KIP-405). */
+    boolean isTiered(String partition) {
+        return !tieredTopics.isEmpty() && tieredTopics.contains(HeaderTopic.nameOf(partition));
     }
 
     /** Returns the lowest {@code min.insync.replicas} that a leader of the partition can have applied so far. */

@@ -31,6 +31,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private static final int CONSUMER = -1;
     private static final int ACKS_ALL = -1;
     private static final String OUT_OF_RANGE = "OFFSET_OUT_OF_RANGE";
+    private static final String MOVED_TO_REMOTE_STORE = "OFFSET_MOVED_TO_TIERED_STORAGE";
 
     private final RunFacts run;
     private final long events;
@@ -238,6 +239,9 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                         } else if (isFollower(request, fetch.replicaId())
                                 && result.error().equals(OUT_OF_RANGE)) {
                             partition.onFollowerOutOfRange(response, position);
+                        } else if (isFollower(request, fetch.replicaId())
+                                && result.error().equals(MOVED_TO_REMOTE_STORE)) {
+                            partition.onMovedToRemoteStore(response, position);
                         }
                     } else if (isFollower(request, fetch.replicaId())) {
                         partition.onFollowerFetched(request, response, position, result);

@@ -198,6 +198,12 @@ final class TracedPartition {
         return bound;
     }
 
+    /** Returns whether a leader can have uploaded all records below an offset. It uploads only committed ones. */
+    boolean mayBeRemote(long endOffset) {
+        return run.isTiered(name())
+                && replicas().stream().anyMatch(replica -> endOffset <= highWatermarkBound(replica, Integer.MAX_VALUE));
+    }
+
     /**
      * Returns a leadership and the earlier ones whose committed records it must have, the oldest first. They reach back
      * to the last election that was not {@linkplain LeaderTenure#isClean clean}.

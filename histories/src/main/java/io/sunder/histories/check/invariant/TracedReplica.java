@@ -39,9 +39,14 @@ final class TracedReplica {
     /** Creates a replica that existed before the trace began in the given leader epoch. */
     static TracedReplica unknown(int id, int leaderEpoch) {
         TracedReplica replica = new TracedReplica(id);
-        replica.log.addUnknown(leaderEpoch, LogBound.UNBOUNDED);
-        replica.highWatermarkBound = LogBound.UNBOUNDED;
+        replica.admitUnknownLog(leaderEpoch);
         return replica;
+    }
+
+    /** Admits any records up to a leader epoch, and any high watermark, until the next fetch bounds them. */
+    void admitUnknownLog(int leaderEpoch) {
+        log.addUnknown(leaderEpoch, LogBound.UNBOUNDED);
+        highWatermarkBound = LogBound.UNBOUNDED;
     }
 
     int id() {
@@ -125,7 +130,7 @@ final class TracedReplica {
         highWatermarkBound = Math.max(highWatermarkBound, offset);
     }
 
-    /** Bounds the high watermark that the replica had before the trace began. */
+    /** Bounds a high watermark whose origin the trace does not show. */
     void boundUnknownHighWatermark(long offset) {
         if (highWatermarkBound == LogBound.UNBOUNDED) {
             highWatermarkBound = offset;

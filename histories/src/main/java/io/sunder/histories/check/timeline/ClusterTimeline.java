@@ -5,6 +5,7 @@ import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.LegacyNames;
 import io.sunder.histories.history.RecoveryReport;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,11 +32,15 @@ public final class ClusterTimeline {
     /** The state of the cluster when the wait for recovery ended, and the index of the event that reports it. */
     public record Recovery(RecoveryReport report, long reportEvent) {}
 
+    /** An offset below which no replica of a tiered partition had records on its disk, as of an event. */
+    public record LocalStart(long offset, long event) {}
+
     private final Faults faults = new Faults();
     private final NodeIncarnations incarnations = new NodeIncarnations();
     private final ReplicaTimeline replicas = new ReplicaTimeline();
     private final Map<String, ObservedPartition> observed = new TreeMap<>();
     private final Map<String, PartitionTimeline> partitions = new ConcurrentHashMap<>();
+    private final Map<String, LocalStart> localStarts = new TreeMap<>();
     private final ArrayDeque<Long> recentRows = new ArrayDeque<>();
     private Precision precision = Precision.EXACT;
 
@@ -54,6 +59,13 @@ public final class ClusterTimeline {
         }
         if (event.f().equals(RecoveryReport.F)) {
             recovery = event.value().map(value -> new Recovery(RecoveryReport.read(value), event.index()));
+            return;
+        }
+        if (event.f().equals("local-start-offsets")) {
+            event.partitions()
+                    .properties()
+                    .forEach(field -> localStarts.put(
+                            field.getKey(), new LocalStart(field.getValue().asLong(0), event.index())));
             return;
         }
         replicas.onEvent(event, precision);
@@ -133,6 +145,11 @@ public final class ClusterTimeline {
     /** Returns the last recovery report, if the history has one. */
     public Optional<Recovery> recovery() {
         return recovery;
+    }
+
+    /** Returns the last reported start of the local logs of each tiered partition. */
+    public Map<String, LocalStart> localStarts() {
+        return Collections.unmodifiableMap(localStarts);
     }
 
     public ReplicaTimeline replicas() {
