@@ -1,6 +1,7 @@
 package io.sunder.testkit.bench;
 
 import io.sunder.testkit.bench.HuntTrial.Outcome;
+import io.sunder.testkit.mutant.Mutant;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -9,14 +10,15 @@ import java.util.function.Function;
 
 /** Formats the table of {@link HuntBench}. In every median, a trial without a hit counts as the most expensive. */
 final class HuntFigures {
-    private static final String ROW = "%-34s %-9s %6s %9s %8s %8s %8s  %s";
+    private static final String ROW = "%-34s %-9s %6s %9s %8s %9s %8s %8s  %s";
     private static final Duration GOAL = Duration.ofMinutes(10);
     private static final int CORES = 2;
 
     private HuntFigures() {}
 
     static String heading() {
-        return ROW.formatted("defect", "search", "CPU s", "elapsed s", "episodes", "hits", "untraced", "anomalies");
+        return ROW.formatted(
+                "defect", "search", "CPU s", "elapsed s", "episodes", "effective", "hits", "untraced", "anomalies");
     }
 
     /** Returns the trial with the median CPU time. */
@@ -37,6 +39,7 @@ final class HuntFigures {
                         bound + median.cost().cpu().toSeconds(),
                         bound + median.cost().wall().toSeconds(),
                         bound + median.episodes(),
+                        Mutant.named(defect).isPresent() ? median.effective() : "-",
                         trials.stream().filter(Outcome::hit).count() + " of " + trials.size(),
                         trials.stream().mapToInt(Outcome::untraced).sum(),
                         String.join(", ", median.anomalies()))

@@ -14,6 +14,7 @@ import io.sunder.harness.trial.JsonFile;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.defect.Attribution;
+import io.sunder.testkit.mutant.Mutant;
 import io.sunder.testkit.mutant.MutatedKafka;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,22 +41,25 @@ final class HuntTrial {
      *
      * @param anomalies the traced anomalies; empty if the budget was exhausted first
      * @param cost the cost up to the hit, or of the whole hunt
+     * @param effective the number of episodes in which the mutant took effect; 0 for a planted defect
      * @param untraced the number of earlier episodes with a new violation that was not due to the defect
      */
-    record Outcome(List<String> anomalies, SearchCost cost, int episodes, int untraced) {
+    record Outcome(List<String> anomalies, SearchCost cost, int episodes, int effective, int untraced) {
         boolean hit() {
             return !anomalies.isEmpty();
         }
     }
 
     /** An episode whose control has yet to run. */
-    private record Suspect(List<AnomalyKind> anomalies, Scenario scenario, SearchCost cost, int episodes) {}
+    private record Suspect(
+            List<AnomalyKind> anomalies, Scenario scenario, SearchCost cost, int episodes, int effective) {}
 
     private final String defect;
     private final HuntSettings settings;
     private final Duration cpuBudget;
     private final Queue<Suspect> suspects = new ConcurrentLinkedQueue<>();
     private final AtomicInteger episodes = new AtomicInteger();
+    private final AtomicInteger effective = new AtomicInteger();
     private final AtomicInteger untraced = new AtomicInteger();
     private SearchCost spent = new SearchCost(Duration.ZERO, Duration.ZERO);
 
@@ -100,7 +104,7 @@ final class HuntTrial {
             huntUntilSuspect(runs);
             hit = firstTraced(runs);
         }
-        Outcome outcome = hit.orElse(new Outcome(List.of(), spent, episodes.get(), untraced.get()));
+        Outcome outcome = hit.orElse(new Outcome(List.of(), spent, episodes.get(), effective.get(), untraced.get()));
         if (!runs.isStopped()) {
             JsonFile.write(settings.directory().resolve("trial.json"), outcome);
         }
@@ -122,13 +126,18 @@ final class HuntTrial {
 
     private void examine(TrialResult result, SearchCost cost) {
         int number = episodes.incrementAndGet();
+        if (Mutant.named(defect)
+                .flatMap(mutant -> result.directory().filter(mutant::tookEffectIn))
+                .isPresent()) {
+            effective.incrementAndGet();
+        }
         List<AnomalyKind> anomalies = Attribution.suspects(defect, result);
         if (anomalies.isEmpty()) {
             untraced.addAndGet(result.newFindings().isEmpty() ? 0 : 1);
         } else if (!exceedsBudget(cost)) {
             Path file = result.directory().orElseThrow().scenario();
             Scenario scenario = ScenarioFile.parse(file.toString(), ScenarioFile.text(file));
-            suspects.add(new Suspect(anomalies, scenario, cost, number));
+            suspects.add(new Suspect(anomalies, scenario, cost, number, effective.get()));
         }
     }
 
@@ -141,7 +150,8 @@ final class HuntTrial {
                     : attribution.traced(suspect.anomalies(), suspect.scenario());
             if (!traced.isEmpty()) {
                 List<String> names = traced.stream().map(AnomalyKind::json).toList();
-                return Optional.of(new Outcome(names, suspect.cost(), suspect.episodes(), untraced.get()));
+                return Optional.of(
+                        new Outcome(names, suspect.cost(), suspect.episodes(), suspect.effective(), untraced.get()));
             }
             untraced.incrementAndGet();
         }

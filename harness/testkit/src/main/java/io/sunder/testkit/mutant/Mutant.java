@@ -123,6 +123,9 @@ public final class Mutant {
 
     /** Returns whether a node of a run has recorded that this mutant changed its behaviour. */
     public boolean tookEffectIn(RunDirectory run) {
+        if (!Files.isDirectory(run.nodes())) { // the run failed before any node started
+            return false;
+        }
         try (Stream<Path> nodes = Files.list(run.nodes())) {
             for (Path log : nodes.map(node -> new NodeFiles(node).log()).toList()) {
                 if (Files.exists(log)

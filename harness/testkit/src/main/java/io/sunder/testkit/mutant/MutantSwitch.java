@@ -19,7 +19,7 @@ public final class MutantSwitch {
     private static final String PROPERTY = "sunder.defect";
 
     private static List<String> active = List.of();
-    private static long effects;
+    private static long[] effects = {};
 
     private MutantSwitch() {}
 
@@ -32,7 +32,7 @@ public final class MutantSwitch {
     public static void configure(Properties properties, String known) {
         Object names = properties.remove(PROPERTY);
         active = names == null ? List.of() : Arrays.asList(names.toString().split(",", -1));
-        effects = 0;
+        effects = new long[active.size()];
         if (!Arrays.asList(known.split(",", -1)).containsAll(active)) {
             throw new IllegalArgumentException(PROPERTY + "=" + names + " names a mutant that this build lacks");
         }
@@ -42,9 +42,9 @@ public final class MutantSwitch {
         return active.contains(mutant);
     }
 
-    /** Logs the first effect, and later ones at doubling intervals. */
+    /** Logs the first effect of a mutant that is on, and later ones at doubling intervals. */
     public static void tookEffect(String mutant) {
-        if (Long.bitCount(++effects) == 1) {
+        if (Long.bitCount(++effects[active.indexOf(mutant)]) == 1) {
             System.out.println(TOOK_EFFECT.concat(mutant));
         }
     }

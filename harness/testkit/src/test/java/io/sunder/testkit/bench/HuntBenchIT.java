@@ -39,22 +39,29 @@ class HuntBenchIT {
 
         assertThat(ended.output().replaceAll(" +", " ").lines().toList())
                 .endsWith(
-                        "none guided >1200 >600 >7 1 of 3 0",
-                        "KIP-101 guided 90 45 7 2 of 3 0 lost-write",
-                        "KIP-279 guided >1200 >600 >7 1 of 3 0",
+                        "none guided >1200 >600 >7 - 1 of 3 0",
+                        "KIP-101 guided 90 45 7 - 2 of 3 0 lost-write",
+                        "KIP-279 guided >1200 >600 >7 - 1 of 3 0",
                         "planted defects, guided, elapsed time: 1 of 2 (50 %) within 10 minutes, median beyond the budget",
                         "planted defects, guided, CPU time over 2 cores: 1 of 2 (50 %) within 10 minutes, median beyond the budget");
     }
 
     @Test
     void skipsATrialThatCannotChangeTheMedian() throws IOException, InterruptedException {
-        saveTrials("KIP-101", MISSED, MISSED);
+        saveTrials("empty-epoch-kept", MISSED, MISSED);
 
         Ended ended = SunderProcess.run(
-                folder, Duration.ofMinutes(1), "bench", "hunt", "--defect=KIP-101", "--seeds=1..3", "--folder=.");
+                folder,
+                Duration.ofMinutes(1),
+                "bench",
+                "hunt",
+                "--defect=empty-epoch-kept",
+                "--seeds=1..3",
+                "--folder=.");
 
-        assertThat(ended.output().replaceAll(" +", " ").lines()).contains("KIP-101 guided >1200 >600 >7 0 of 2 0");
-        assertThat(folder.resolve("KIP-101-guided-seed3-jobs2-1200s")).doesNotExist();
+        assertThat(ended.output().replaceAll(" +", " ").lines())
+                .contains("empty-epoch-kept guided >1200 >600 >7 3 0 of 2 0");
+        assertThat(folder.resolve("empty-epoch-kept-guided-seed3-jobs2-1200s")).doesNotExist();
     }
 
     private void saveTrials(String defect, int... seconds) throws IOException {
@@ -64,7 +71,8 @@ class HuntBenchIT {
             JsonFile.write(
                     Files.createDirectory(folder.resolve(defect + "-guided-seed" + seed + "-jobs2-1200s"))
                             .resolve("trial.json"),
-                    new Outcome(hit ? List.of("lost-write") : List.of(), new SearchCost(cpu.dividedBy(2), cpu), 7, 0));
+                    new Outcome(
+                            hit ? List.of("lost-write") : List.of(), new SearchCost(cpu.dividedBy(2), cpu), 7, 3, 0));
         }
     }
 }
