@@ -33,6 +33,7 @@ public enum Fact {
     TRUNCATED_TO_EARLIER_EPOCH(
             "a follower truncated the offset to the start of an earlier epoch of its leader, although the current epoch"
                     + " started beyond it"),
+    ACKNOWLEDGED_AS_FOLLOWER("a deposed coordinator acknowledged an offset commit after it had become a follower"),
     END_OFFSET_BELOW_EPOCH_START("a new leader returned an end offset below the start of its epoch"),
     HIGH_WATERMARK_CAUGHT_UP("every request after that response found the high watermark advanced"),
     HIGH_WATERMARK_STILL_BEHIND("a request after that response found the high watermark still behind"),

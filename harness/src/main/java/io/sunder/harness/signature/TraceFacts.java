@@ -84,6 +84,7 @@ final class TraceFacts {
         return switch (mechanism) {
             case MISSED_EPOCH -> Set.of(Fact.LEADER_MISSED_EPOCH);
             case STALE_DIVERGENCE -> Set.of(Fact.TRUNCATED_TO_EARLIER_EPOCH);
+            case ACKNOWLEDGED_AS_FOLLOWER -> Set.of(Fact.ACKNOWLEDGED_AS_FOLLOWER);
             case HIGH_WATERMARK_CAUGHT_UP -> Set.of(Fact.END_OFFSET_BELOW_EPOCH_START, Fact.HIGH_WATERMARK_CAUGHT_UP);
             case HIGH_WATERMARK_STILL_BEHIND ->
                 Set.of(Fact.END_OFFSET_BELOW_EPOCH_START, Fact.HIGH_WATERMARK_STILL_BEHIND);

@@ -79,6 +79,12 @@ findings:
                 unsafe-truncation]
     facts: [truncated-to-earlier-epoch]
 
+  - ticket: KAFKA-20634
+    about: A deposed group coordinator acknowledges an offset commit that it has truncated.
+    versions: {kafka: 4.0.0..4.3.0}
+    anomalies: [premature-commit]
+    facts: [acknowledged-as-follower]
+
   - ticket: KAFKA-19012
     about: The Java producer reuses the buffer of an expired batch while its request is still being sent.
     versions: {kafka-clients: 2.8.0..4.1.1}

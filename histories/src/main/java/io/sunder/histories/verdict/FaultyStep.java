@@ -18,6 +18,8 @@ public record FaultyStep(long sequence, long timeNanos, List<Long> messages, Opt
         MISSED_EPOCH,
         /** A replica truncated as a response had told it to in an epoch before the records were committed. */
         STALE_DIVERGENCE,
+        /** A coordinator acknowledged a write that its followers lacked, after it had itself become a follower. */
+        ACKNOWLEDGED_AS_FOLLOWER,
         /** After a low end offset, every request found the leader's high watermark advanced. */
         HIGH_WATERMARK_CAUGHT_UP,
         /** After a low end offset, a request found the leader's high watermark still behind. */

@@ -24,7 +24,8 @@ final class CommitInvariants {
     enum Kind {
         HIGH_WATERMARK,
         READ,
-        ACKNOWLEDGEMENT
+        ACKNOWLEDGEMENT,
+        COORDINATOR_WRITE
     }
 
     /** A broker's claim that all records below an offset are committed, and the response that shows or causes it. */
@@ -41,6 +42,9 @@ final class CommitInvariants {
                         case READ -> " returned offset " + (offset - 1) + " of " + partition + " to a consumer";
                         case ACKNOWLEDGEMENT ->
                             " acknowledged offset " + (offset - 1) + " of " + partition + " with acks=all";
+                        case COORDINATOR_WRITE ->
+                            " acknowledged " + response.body().api() + ", whose record is at offset " + (offset - 1)
+                                    + " or later of " + partition;
                     };
         }
     }
@@ -80,6 +84,11 @@ final class CommitInvariants {
             return ofAny(possible, claim);
         }
         return ofLeader(possible.get(0), claim).or(() -> ofCopies(possible.get(0), claim));
+    }
+
+    /** Checks a claim that any leadership of a broker since the request may justify. */
+    Optional<BrokenInvariant> ofPossibleLeaderships(TracedReplica leader, TraceMessage request, Claim claim) {
+        return ofAny(possibleLeaderships(leader, request), claim);
     }
 
     private List<LeaderTenure> possibleLeaderships(TracedReplica replica, TraceMessage request) {

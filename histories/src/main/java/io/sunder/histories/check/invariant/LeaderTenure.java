@@ -33,6 +33,7 @@ final class LeaderTenure {
 
     private long inheritedBound = LogBound.UNBOUNDED;
     private Sighting committed = Sighting.NONE;
+    private long servedEndOffset;
     private long endSequence = Long.MAX_VALUE;
 
     /**
@@ -118,6 +119,16 @@ final class LeaderTenure {
         Progress progress = progress(follower);
         progress.accepted = progress.accepted.max(fetch);
         progress.acknowledgedOffset = Math.max(progress.acknowledgedOffset, fetch.offset());
+    }
+
+    /** Records that the leader has sent a follower the records below an offset. */
+    void onServed(long endOffset) {
+        servedEndOffset = Math.max(servedEndOffset, endOffset);
+    }
+
+    /** Returns an offset that the leader's log has certainly reached. */
+    long servedEndOffset() {
+        return servedEndOffset;
     }
 
     private Progress progress(int follower) {

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 final class PartitionMonitor {
     private final TracedPartition partition;
     private final CommitInvariants commits;
+    private final CoordinatorWrites writes;
     private final IsrInvariants isr;
     private final LogInvariants logs;
     private final EpochInvariants epochs;
@@ -43,6 +44,7 @@ final class PartitionMonitor {
     PartitionMonitor(TracedPartition partition) {
         this.partition = partition;
         this.commits = new CommitInvariants(partition);
+        this.writes = new CoordinatorWrites(partition, commits);
         this.isr = new IsrInvariants(partition);
         this.logs = new LogInvariants(partition);
         this.epochs = new EpochInvariants(partition);
@@ -179,6 +181,8 @@ final class PartitionMonitor {
                     report(logs.ofAcceptedFetch(leadership, follower, request, response));
                 }
                 leadership.onAccepted(follower.id(), new Sighting(position.fetchOffset(), request.sequence()));
+                leadership.onServed(position.fetchOffset());
+                result.batches().forEach(batch -> leadership.onServed(batch.lastOffset() + 1));
             }
             onHighWatermark(leadership, request, response, result.highWatermark());
         });
@@ -267,6 +271,16 @@ final class PartitionMonitor {
     void onAcknowledged(TraceMessage request, TraceMessage response, long endOffset) {
         report(commits.ofAcknowledgement(
                 partition.replica(response.fromNode()), request, new Claim(Kind.ACKNOWLEDGEMENT, response, endOffset)));
+    }
+
+    /** Records a request that makes its receiver, as a coordinator, write to this partition. */
+    void onCoordinatorWrite(TraceMessage request) {
+        writes.onRequest(request);
+    }
+
+    /** Checks the successful response to such a request. */
+    void onCoordinatorWriteAcknowledged(TraceMessage request, TraceMessage response) {
+        report(writes.ofAcknowledgement(request, response));
     }
 
     /** Checks the end offset that a leader returned to a consumer: its high watermark, or its last stable offset. */

@@ -5,6 +5,7 @@ import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.trace.AlterPartitionApi;
 import io.sunder.histories.trace.EpochEndApi;
 import io.sunder.histories.trace.FetchApi;
+import io.sunder.histories.trace.GroupApi;
 import io.sunder.histories.trace.ListOffsetsApi;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.MessageBody.Part;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -32,6 +34,8 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private static final int ACKS_ALL = -1;
     private static final String OUT_OF_RANGE = "OFFSET_OUT_OF_RANGE";
     private static final String MOVED_TO_REMOTE_STORE = "OFFSET_MOVED_TO_TIERED_STORAGE";
+    private static final String OFFSETS = "__consumer_offsets";
+    private static final Set<String> COMMIT_APIS = Set.of("OffsetCommit", "TxnOffsetCommit");
 
     private final RunFacts run;
     private final long events;
@@ -143,7 +147,11 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                     produce.partitions(),
                     (partition, records) -> partition.progress().onWrite(request));
         }
+        if (isOffsetCommit(body)) {
+            offsetsLog().ifPresent(partition -> partition.onCoordinatorWrite(request));
+        }
         boolean needed = body instanceof FetchApi.Request
+                || isOffsetCommit(body)
                 || body instanceof EpochEndApi.Request
                 || body instanceof ListOffsetsApi.Request
                 || (body instanceof ProduceApi.Request produce && produce.acks() == ACKS_ALL);
@@ -153,6 +161,15 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                 requests.remove(requests.keySet().iterator().next());
             }
         }
+    }
+
+    private static boolean isOffsetCommit(MessageBody body) {
+        return body instanceof GroupApi.Request request && COMMIT_APIS.contains(request.api());
+    }
+
+    /** Returns the offsets topic if it has a single partition. Otherwise the protocol does not say which one a group uses. */
+    private Optional<PartitionMonitor> offsetsLog() {
+        return partitions.containsKey(OFFSETS + "-1") ? Optional.empty() : active(OFFSETS + "-0");
     }
 
     private static boolean isFollower(TraceMessage request, int replicaId) {
@@ -207,6 +224,10 @@ final class TraceMonitor implements Consumer<TraceEntry> {
         } else if (request.body() instanceof ProduceApi.Request produce
                 && response.body() instanceof ProduceApi.Response produced) {
             onProduce(request, response, produce, produced);
+        } else if (isOffsetCommit(request.body())
+                && succeeded(response.body().error())
+                && response.body().partitions().stream().anyMatch(result -> succeeded(result.error()))) {
+            offsetsLog().ifPresent(partition -> partition.onCoordinatorWriteAcknowledged(request, response));
         } else if (request.body() instanceof ListOffsetsApi.Request list
                 && response.body() instanceof ListOffsetsApi.Response listed
                 && list.replicaId() == CONSUMER) {
