@@ -39,6 +39,9 @@ public interface SimulatedMachine {
     /** Raises the preemption of the node's current and later processes to at least an intensity. */
     Interference preempt(Preemption.Intensity intensity);
 
+    /** Like {@link #preempt(Preemption.Intensity)}, but only for the threads and in the classes whose names match. */
+    Interference preempt(Preemption.Intensity intensity, Predicate<String> threads, Predicate<String> classes);
+
     /** Stalls up to {@code limit} threads of the current process, drawn from those whose name matches. */
     Interference stall(Predicate<String> names, int limit, RandomGenerator random);
 }

@@ -2,6 +2,7 @@ package io.sunder.harness.fault;
 
 import static io.sunder.harness.yaml.KeySyntax.key;
 
+import io.sunder.harness.cluster.SimulatedMachine;
 import io.sunder.harness.cluster.SimulatedMachine.Interference;
 import io.sunder.harness.yaml.MappingSyntax;
 import io.sunder.harness.yaml.ScalarSyntax;
@@ -12,17 +13,23 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import org.apache.commons.io.FilenameUtils;
 
 /**
  * Raises the {@link Preemption} of nodes until the heal, also across restarts. The witness counts the holds.
  *
  * @param percent the share of all lock acquisitions and volatile accesses in the code at which threads are held
  * @param maxHold the maximum time of one hold
+ * @param threads a pattern with {@code *} and {@code ?} for the names of the threads that are held
+ * @param classes such a pattern for the names of the classes in which they are held
  */
-public record PreemptFault(Selector nodes, int percent, Duration maxHold) implements NodeFault {
+public record PreemptFault(Selector nodes, int percent, Duration maxHold, String threads, String classes)
+        implements NodeFault {
+    private static final String ALL = "*";
+
     static final FaultKind KIND = FaultKind.of(
                     "preempt",
-                    "holds threads at a share of the locks and volatile accesses in the code: nodes, percent, max-hold",
+                    "holds threads at a share of the locks and volatile accesses in the code: nodes, percent, max-hold, threads, classes",
                     "{nodes: [1, 2, 3], percent: 10, max-hold: 50ms}",
                     MappingSyntax.withShorthand(
                             key("nodes", NameSyntax.NODES, "The nodes whose threads are held.")
@@ -34,16 +41,30 @@ public record PreemptFault(Selector nodes, int percent, Duration maxHold) implem
                                             "The share of locks and volatile accesses at which threads are held.")
                                     .orElse(5),
                             key("max-hold", ScalarSyntax.DURATION, "The maximum time of one hold.")
-                                    .orElse("50ms")),
+                                    .orElse("50ms"),
+                            key("threads", ScalarSyntax.TEXT, "A pattern with * and ? for the names of the threads.")
+                                    .orElse(ALL),
+                            key("classes", ScalarSyntax.TEXT, "A pattern for the classes in which threads are held.")
+                                    .orElse(ALL)),
                     PreemptFault::read)
             .onlyInSimulation();
+
+    /** Creates a fault for all threads and classes. */
+    public PreemptFault(Selector nodes, int percent, Duration maxHold) {
+        this(nodes, percent, maxHold, ALL, ALL);
+    }
 
     private static Fault read(Entries entries, ClusterNames names) {
         Duration maxHold = entries.duration("max-hold");
         if (maxHold.isZero() || maxHold.toHours() > 0) {
             throw entries.required("max-hold").error("a time above 0s and below 1h was expected");
         }
-        return new PreemptFault(names.nodes(entries.required("nodes")), entries.integer("percent"), maxHold);
+        return new PreemptFault(
+                names.nodes(entries.required("nodes")),
+                entries.integer("percent"),
+                maxHold,
+                entries.text("threads"),
+                entries.text("classes"));
     }
 
     @Override
@@ -53,12 +74,22 @@ public record PreemptFault(Selector nodes, int percent, Duration maxHold) implem
 
     @Override
     public Object yaml() {
-        return YamlMapping.of("nodes", nodes.yaml(), "percent", percent, "max-hold", maxHold);
+        return YamlMapping.of(
+                "nodes",
+                nodes.yaml(),
+                "percent",
+                percent,
+                "max-hold",
+                maxHold,
+                "threads",
+                YamlMapping.unless(ALL, threads),
+                "classes",
+                YamlMapping.unless(ALL, classes));
     }
 
     @Override
     public Fault mapSelectors(UnaryOperator<Selector> replacement) {
-        return new PreemptFault(replacement.apply(nodes), percent, maxHold);
+        return new PreemptFault(replacement.apply(nodes), percent, maxHold, threads, classes);
     }
 
     @Override
@@ -71,7 +102,14 @@ public record PreemptFault(Selector nodes, int percent, Duration maxHold) implem
         return Optional.of(new ThreadInjection(context, nodes) {
             @Override
             Interference interfere(int id) {
-                return cluster.node(id).machine().preempt(new Preemption.Intensity(percent / 100.0, maxHold));
+                SimulatedMachine machine = cluster.node(id).machine();
+                Preemption.Intensity intensity = new Preemption.Intensity(percent / 100.0, maxHold);
+                return threads.equals(ALL) && classes.equals(ALL)
+                        ? machine.preempt(intensity)
+                        : machine.preempt(
+                                intensity,
+                                name -> FilenameUtils.wildcardMatch(name, threads),
+                                name -> FilenameUtils.wildcardMatch(name, classes));
             }
 
             @Override

@@ -11,6 +11,7 @@ import io.sunder.simulator.disk.FileDamage;
 import io.sunder.simulator.disk.SimulatedDisk;
 import io.sunder.simulator.kernel.Preemption;
 import io.sunder.simulator.kernel.Preemption.Intensity;
+import io.sunder.simulator.kernel.PreemptionFocus;
 import io.sunder.simulator.kernel.SimulatedProcess;
 import io.sunder.simulator.kernel.SimulatedThread;
 import io.sunder.simulator.kernel.Simulation;
@@ -102,7 +103,21 @@ final class NodeMachine implements SimulatedMachine, ClusterNode.NodeDisk {
 
     @Override
     public Interference preempt(Intensity intensity) {
-        RaisedPreemption raised = new RaisedPreemption(intensity);
+        return add(new RaisedPreemption(intensity));
+    }
+
+    @Override
+    public Interference preempt(Intensity intensity, Predicate<String> threads, Predicate<String> classes) {
+        RaisedPreemption raised = new RaisedPreemption(Intensity.NONE);
+        raised.focus = Optional.of(
+                new PreemptionFocus(intensity, thread -> threads.test(name(thread)), classes, (site, hold) -> {
+                    raised.countHold();
+                    log(hold);
+                }));
+        return add(raised);
+    }
+
+    private Interference add(RaisedPreemption raised) {
         preemptions.add(raised);
         updateIntensity();
         return raised;
@@ -116,14 +131,20 @@ final class NodeMachine implements SimulatedMachine, ClusterNode.NodeDisk {
                         (first, second) -> new Intensity(
                                 Math.max(first.siteShare(), second.siteShare()),
                                 Collections.max(List.of(first.maxHold(), second.maxHold()))));
-        process.ifPresent(current -> current.preemption().setIntensity(highest));
+        List<PreemptionFocus> focuses =
+                preemptions.stream().flatMap(raised -> raised.focus.stream()).toList();
+        process.map(SimulatedProcess::preemption).ifPresent(current -> {
+            current.setIntensity(highest);
+            current.setFocuses(focuses);
+        });
     }
 
     private void holding(Duration hold) {
-        for (RaisedPreemption raised : preemptions) {
-            raised.holds++;
-            raised.held.add(name(SimulatedThread.current()));
-        }
+        preemptions.stream().filter(raised -> raised.focus.isEmpty()).forEach(RaisedPreemption::countHold);
+        log(hold);
+    }
+
+    private static void log(Duration hold) {
         if (ProcessLog.isEnabled(LogLevel.DEBUG)) {
             ProcessLog.write(LogLevel.DEBUG, Preemption.class.getName(), () -> describe(hold), Optional::empty);
         }
@@ -140,15 +161,15 @@ final class NodeMachine implements SimulatedMachine, ClusterNode.NodeDisk {
                         "", String.format(Locale.ROOT, "Preempted for %.3f ms", hold.toNanos() / 1e6), ""));
     }
 
-    private static String name(SimulatedThread thread) {
-        return JDK_COUNTER.matcher(thread.thread().getName()).replaceFirst("$1");
+    private static String name(Thread thread) {
+        return JDK_COUNTER.matcher(thread.getName()).replaceFirst("$1");
     }
 
     @Override
     public Interference stall(Predicate<String> names, int limit, RandomGenerator random) {
         List<SimulatedThread> chosen =
                 new ArrayList<>(process.map(SimulatedProcess::threads).orElse(List.of()));
-        chosen.removeIf(thread -> !names.test(name(thread)));
+        chosen.removeIf(thread -> !names.test(name(thread.thread())));
         while (chosen.size() > limit) {
             chosen.remove(random.nextInt(chosen.size()));
         }
@@ -161,10 +182,16 @@ final class NodeMachine implements SimulatedMachine, ClusterNode.NodeDisk {
     private final class RaisedPreemption implements Interference {
         private final Intensity intensity;
         private final SortedSet<String> held = new TreeSet<>();
+        private Optional<PreemptionFocus> focus = Optional.empty();
         private long holds;
 
         RaisedPreemption(Intensity intensity) {
             this.intensity = intensity;
+        }
+
+        void countHold() {
+            holds++;
+            held.add(name(SimulatedThread.current().thread()));
         }
 
         @Override
@@ -206,7 +233,11 @@ final class NodeMachine implements SimulatedMachine, ClusterNode.NodeDisk {
 
         @Override
         public List<String> threads() {
-            return delayed().stream().map(NodeMachine::name).distinct().sorted().toList();
+            return delayed().stream()
+                    .map(thread -> name(thread.thread()))
+                    .distinct()
+                    .sorted()
+                    .toList();
         }
 
         @Override

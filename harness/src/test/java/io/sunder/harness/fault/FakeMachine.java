@@ -36,6 +36,11 @@ record FakeMachine(boolean unsynced) implements SimulatedMachine {
     }
 
     @Override
+    public Interference preempt(Preemption.Intensity intensity, Predicate<String> threads, Predicate<String> classes) {
+        return preempt(intensity);
+    }
+
+    @Override
     public Interference stall(Predicate<String> names, int limit, RandomGenerator random) {
         throw new UnsupportedOperationException();
     }

@@ -3,6 +3,7 @@ package io.sunder.simulator.kernel;
 import io.sunder.simulator.hooks.Fiber;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
@@ -28,6 +29,10 @@ public final class Preemption {
      */
     public record Intensity(double siteShare, Duration maxHold) {
         public static final Intensity NONE = new Intensity(0, Duration.ZERO);
+
+        private long threshold() {
+            return (long) (siteShare * (1L << Integer.SIZE));
+        }
     }
 
     /** Receives each hold, on the thread that is about to be held. */
@@ -36,16 +41,15 @@ public final class Preemption {
         void holding(int site, Duration hold);
     }
 
-    private final long salt;
     private final SplittableRandom random;
     private final Map<Integer, Long> restsUntilNanos = new HashMap<>();
     private Intensity intensity = Intensity.NONE;
     private Listener listener = (site, hold) -> {};
+    private List<PreemptionFocus> focuses = List.of();
     private long threshold;
     private long holds;
 
-    Preemption(long salt, SplittableRandom random) {
-        this.salt = salt;
+    Preemption(SplittableRandom random) {
         this.random = random;
     }
 
@@ -54,14 +58,26 @@ public final class Preemption {
         if (Fiber.running() instanceof SimulatedThread thread
                 && thread.isolation().isPreemptible()) {
             Preemption preemption = thread.process().preemption();
-            if (((site + preemption.salt) * 0x9E3779B97F4A7C15L) >>> Integer.SIZE < preemption.threshold) {
-                preemption.hold(thread, site);
+            long rank = ((site + thread.process().simulation().siteSalt()) * 0x9E3779B97F4A7C15L) >>> Integer.SIZE;
+            if (!preemption.focuses.isEmpty()) {
+                preemption.holdIfInFocus(thread, site, rank);
+            }
+            if (rank < preemption.threshold) {
+                preemption.hold(thread, site, preemption.intensity, preemption.listener);
             }
             thread.spin(BusyLoop.Work.SHARED_ACCESS);
         }
     }
 
-    private void hold(SimulatedThread thread, int site) {
+    private void holdIfInFocus(SimulatedThread thread, int site, long rank) {
+        for (PreemptionFocus focus : focuses) {
+            if (rank < focus.intensity().threshold() && focus.includes(thread, site)) {
+                hold(thread, site, focus.intensity(), focus.listener());
+            }
+        }
+    }
+
+    private void hold(SimulatedThread thread, int site, Intensity intensity, Listener listener) {
         long nowNanos = thread.process().simulation().nowNanos();
         if (nowNanos < restsUntilNanos.getOrDefault(site, 0L)) {
             return;
@@ -80,7 +96,12 @@ public final class Preemption {
 
     public void setIntensity(Intensity intensity) {
         this.intensity = intensity;
-        this.threshold = (long) (intensity.siteShare() * (1L << Integer.SIZE));
+        this.threshold = intensity.threshold();
+    }
+
+    /** Replaces the focuses, which apply in addition to the intensity. */
+    public void setFocuses(List<PreemptionFocus> focuses) {
+        this.focuses = List.copyOf(focuses);
     }
 
     public void setListener(Listener listener) {

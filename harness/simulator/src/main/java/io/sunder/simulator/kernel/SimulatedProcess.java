@@ -50,7 +50,7 @@ public final class SimulatedProcess {
         this.simulation = simulation;
         this.spec = spec;
         this.streams = streams;
-        this.preemption = new Preemption(simulation.siteSalt(), streams.next("preemption"));
+        this.preemption = new Preemption(streams.next("preemption"));
     }
 
     /** Returns the process of the calling thread, or throws {@link IllegalStateException} outside a simulation. */

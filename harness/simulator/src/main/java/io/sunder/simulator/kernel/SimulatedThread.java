@@ -32,13 +32,13 @@ public final class SimulatedThread extends Fiber {
     private final SimulatedProcess process;
     private final Simulation simulation;
     private final int number;
-    private final SplittableRandom scheduling;
-    private final SplittableRandom random;
     private final EventQueue.Entry nextStep = new EventQueue.Entry(this::step);
     private final Monitors.Held monitors = new Monitors.Held();
     private final Isolation isolation = new Isolation();
     private final BusyLoop busyLoop = new BusyLoop();
     private final List<SimulatedThread> joiners = new ArrayList<>();
+    private SplittableRandom scheduling;
+    private SplittableRandom random;
     private Thread.State state = Thread.State.RUNNABLE;
     private boolean wakeable;
     private boolean permit;
@@ -156,6 +156,11 @@ public final class SimulatedThread extends Fiber {
             deferred = false;
             simulation.events().schedule(nextStep, wakeUpDelayNanos());
         }
+    }
+
+    void reseed(long seed) {
+        scheduling = new SplittableRandom(scheduling.nextLong() ^ seed);
+        random = scheduling.split();
     }
 
     private long wakeUpDelayNanos() {

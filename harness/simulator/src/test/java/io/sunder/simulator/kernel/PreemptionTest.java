@@ -63,6 +63,26 @@ class PreemptionTest {
     }
 
     @InSimulatorJvm
+    void aFocusHoldsOnlyItsThreadsInItsClasses() throws Exception {
+        List<String> held = new ArrayList<>();
+        Simulations.run(1, () -> {
+            Thread main = Thread.currentThread();
+            Preemption.Intensity all = new Preemption.Intensity(1, Duration.ofMillis(20));
+            Predicate<String> ticket = Ticket.class.getName()::equals;
+            SimulatedProcess.current()
+                    .preemption()
+                    .setFocuses(List.of(
+                            new PreemptionFocus(
+                                    all, main::equals, ticket.negate(), (site, hold) -> held.add("other class")),
+                            new PreemptionFocus(all, thread -> false, ticket, (site, hold) -> held.add("other thread")),
+                            new PreemptionFocus(all, main::equals, ticket, (site, hold) -> held.add("ticket"))));
+            new Ticket().claim();
+            SimulatedProcess.current().preemption().setFocuses(List.of());
+        });
+        assertThat(held).containsExactly("ticket", "ticket");
+    }
+
+    @InSimulatorJvm
     void aLockPreventsTheRace() throws Exception {
         assertThat(seedsWithTwoClaims(SOME_SITES, Ticket::claimWithLock)).isEmpty();
     }
