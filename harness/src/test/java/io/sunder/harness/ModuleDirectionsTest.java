@@ -105,7 +105,7 @@ class ModuleDirectionsTest {
                 .whereLayer("fault")
                 .mayOnlyAccessLayers("yaml", "toxiproxy", "link", "target", "cluster")
                 .whereLayer("nemesis")
-                .mayOnlyAccessLayers("yaml", "link", "fault")
+                .mayOnlyAccessLayers("yaml", "link", "trace", "fault")
                 .whereLayer("scenario")
                 .mayOnlyAccessLayers("yaml", "target", "cluster", "fault", "nemesis")
                 .whereLayer("evidence")

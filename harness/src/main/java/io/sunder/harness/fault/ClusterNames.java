@@ -218,7 +218,8 @@ public final class ClusterNames {
         return value.list().stream().map(this::id).toList();
     }
 
-    private int id(YamlValue value) {
+    /** Reads the id of a node. A role is not allowed. */
+    public int id(YamlValue value) {
         if (!(node(value.text(), value) instanceof Selector.ById byId)) {
             throw value.error("the id of a node was expected");
         }

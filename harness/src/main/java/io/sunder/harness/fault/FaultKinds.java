@@ -22,7 +22,7 @@ public final class FaultKinds {
                     List.of(ReassignFault.KIND, ThrottleReplicationFault.KIND, ConfigFault.KIND),
                     List.of(PauseFault.KIND, CommandFault.KIND),
                     List.of(PowerLossFault.KIND, SlowDiskFault.KIND, DiskErrorFault.KIND),
-                    List.of(PreemptFault.KIND, StallThreadsFault.KIND))
+                    List.of(PreemptFault.KIND, StallThreadsFault.KIND, BranchFault.KIND))
             .flatMap(List::stream)
             .toList();
 

@@ -23,7 +23,7 @@ public final class NameSyntax {
     private static final String SELECTOR = "(?:not\\()*(?:" + ID
             + "|(?:" + keywords(Stream.of(PartitionRole.values()).map(YamlValue::keyword)) + ")\\(" + PARTITION_NAME
             + "\\)|(?:" + keywords(Stream.of(CoordinatorRole.values()).map(CoordinatorRole::keyword))
-            + "|service)\\([^()]+\\)|"
+            + "|service|event)\\([^()]+\\)|"
             + keywords(Stream.of(ClusterRole.values()).map(YamlValue::keyword)) + ")\\)*";
 
     /** One node, by its id, its name or its role. */
@@ -34,7 +34,7 @@ public final class NameSyntax {
     static final Syntax NODES = new NamedSyntax("nodes", ChoiceSyntax.oneOrList(NODE));
 
     /** A node that is given by its id or its name, and not by a role. */
-    static final NamedSyntax NODE_ID = new NamedSyntax("node-id", idOr(ID, "the id of a node"));
+    public static final NamedSyntax NODE_ID = new NamedSyntax("node-id", idOr(ID, "the id of a node"));
 
     /** A broker that is given by its id or its name. */
     public static final NamedSyntax BROKER_ID =

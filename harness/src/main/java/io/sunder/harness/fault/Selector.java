@@ -2,12 +2,14 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.target.Node;
 import io.sunder.harness.yaml.YamlValue;
+import io.sunder.histories.trace.ProtocolEvent;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,10 +17,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Selects the nodes that a fault targets, by id or by a role that is resolved at injection time. */
-public sealed interface Selector {
+public sealed interface Selector
+        permits Selector.ById,
+                Selector.All,
+                Selector.OtherThan,
+                Selector.ByPartitionRole,
+                Selector.ByCoordinator,
+                Selector.ByService,
+                Selector.ByClusterRole,
+                EventSelector {
     /** The forms that {@link #parse} accepts, for messages and help. */
     String FORMS = "a node (2, broker-2), leader(TOPIC-PARTITION), follower(..), followers(..), isr-follower(..),"
-            + " last-in-isr(..), coordinator(GROUP), txn-coordinator(ID), service(NAME), not(..), controller,"
+            + " last-in-isr(..), coordinator(GROUP), txn-coordinator(ID), service(NAME), event(ROLE), not(..), controller,"
             + " standby-controller, controller-majority, any, minority or majority";
 
     /**
@@ -50,6 +60,11 @@ public sealed interface Selector {
 
     default boolean isService() {
         return false;
+    }
+
+    /** Returns a copy in which each {@code event(ROLE)} is replaced. */
+    default Selector mapEventRoles(Function<ProtocolEvent.Role, Selector> replacement) {
+        return this;
     }
 
     /** Returns a selector for these node ids. */
@@ -124,6 +139,12 @@ public sealed interface Selector {
         }
 
         @Override
+        public Selector mapEventRoles(Function<ProtocolEvent.Role, Selector> replacement) {
+            return new All(
+                    parts.stream().map(part -> part.mapEventRoles(replacement)).toList());
+        }
+
+        @Override
         public boolean isFollower() {
             return parts.stream().allMatch(Selector::isFollower);
         }
@@ -152,6 +173,11 @@ public sealed interface Selector {
             List<Integer> others =
                     roles.brokers().stream().filter(id -> !named.contains(id)).toList();
             return named.isEmpty() ? List.of() : draw(others, 1, random);
+        }
+
+        @Override
+        public Selector mapEventRoles(Function<ProtocolEvent.Role, Selector> replacement) {
+            return new OtherThan(excluded.mapEventRoles(replacement));
         }
 
         @Override
@@ -347,6 +373,9 @@ public sealed interface Selector {
     private static Optional<Selector> parseCall(String role, String name) {
         if (role.equals("service")) {
             return Optional.of(new ByService(name));
+        }
+        if (role.equals(EventSelector.KEYWORD)) {
+            return EventSelector.of(name);
         }
         Optional<Selector> coordinator = Arrays.stream(CoordinatorRole.values())
                 .filter(one -> one.keyword().equals(role))

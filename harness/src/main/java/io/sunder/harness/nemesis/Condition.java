@@ -1,16 +1,9 @@
 package io.sunder.harness.nemesis;
 
-import static io.sunder.harness.yaml.KeySyntax.key;
-
-import io.sunder.harness.fault.ClusterNames;
-import io.sunder.harness.fault.NameSyntax;
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.Roles;
-import io.sunder.harness.yaml.KeySyntax;
-import io.sunder.harness.yaml.MappingSyntax;
-import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
-import io.sunder.harness.yaml.YamlValue;
-import io.sunder.harness.yaml.YamlValue.Entries;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,30 +11,21 @@ import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /** A condition of a run that can trigger a fault. {@code toString} describes it for messages. */
-public sealed interface Condition {
-    /** The syntax of the condition {@code lag}. */
-    MappingSyntax LAG = MappingSyntax.of(
-            key("partition", NameSyntax.PARTITION, "The partition.").required(),
-            key("over", ScalarSyntax.integer(0, Long.MAX_VALUE), "The lag in records that must be exceeded.")
-                    .required(),
-            key("replica", NameSyntax.BROKER_ID, "The follower. By default, any."));
-
-    /** The keys of all conditions in a schedule. */
-    List<KeySyntax> KEYS = List.of(
-            key("acked", ScalarSyntax.integer(1, Long.MAX_VALUE), "This many sends are acknowledged in total.")
-                    .withSynonyms("acknowledged", "sent", "records"),
-            key(
-                    "isr-shrunk",
-                    NameSyntax.OBSERVED_PARTITION,
-                    "The partition has a leader, and a replica outside its ISR."),
-            key("isr-restored", NameSyntax.OBSERVED_PARTITION, "All replicas of the partition are in sync again."),
-            key("leader-changed", NameSyntax.OBSERVED_PARTITION, "The partition has another leader."),
-            key("lag", LAG, "A follower is behind its leader."),
-            key("witnessed", ScalarSyntax.TEXT, "The fault with this id has taken effect."),
-            key("healed", ScalarSyntax.TEXT, "The fault with this id is healed."));
-
+public sealed interface Condition
+        permits Condition.Acked,
+                Condition.IsrShrunk,
+                Condition.IsrRestored,
+                Condition.LeaderChanged,
+                Condition.Lag,
+                Condition.Injected,
+                Condition.Witnessed,
+                Condition.Healed,
+                EventCondition {
     /** Returns the condition as it is written in a schedule, as a mutable mapping with one entry. */
     Map<String, Object> yaml();
 
@@ -58,14 +42,37 @@ public sealed interface Condition {
     interface Watch {
         /** Returns a description of the observation if the condition holds now. */
         Optional<String> poll();
+
+        /** Returns whether the next poll is due at once, because the awaited step has occurred. Does not block. */
+        default boolean hasFired() {
+            return false;
+        }
+
+        /**
+         * Returns the fault with the nodes of the observed event in place of each {@code event(ROLE)}.
+         *
+         * @throws FaultException if the event has no node in such a role
+         */
+        default Fault aim(Fault fault, Supplier<RandomGenerator> random) {
+            return fault;
+        }
+
+        /** Stops watching, and releases a message that waits for the injection. Idempotent. */
+        default void close() {}
     }
 
     /**
      * The state of a run that conditions can observe.
      *
      * @param faults looks up a fault by id; returns empty while the fault is waiting
+     * @param waiting tests without a lock whether the fault with an id is waiting
      */
-    record RunState(Roles roles, RunProgress progress, Function<String, Optional<InjectedFault>> faults) {
+    record RunState(
+            Roles roles,
+            RunProgress progress,
+            Function<String, Optional<InjectedFault>> faults,
+            Predicate<String> waiting,
+            NemesisClock clock) {
         /** Returns whether the fault with this id has ended without being injected. */
         boolean wasSkipped(String id) {
             return faults.apply(id).filter(found -> found.fault().isEmpty()).isPresent();
@@ -86,19 +93,6 @@ public sealed interface Condition {
             return roles.leader(partition).isPresent()
                     && roles.isr(partition).size() < roles.replicas(partition).size();
         }
-    }
-
-    /** Parses the condition with one of the {@link #KEYS}. */
-    static Condition read(String name, YamlValue value, ClusterNames names) {
-        return switch (name) {
-            case "acked" -> new Acked(value.number(1, Long.MAX_VALUE));
-            case "isr-shrunk" -> new IsrShrunk(names.observedPartition(value));
-            case "isr-restored" -> new IsrRestored(names.observedPartition(value));
-            case "leader-changed" -> new LeaderChanged(names.observedPartition(value));
-            case "lag" -> Lag.read(LAG.entries(value), names);
-            case "witnessed" -> new Witnessed(value.text());
-            default -> new Healed(value.text());
-        };
     }
 
     /** At least this many sends have been acknowledged since the start of the workload. */
@@ -208,15 +202,6 @@ public sealed interface Condition {
      * follower that is down is computed from its last reported end offset.
      */
     record Lag(String partition, OptionalInt replica, long over) implements Condition {
-        private static Lag read(Entries entries, ClusterNames names) {
-            return new Lag(
-                    names.partition(entries.required("partition")),
-                    entries.find("replica")
-                            .map(id -> OptionalInt.of(names.broker(id)))
-                            .orElse(OptionalInt.empty()),
-                    entries.number("over"));
-        }
-
         @Override
         public Map<String, Object> yaml() {
             Optional<Integer> id = replica.stream().boxed().findFirst();
@@ -241,6 +226,39 @@ public sealed interface Condition {
         public String toString() {
             return "a lag of more than " + over + " records of "
                     + (replica.isPresent() ? "broker-" + replica.getAsInt() : "a follower") + " of " + partition;
+        }
+    }
+
+    /** The injection of another fault of the schedule has begun. */
+    record Injected(String fault) implements Condition {
+        @Override
+        public Map<String, Object> yaml() {
+            return YamlMapping.of("injected", fault);
+        }
+
+        @Override
+        public Optional<String> awaitedFault() {
+            return Optional.of(fault);
+        }
+
+        @Override
+        public Watch watch(RunState run) {
+            return new Watch() {
+                @Override
+                public Optional<String> poll() {
+                    return run.injected(fault).map(injected -> fault + " is injected");
+                }
+
+                @Override
+                public boolean hasFired() {
+                    return !run.waiting().test(fault);
+                }
+            };
+        }
+
+        @Override
+        public String toString() {
+            return "the injection of " + fault;
         }
     }
 

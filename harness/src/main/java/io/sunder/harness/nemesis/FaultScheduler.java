@@ -79,9 +79,16 @@ public final class FaultScheduler implements AutoCloseable {
             EventLog log,
             Function<String, RandomGenerator> random) {
         this.clock = clock;
-        Optional<Condition.RunState> run = Optional.of(new Condition.RunState(roles, progress, this::find));
+        Optional<Condition.RunState> run =
+                Optional.of(new Condition.RunState(roles, progress, this::find, this::isWaiting, clock));
+        // Faults with the same trigger must draw the same nodes if its event does not occur.
         this.factory = spec -> new ScheduledFault(
-                spec, () -> preparation.apply(spec.fault(), () -> random.apply(spec.id())), run, log, clock);
+                spec,
+                watch -> preparation.apply(
+                        watch.aim(spec.fault(), () -> random.apply("event")), () -> random.apply(spec.id())),
+                run,
+                log,
+                clock);
         this.scheduled =
                 schedule.stream().filter(spec -> !spec.atStart()).map(factory).toList();
         this.faults = new CopyOnWriteArrayList<>(scheduled);
@@ -206,6 +213,10 @@ public final class FaultScheduler implements AutoCloseable {
                         .flatMap(Optional::stream)
                         .max(Comparator.naturalOrder())
                         .orElse(Duration.ZERO));
+    }
+
+    private boolean isWaiting(String id) {
+        return faults.stream().noneMatch(fault -> fault.spec().id().equals(id) && !fault.isWaiting());
     }
 
     private Optional<InjectedFault> find(String id) {

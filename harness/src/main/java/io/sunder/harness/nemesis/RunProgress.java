@@ -1,5 +1,7 @@
 package io.sunder.harness.nemesis;
 
+import io.sunder.harness.fault.FaultException;
+import io.sunder.harness.trace.EventFeed;
 import java.util.OptionalLong;
 
 /** The progress of a run's clients and replicas, which triggers observe in addition to {@link Roles}. */
@@ -11,5 +13,14 @@ public interface RunProgress {
     /** Returns the number of records by which a replica lags behind the leader, or empty if unknown. */
     default OptionalLong lag(String partition, int replica) {
         return OptionalLong.empty();
+    }
+
+    /**
+     * Passes the protocol events from now on to a subscriber.
+     *
+     * @throws FaultException if the run has no protocol trace
+     */
+    default EventFeed.Subscription subscribe(EventFeed.Subscriber subscriber) {
+        throw new FaultException("this run has no protocol trace");
     }
 }

@@ -4,6 +4,7 @@ import static io.sunder.harness.yaml.KeySyntax.key;
 
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.CommandFault;
+import io.sunder.harness.fault.EventSelector;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultKinds;
@@ -20,6 +21,7 @@ import io.sunder.harness.yaml.Suggestion;
 import io.sunder.harness.yaml.Syntax;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
+import io.sunder.histories.trace.ProtocolEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -37,14 +39,9 @@ import java.util.stream.Stream;
  * {@code at}, {@code after} or {@code when}. The last two accept {@code within} and {@code not-before}.
  */
 public final class ScheduleReader {
-    private static final KeySyntax DELAY = key(
-                    "delay", ScalarSyntax.DURATION, "The time between the trigger and the injection.")
-            .orElse(Duration.ZERO);
     private static final MappingSyntax AFTER = MappingSyntax.withShorthand(
-            key("fault", ScalarSyntax.TEXT, "The id of the other fault.").required(), DELAY);
-    private static final MappingSyntax WHEN = MappingSyntax.of(Condition.KEYS)
-            .exactlyOne(Condition.KEYS.stream().map(KeySyntax::name).toArray(String[]::new))
-            .and(List.of(DELAY));
+            key("fault", ScalarSyntax.TEXT, "The id of the other fault.").required(), WhenSyntax.DELAY);
+    private static final MappingSyntax WHEN = WhenSyntax.with(EventCondition.SYNTAX);
 
     private static final List<KeySyntax> SCHEDULING_KEYS = List.of(
             key(
@@ -121,8 +118,8 @@ public final class ScheduleReader {
         errors.check(root, IMMEDIATE, names.resolvers());
         errors.throwAny();
         Entries entries = IMMEDIATE.of(root).entries(root);
-        return new FaultSpec(
-                id, Duration.ZERO, duration(entries), fault(entries, names).orElseThrow());
+        Fault fault = fault(entries, names).orElseThrow();
+        return requireEventRoles(new FaultSpec(id, Duration.ZERO, duration(entries), fault), root);
     }
 
     /** Parses a list of faults, or throws a {@link ScenarioException} with all its errors. */
@@ -164,7 +161,7 @@ public final class ScheduleReader {
         if (spec.atStart() && spec.lastsToTheEnd()) {
             throw entries.owner().error("'at: start' needs 'for': the workload starts when the fault is healed");
         }
-        return Optional.of(spec);
+        return Optional.of(requireEventRoles(spec, entries.owner()));
     }
 
     private void checkNotAwaited(FaultSpec early) {
@@ -207,7 +204,8 @@ public final class ScheduleReader {
         Entries trigger = entries.has("after")
                 ? AFTER.entries(entries.required("after"))
                 : WHEN.entries(entries.required("when"));
-        Condition condition = condition(id, trigger);
+        Condition condition = WhenSyntax.read(trigger, names);
+        condition.awaitedFault().ifPresent(other -> awaited.put(id, WhenSyntax.awaitedFault(trigger)));
         Duration within = entries.find("within").map(this::limited).orElse(timeLimit);
         Duration notBefore = entries.find("not-before").map(this::limited).orElse(Duration.ZERO);
         if (notBefore.compareTo(within) >= 0) {
@@ -237,16 +235,21 @@ public final class ScheduleReader {
         return time.duration();
     }
 
-    /** Reads the entries of {@code after} or {@code when}, which have one key besides the delay. */
-    private Condition condition(String id, Entries trigger) {
-        String key = trigger.byKey().keySet().stream()
-                .filter(name -> !name.equals(DELAY.name()))
-                .findFirst()
-                .orElseThrow();
-        YamlValue value = trigger.required(key);
-        Condition condition = Condition.read(key.equals("fault") ? "healed" : key, value, names);
-        condition.awaitedFault().ifPresent(other -> awaited.put(id, value));
-        return condition;
+    /** Checks that the trigger supplies each node that the fault selects with {@code event(ROLE)}. */
+    private static FaultSpec requireEventRoles(FaultSpec spec, YamlValue entry) {
+        Optional<ProtocolEvent.Kind> kind =
+                spec.anchor().event().map(event -> event.filter().kind());
+        for (ProtocolEvent.Role role : EventSelector.rolesIn(spec.fault())) {
+            if (kind.isEmpty()) {
+                throw entry.error(
+                        "'" + new EventSelector(role) + "' needs a trigger such as 'when: {event: election}'");
+            } else if (!kind.get().roles().contains(role)) {
+                throw entry.error("the event '" + kind.get().keyword() + "' has no '" + new EventSelector(role)
+                        + "', only "
+                        + kind.get().roles().stream().map(EventSelector::new).toList());
+            }
+        }
+        return spec;
     }
 
     /** Checks that the awaited fault exists, and that it does not wait for the waiting one. */

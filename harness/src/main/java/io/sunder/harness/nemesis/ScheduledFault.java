@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,7 @@ final class ScheduledFault {
     }
 
     private final FaultSpec spec;
-    private final Supplier<Optional<Prepared>> preparation;
+    private final Function<Condition.Watch, Optional<Prepared>> preparation;
     /** The state that triggers observe. Empty before the workload starts, when faults have no triggers. */
     private final Optional<Condition.RunState> run;
 
@@ -62,6 +63,9 @@ final class ScheduledFault {
     private volatile boolean stopped;
     private volatile boolean abandoned;
     private volatile @Nullable String trigger;
+
+    /** Only the fault's thread uses the watch. */
+    private Condition.Watch watch = Optional::empty;
 
     private @Nullable Prepared prepared;
     private List<String> targets = List.of();
@@ -82,7 +86,7 @@ final class ScheduledFault {
 
     ScheduledFault(
             FaultSpec spec,
-            Supplier<Optional<Prepared>> preparation,
+            Function<Condition.Watch, Optional<Prepared>> preparation,
             Optional<Condition.RunState> run,
             FaultScheduler.EventLog log,
             NemesisClock clock) {
@@ -99,10 +103,7 @@ final class ScheduledFault {
 
     /** Returns the time at which {@link #start} is due. */
     Duration earliestStart() {
-        if (spec.anchor() instanceof Anchor.On on) {
-            return on.notBefore();
-        }
-        return spec.anchor() instanceof Anchor.At at ? at.time() : Duration.ZERO;
+        return spec.anchor().earliestTime();
     }
 
     void start() {
@@ -112,6 +113,7 @@ final class ScheduledFault {
                     awaitTargets().ifPresent(this::injectAndMonitor);
                 }
             });
+            watch.close();
             if (prepared != null) {
                 healAndEnd(prepared.injection());
             } else if (error != null) {
@@ -127,11 +129,14 @@ final class ScheduledFault {
         if (!(spec.anchor() instanceof Anchor.On on)) {
             return true;
         }
-        Condition.Watch watch = on.condition().watch(run.orElseThrow());
+        watch = on.condition().watch(run.orElseThrow());
         do {
             Optional<String> observation = poll("trigger", watch::poll);
             if (observation.isPresent()) {
                 trigger = observation.get() + " at " + DurationText.format(clock.now());
+                if (!on.delay().isZero()) {
+                    watch.close();
+                }
                 return sleepUnlessStopped(on.delay());
             } else if (on.awaitedFault().filter(run.orElseThrow()::wasSkipped).isPresent()) {
                 skip("its trigger never fired: " + on.condition() + ", which was not injected");
@@ -140,7 +145,9 @@ final class ScheduledFault {
                 skip(neverFired(on));
                 return false;
             }
-        } while (sleepUnlessStopped(TRIGGER_POLL_INTERVAL));
+            clock.awaitUninterruptibly(
+                    () -> stopped || watch.hasFired(), clock.now().plus(TRIGGER_POLL_INTERVAL));
+        } while (!stopped);
         return false;
     }
 
@@ -152,13 +159,13 @@ final class ScheduledFault {
         Duration timeout = run.map(state -> state.roles().changeTimeout()).orElse(Roles.DEFAULT_CHANGE_TIMEOUT);
         Duration deadline = clock.now().plus(timeout);
         try {
-            Optional<Prepared> ready = preparation.get();
+            Optional<Prepared> ready = preparation.apply(watch);
             while (ready.isEmpty() && sleepUnlessStopped(POLL_INTERVAL)) {
                 if (clock.now().compareTo(deadline) > 0) {
                     skip("found no node with the targeted role within " + DurationText.format(timeout));
                     break;
                 }
-                ready = preparation.get();
+                ready = preparation.apply(watch);
             }
             return ready;
         } catch (SunderException | KafkaException e) {
@@ -182,6 +189,7 @@ final class ScheduledFault {
         } catch (SunderException | KafkaException e) {
             setProblem("could not be injected: " + e.getMessage());
         }
+        watch.close();
         setState(State.ACTIVE);
         Duration end = clock.now().plus(spec.duration());
         pollWitness(injection);
@@ -266,6 +274,11 @@ final class ScheduledFault {
         stopped = true;
     }
 
+    /** Needs no lock. */
+    boolean isWaiting() {
+        return state == State.WAITING;
+    }
+
     /** Returns whether the injection has completed, has failed or was skipped. */
     boolean isInjectionOver() {
         return state == State.ACTIVE || state == State.ENDED;
@@ -336,6 +349,7 @@ final class ScheduledFault {
         started = clock.now();
         state = State.INJECTING;
         write("begin", details);
+        clock.signal();
         if (logFailure != null) {
             problem = "could not be injected: " + logFailure.getMessage();
         }

@@ -33,7 +33,7 @@ public final class StartFaults implements AutoCloseable {
                 .filter(FaultSpec::atStart)
                 .map(spec -> new ScheduledFault(
                         spec,
-                        () -> Optional.of(new Prepared(
+                        watch -> Optional.of(new Prepared(
                                 spec.fault(),
                                 injection
                                         .apply((LinkFault) spec.fault())

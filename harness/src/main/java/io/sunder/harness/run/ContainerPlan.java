@@ -80,12 +80,14 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
         List<LinkEffect> effects = settings.scenario().faults().stream()
                 .flatMap(fault -> fault.fault().linkEffect().stream())
                 .toList();
-        boolean frames = effects.stream().anyMatch(FrameEffect.class::isInstance);
+        boolean frames = effects.stream().anyMatch(FrameEffect.class::isInstance)
+                || settings.scenario().faults().stream()
+                        .anyMatch(fault -> fault.anchor().event().isPresent());
         Optional<EngineKind> requested = settings.engine().inContainers();
         if (frames && requested.equals(Optional.of(EngineKind.TOXIPROXY))) {
             throw refusal(
                     settings,
-                    "a fault acts on Kafka frames, which only the embedded link engine supports; run it without"
+                    "a fault acts on Kafka frames or waits for one, which only the embedded link engine supports; run it without"
                             + " --toxiproxy container");
         }
         boolean undecided = settings.scenario().faults().isEmpty()

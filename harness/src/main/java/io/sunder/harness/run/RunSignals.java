@@ -1,6 +1,8 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.nemesis.RunProgress;
+import io.sunder.harness.trace.EventFeed;
+import io.sunder.harness.trace.TraceRecorder;
 import io.sunder.workloads.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.HashMap;
@@ -9,17 +11,19 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
-/** Supplies the values that fault triggers wait for: acknowledged records and follower lag. Thread-safe. */
+/** Supplies the values that fault triggers wait for: acknowledged records, follower lag and protocol events. Thread-safe. */
 final class RunSignals implements RunProgress, AutoCloseable {
     private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(300);
 
     private final RunningWorkload workload;
+    private final TraceRecorder trace;
     private final Map<Integer, ObserverConnection> probes = new HashMap<>();
     private final Map<String, Long> lastEnds = new HashMap<>();
     private final Function<String, OptionalInt> leader;
 
     /** {@code leader} returns the current leader of a partition. */
-    RunSignals(RunningWorkload workload, Brokers brokers, Function<String, OptionalInt> leader) {
+    RunSignals(RunningWorkload workload, Brokers brokers, Function<String, OptionalInt> leader, TraceRecorder trace) {
+        this.trace = trace;
         this.workload = workload;
         this.leader = leader;
         brokers.numbers().forEach(id -> probes.put(id, new ObserverConnection(brokers, id, REQUEST_TIMEOUT)));
@@ -48,6 +52,11 @@ final class RunSignals implements RunProgress, AutoCloseable {
         return leaderEnd.isEmpty() || known == null
                 ? OptionalLong.empty()
                 : OptionalLong.of(Math.max(0, leaderEnd.getAsLong() - known));
+    }
+
+    @Override
+    public EventFeed.Subscription subscribe(EventFeed.Subscriber subscriber) {
+        return trace.subscribe(subscriber);
     }
 
     private OptionalLong end(String partition, int broker) {

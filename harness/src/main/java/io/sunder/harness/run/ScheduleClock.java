@@ -1,9 +1,11 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.fault.BranchFault;
 import io.sunder.harness.nemesis.Anchor;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.workloads.client.Clock;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -35,11 +37,18 @@ final class ScheduleClock {
     /**
      * Waits until {@code ready} holds, and delays the schedule by the time that its first fault is then overdue. Does
      * not wait if no fault has a fixed time, or if one is due at time zero: that fault targets the first requests.
+     * Faults from a branch on are ignored, because they must not change what happens before it.
      */
     void awaitFirstAcknowledgement(List<FaultSpec> faults, BooleanSupplier ready) throws InterruptedException {
+        Duration branch = faults.stream()
+                .filter(fault -> fault.fault() instanceof BranchFault)
+                .map(fault -> fault.anchor().earliestTime())
+                .min(Comparator.naturalOrder())
+                .orElse(ChronoUnit.FOREVER.getDuration());
         Duration first = faults.stream()
                 .flatMap(fault ->
                         fault.anchor() instanceof Anchor.At at ? Stream.of(at.time()) : Stream.<Duration>empty())
+                .filter(time -> time.compareTo(branch) < 0)
                 .min(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
         if (first.isZero()) {

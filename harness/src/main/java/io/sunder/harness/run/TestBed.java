@@ -14,6 +14,7 @@ import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.LinkException;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.nemesis.EventCondition;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.StartFaults;
 import io.sunder.harness.run.Interruption.StoppedException;
@@ -156,6 +157,7 @@ final class TestBed implements AutoCloseable {
                     cluster.target().jvm().map(JvmTarget::metadataDecoder),
                     run.settings().isSimulated() ? TraceRecorder.Mode.INLINE : TraceRecorder.Mode.BACKGROUND);
         }
+        requireTraceForEvents();
         writeEngineAddresses(run.directory().links());
         warmUp();
         long startNanos = run.clock().nanoTime();
@@ -171,6 +173,23 @@ final class TestBed implements AutoCloseable {
                 : "all " + connections + " connections between nodes verified to use them";
         int links = mesh.links().size();
         run.console().print("cluster   " + nodes + ", " + state + "; " + links + " links, " + coverage);
+    }
+
+    /** Rejects triggers that could never fire, before the nodes start. */
+    private void requireTraceForEvents() {
+        for (FaultSpec fault : run.scenario().faults()) {
+            fault.anchor().event().flatMap(event -> whyUnseen(event)).ifPresent(reason -> {
+                throw new RunException(TargetFit.describe(fault) + " waits for a protocol event, but " + reason);
+            });
+        }
+    }
+
+    private Optional<String> whyUnseen(EventCondition event) {
+        boolean needsMetadata =
+                event.filters().stream().anyMatch(filter -> filter.kind().needsMetadata());
+        return needsMetadata && cluster.target().jvm().isEmpty()
+                ? Optional.of("Sunder cannot read this target's metadata log; wait for a request or a response")
+                : trace.whyStopped().map(reason -> "there is no protocol trace: " + reason);
     }
 
     private String name(Node node) {

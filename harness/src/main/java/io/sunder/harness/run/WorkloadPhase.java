@@ -63,7 +63,7 @@ final class WorkloadPhase {
         run.console().progress("starting the clients");
         try (RunClients clients = prepared.reportingTo(journal);
                 RunningWorkload workload = newWorkload(clients);
-                RunSignals signals = new RunSignals(workload, bed.brokers(), roles::leader);
+                RunSignals signals = new RunSignals(workload, bed.brokers(), roles::leader, bed.trace());
                 FaultScheduler nemesis = newNemesis(signals);
                 RecoveringCluster recovering =
                         new RecoveringCluster(run, bed.cluster(), observer, nodes, roles, workload::pauseSending);

@@ -1,5 +1,6 @@
 package io.sunder.harness.scenario;
 
+import io.sunder.harness.nemesis.Anchor;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.yaml.YamlValue;
 import java.util.Collection;
@@ -59,8 +60,10 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
                 .filter(fault -> !faultIds.contains(fault.id()))
                 .map(fault ->
                         fault.anchor().awaitedFault().filter(faultIds::contains).isPresent()
-                                ? fault.withAnchor(
-                                        recorded.getOrDefault(fault.id(), fault).anchor())
+                                        && recorded.getOrDefault(fault.id(), fault)
+                                                        .anchor()
+                                                instanceof Anchor.At at
+                                ? fault.withAnchor(fault.anchor().withoutAwaitedFault(at.time()))
                                 : fault)
                 .toList();
         return new RecordedSchedule(

@@ -39,7 +39,7 @@ final class FaultTimes {
         return scenario.withFaults(faults.stream()
                 .map(fault -> fault.anchor().awaitedFault().map(ids::contains).orElse(true)
                         ? fault
-                        : fault.withAnchor(new Anchor.At(start(fault))))
+                        : fault.withAnchor(fault.anchor().withoutAwaitedFault(start(fault))))
                 .toList());
     }
 

@@ -4,6 +4,8 @@ import io.sunder.harness.toxiproxy.CapturedEvent.Kind;
 import io.sunder.histories.trace.TraceMessage.Handling;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** What the two {@link FlowTap}s of a connection share. Confined to the connection's event loop. */
 final class ConnectionTap {
@@ -71,6 +73,14 @@ final class ConnectionTap {
     void free(long bytes) {
         reservedBytes -= bytes;
         capture.free(bytes);
+    }
+
+    boolean isPreviewed() {
+        return !stopped && capture.preview().isActive();
+    }
+
+    List<CompletableFuture<Void>> preview(boolean request, ByteBuffer frame) {
+        return capture.preview().arrived(proxy, connection, request, frame);
     }
 
     /** Reports a frame, and returns its number. */

@@ -25,6 +25,7 @@ final class Flow {
     private final FrameStage frames;
     private final ProtocolState protocolState;
     private final FlowTap tap;
+    private final ArrivalGate gate = new ArrivalGate(this, this::enterStages);
     private final List<ToxicStage> stages = new ArrayList<>();
     private boolean ended;
     private boolean terminated;
@@ -88,7 +89,10 @@ final class Flow {
     /** Handles bytes from the source. */
     void receive(ByteBuf chunk) {
         counters.received.add(chunk.readableBytes());
-        tap.receiving(chunk);
+        gate.receive(chunk);
+    }
+
+    private void enterStages(ByteBuf chunk) {
         frames.data(chunk);
         tap.received();
         updateReading();
@@ -96,19 +100,25 @@ final class Flow {
 
     /** Called when the source has no more bytes for now. */
     void readComplete() {
+        gate.readComplete();
         frames.flush();
+        if (gate.isClosed()) {
+            updateReading();
+        }
     }
 
     /** Called at the end of the source's stream. */
     void sourceEnded() {
         if (!ended) {
             ended = true;
+            gate.open();
             frames.end();
         }
     }
 
     /** Discards all buffered bytes, because the sink's socket is closed. */
     void sinkClosed() {
+        gate.open();
         tap.sinkClosed();
         frames.discard();
         frameQueue.discard();
@@ -136,7 +146,7 @@ final class Flow {
     }
 
     private void updateReading() {
-        boolean shouldRead = connection.isEstablished() && frames.accepting();
+        boolean shouldRead = connection.isEstablished() && !gate.isClosed() && frames.accepting();
         if (source.config().isAutoRead() != shouldRead) {
             source.config().setAutoRead(shouldRead);
         }

@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.sunder.histories.trace.TraceMessage.Handling;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Watches both ends of a flow, and reports each selected frame and what became of it. It changes nothing.
@@ -53,6 +55,19 @@ final class FlowTap {
         if (connection.isActive() && !incoming.split(chunk)) {
             connection.stop();
         }
+    }
+
+    /** Returns whether {@link #preview} can keep a frame waiting. */
+    boolean isPreviewed() {
+        return connection.isPreviewed();
+    }
+
+    /** Shows the frames of the current chunk to the preview, and returns the futures that they must wait for. */
+    List<CompletableFuture<Void>> preview() {
+        return unreported.stream()
+                .filter(frame -> frame.bytes.remaining() + Integer.BYTES == frame.size)
+                .flatMap(frame -> connection.preview(requests, frame.bytes.slice()).stream())
+                .toList();
     }
 
     /** Called after the stages have handled the chunk. */

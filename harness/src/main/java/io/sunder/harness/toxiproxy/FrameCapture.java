@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
@@ -39,8 +40,27 @@ public final class FrameCapture {
      * @param marker returns any number to store with the event
      * @param listener runs on the event loop after the event was queued, and must not throw
      */
-    public record Context(LongSupplier nanoTime, LongSupplier marker, Runnable listener) {
+    public record Context(LongSupplier nanoTime, LongSupplier marker, Runnable listener, Preview preview) {
         static final Context REMOTE = new Context(System::nanoTime, () -> 0, () -> {});
+
+        /** Creates a context without a preview. */
+        public Context(LongSupplier nanoTime, LongSupplier marker, Runnable listener) {
+            this(nanoTime, marker, listener, new Preview() {});
+        }
+    }
+
+    /** Sees captured frames before any toxic does, on the event loop. Its methods must not throw. */
+    public interface Preview {
+        /** Returns whether frames should be shown now. */
+        default boolean isActive() {
+            return false;
+        }
+
+        /** Returns the futures for which a frame, given without its size prefix, must wait at its link. */
+        default List<CompletableFuture<Void>> arrived(
+                String proxy, long connection, boolean request, ByteBuffer frame) {
+            return List.of();
+        }
     }
 
     private final ArrayDeque<CapturedEvent> queue = new ArrayDeque<>();
@@ -56,6 +76,10 @@ public final class FrameCapture {
     public void start(Selection newSelection, Context newContext) {
         context = newContext;
         selection = newSelection;
+    }
+
+    Preview preview() {
+        return context.preview();
     }
 
     boolean selectsProxy(String proxy) {

@@ -6,19 +6,23 @@ import io.sunder.harness.metadata.MetadataDecoder;
 import io.sunder.harness.toxiproxy.CaptureSource;
 import io.sunder.harness.toxiproxy.CapturedEvent;
 import io.sunder.harness.toxiproxy.FrameCapture;
+import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceSummary;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,6 +60,7 @@ public final class TraceRecorder implements AutoCloseable {
     }
 
     private final TopicNames names = new TopicNames();
+    private final EventFeed feed = new EventFeed();
     private final Map<String, Route> routes = new HashMap<>();
     private final LongSupplier nanoTime;
     private Optional<TrafficDecoder> decoder = Optional.empty();
@@ -80,9 +85,9 @@ public final class TraceRecorder implements AutoCloseable {
     public synchronized void start(LinkMesh mesh, Optional<MetadataDecoder> metadata, Mode mode) {
         Map<String, LinkId> proxies = mesh.proxies();
         proxies.forEach((name, link) -> routes.put(name, new Route(link.from(), link.to())));
-        TrafficDecoder traffic = new TrafficDecoder(names, metadata);
+        TrafficDecoder traffic = new TrafficDecoder(names, metadata, feed);
         LongSupplier marker = () -> nextEvent.getAsLong();
-        Runnable listener = mode == Mode.INLINE ? this::poll : () -> {};
+        Runnable listener = mode == Mode.INLINE ? this::poll : this::pollForSubscribers;
         if (proxies.isEmpty()) {
             stopReason = "the run has no links";
             return;
@@ -90,7 +95,7 @@ public final class TraceRecorder implements AutoCloseable {
         try {
             List<CaptureSource> sources = mesh.capture(
                     new FrameCapture.Selection(proxies.keySet(), traffic.apiKeys()),
-                    new FrameCapture.Context(nanoTime, marker, listener));
+                    new FrameCapture.Context(nanoTime, marker, listener, new FeedPreview()));
             if (sources.isEmpty()) {
                 stopReason = "the links use a real Toxiproxy, which cannot read Kafka frames; use --toxiproxy embedded";
                 return;
@@ -113,6 +118,60 @@ public final class TraceRecorder implements AutoCloseable {
         });
         var unused = executor.scheduleWithFixedDelay(this::poll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         thread = Optional.of(executor);
+    }
+
+    /** Returns the names of the APIs whose messages a trace has. */
+    public static List<String> recordedApis() {
+        return new MessageDecoder(new TopicNames())
+                .apiKeys().stream().map(key -> ApiKeys.forId(key).name).sorted().toList();
+    }
+
+    /** Returns why no traffic is being followed; empty if it is. */
+    public synchronized Optional<String> whyStopped() {
+        return decoder.isPresent() ? Optional.empty() : Optional.of(stopReason);
+    }
+
+    /** Passes the events from now on to a subscriber. They end with the trace, also at its size limit. */
+    public synchronized EventFeed.Subscription subscribe(EventFeed.Subscriber subscriber) {
+        poll();
+        feed.add(subscriber);
+        return () -> {
+            synchronized (this) {
+                feed.remove(subscriber);
+            }
+        };
+    }
+
+    /** A subscriber should not have to wait for the next poll of the recorder's thread. */
+    private void pollForSubscribers() {
+        if (feed.hasSubscribers()) {
+            poll();
+        }
+    }
+
+    private final class FeedPreview implements FrameCapture.Preview {
+        @Override
+        public boolean isActive() {
+            return feed.hasSubscribers();
+        }
+
+        /** An engine in this process is the only one of its mesh, so the merger keeps its connection numbers. */
+        @Override
+        public List<CompletableFuture<Void>> arrived(String proxy, long connection, boolean request, ByteBuffer frame) {
+            synchronized (TraceRecorder.this) {
+                poll();
+                Route route = request ? routes.get(proxy) : routes.get(proxy).reversed();
+                try {
+                    return decoder.flatMap(traffic -> traffic.preview(connection, request, frame))
+                            .map(body ->
+                                    feed.arrived(TraceMessage.node(route.from()), TraceMessage.node(route.to()), body))
+                            .orElse(List.of());
+                } catch (RuntimeException malformed) {
+                    // The trace gets a gap when the frame is recorded.
+                    return List.of();
+                }
+            }
+        }
     }
 
     /** Names topics for a target whose metadata log is not followed. */

@@ -6,6 +6,7 @@ import io.sunder.harness.toxiproxy.FrameReader;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.MessageDelivery;
 import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceMessage.Handling;
@@ -31,6 +32,7 @@ final class TrafficDecoder {
 
     private final TopicNames names;
     private final MessageDecoder messages;
+    private final EventFeed feed;
     private final FetchSessions sessions = new FetchSessions();
     private final Map<Long, Connection> connections = new LinkedHashMap<>();
     private Optional<CommittedMetadata> metadata;
@@ -65,8 +67,9 @@ final class TrafficDecoder {
         }
     }
 
-    TrafficDecoder(TopicNames names, Optional<MetadataDecoder> metadataDecoder) {
+    TrafficDecoder(TopicNames names, Optional<MetadataDecoder> metadataDecoder, EventFeed feed) {
         this.names = names;
+        this.feed = feed;
         this.messages = new MessageDecoder(names);
         this.metadata = metadataDecoder.map(decoder -> new CommittedMetadata(decoder, names));
     }
@@ -209,8 +212,9 @@ final class TrafficDecoder {
         }
         MessageBody body = decoder.get();
         long sequence = output.get().nextSequence();
-        output.get()
-                .add(new TraceMessage(
+        add(
+                output.get(),
+                new TraceMessage(
                         sequence,
                         timeNanos,
                         eventsBefore,
@@ -230,6 +234,33 @@ final class TrafficDecoder {
         return sequence;
     }
 
+    private void add(TraceOutput out, TraceEntry entry) {
+        out.add(entry);
+        feed.recorded(entry);
+    }
+
+    /**
+     * Decodes a frame that {@link #accept} will get later, if the feed awaits its API. A Fetch request is not decoded,
+     * because that advances its session.
+     */
+    Optional<MessageBody> preview(long connection, boolean request, ByteBuffer frame) {
+        Optional<RequestHeader> found = request
+                ? Optional.of(MessageDecoder.requestHeader(frame)).filter(one -> one.apiKey() != ApiKeys.FETCH)
+                : Optional.ofNullable(connections.get(connection))
+                        .map(known -> known.inFlight.get(frame.getInt(0)))
+                        .map(inFlight -> inFlight.header);
+        return found.filter(header -> feed.awaits(header.apiKey().name, request))
+                .map(header -> {
+                    if (request) {
+                        return messages.decodeRequest(header, frame);
+                    }
+                    MessageDecoder.skipResponseHeader(header, frame);
+                    return header.apiKey() == ApiKeys.FETCH
+                            ? messages.fetch(new FetchResponseData(new FrameReader(frame), header.apiVersion()))
+                            : messages.decodeResponse(header, frame);
+                });
+    }
+
     private void release(Connection connection, CapturedEvent event) {
         Long message = connection.held.remove(event.frame());
         boolean delivered = event.handling() == Handling.FORWARDED;
@@ -245,8 +276,10 @@ final class TrafficDecoder {
     }
 
     private void metadataChange(CommittedMetadata.Change change, boolean initial) {
-        output.ifPresent(out -> out.add(new MetadataChange(
-                out.nextSequence(), timeNanos, eventsBefore, change.offset(), initial, change.state())));
+        output.ifPresent(out -> add(
+                out,
+                new MetadataChange(
+                        out.nextSequence(), timeNanos, eventsBefore, change.offset(), initial, change.state())));
     }
 
     private void gap(TraceGap.Kind kind, String from, String to, String detail) {

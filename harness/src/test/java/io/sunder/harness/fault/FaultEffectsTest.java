@@ -65,6 +65,7 @@ class FaultEffectsTest {
             slow-disk: {nodes: 2}                                     | {"slowdown":[2]}
             preempt: {nodes: 2}                                       | {"slowdown":[2]}
             stall-threads: {nodes: 2}                                 | {"slowdown":[2]}
+            branch: 7                                                 | {}
             clock-skew: {nodes: 2, by: 5s}                            | {"clock-skew":[2]}
             elect: {partition: orders-0, leader: 2}                   | {"election":["orders-0"]}
             shuffle-leaders: {topic: orders}                          | {"election":["orders-0"]}

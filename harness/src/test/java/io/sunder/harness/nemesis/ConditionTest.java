@@ -3,6 +3,7 @@ package io.sunder.harness.nemesis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.fault.FakeRoles;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,8 @@ class ConditionTest {
     private final FakeRoles roles = new FakeRoles();
 
     private Condition.Watch trigger(Condition condition) {
-        return condition.watch(new Condition.RunState(roles, () -> 0, fault -> Optional.empty()));
+        return condition.watch(new Condition.RunState(
+                roles, () -> 0, fault -> Optional.empty(), fault -> true, new NemesisClock(() -> Duration.ZERO)));
     }
 
     @Test
@@ -70,7 +72,8 @@ class ConditionTest {
                 return lags.containsKey(replica) ? OptionalLong.of(lags.get(replica)) : OptionalLong.empty();
             }
         };
-        Condition.RunState run = new Condition.RunState(roles, progress, fault -> Optional.empty());
+        Condition.RunState run = new Condition.RunState(
+                roles, progress, fault -> Optional.empty(), fault -> true, new NemesisClock(() -> Duration.ZERO));
         Condition.Watch any = new Condition.Lag("orders-0", OptionalInt.empty(), 100).watch(run);
         Condition.Watch three = new Condition.Lag("orders-0", OptionalInt.of(3), 100).watch(run);
 

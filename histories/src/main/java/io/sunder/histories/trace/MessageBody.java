@@ -33,6 +33,11 @@ public sealed interface MessageBody permits MessageBody.RequestBody, MessageBody
     /** Returns the name of the API as in the protocol guide, such as {@code Fetch}. */
     String api();
 
+    /** Returns the error of a response as a whole. Its parts can have errors of their own. */
+    default String error() {
+        return NO_ERROR;
+    }
+
     /** Returns the parts of the message that each concern one partition. */
     default List<? extends Part> partitions() {
         return List.of();
@@ -53,5 +58,10 @@ public sealed interface MessageBody permits MessageBody.RequestBody, MessageBody
     interface Part {
         /** Returns the name of the partition. If the name of its topic is unknown, the topic id takes its place. */
         String partition();
+
+        /** Returns the error of this part of a response. */
+        default String error() {
+            return NO_ERROR;
+        }
     }
 }

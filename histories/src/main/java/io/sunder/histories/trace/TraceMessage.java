@@ -81,7 +81,8 @@ public record TraceMessage(
                 newBody);
     }
 
-    private static int node(String name) {
+    /** Returns the id of the node with this name as a sender or receiver, or -1 for a client. */
+    public static int node(String name) {
         if (name.equals(CLIENT)) {
             return -1;
         }

@@ -1,0 +1,163 @@
+package io.sunder.harness.nemesis;
+
+import static io.sunder.harness.yaml.KeySyntax.key;
+
+import io.sunder.harness.fault.ClusterNames;
+import io.sunder.harness.fault.NameSyntax;
+import io.sunder.harness.trace.TraceRecorder;
+import io.sunder.harness.yaml.KeySyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
+import io.sunder.harness.yaml.Suggestion;
+import io.sunder.harness.yaml.YamlMapping;
+import io.sunder.harness.yaml.YamlValue;
+import io.sunder.harness.yaml.YamlValue.Entries;
+import io.sunder.histories.trace.ProtocolEvent;
+import io.sunder.histories.trace.ProtocolEvent.Kind;
+import io.sunder.histories.trace.ProtocolEvent.Role;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Selects protocol events. An empty text, or an absent role, matches every event.
+ *
+ * @param nodes the required node of each role
+ */
+public record EventFilter(Kind kind, String api, String error, String partition, Map<Role, Integer> nodes) {
+    static final List<KeySyntax> KEYS = List.of(
+            key("is", ScalarSyntax.constants(Kind.class, "is not a protocol event"), "The type of event.")
+                    .required()
+                    .withSynonyms("type", "kind"),
+            key(
+                    "api",
+                    ScalarSyntax.oneOf(TraceRecorder::recordedApis, EventFilter::api),
+                    "The API of a request or response."),
+            key("error", ScalarSyntax.TEXT, "The error of a response or of its partition, or NONE."),
+            key("partition", NameSyntax.OBSERVED_PARTITION, "A partition that the event concerns."),
+            key("sender", NameSyntax.NODE_ID, "The node that sends the message.")
+                    .withSynonyms("from"),
+            key("receiver", NameSyntax.NODE_ID, "The node that receives the message.")
+                    .withSynonyms("to"),
+            key("leader", NameSyntax.BROKER_ID, "The leader of the partition."),
+            key("broker", NameSyntax.BROKER_ID, "The broker that the event is about.")
+                    .withSynonyms("replica", "follower"));
+
+    public EventFilter {
+        nodes = Map.copyOf(nodes);
+    }
+
+    /** Returns a filter for all events of a kind. */
+    static EventFilter of(Kind kind) {
+        return new EventFilter(kind, "", "", "", Map.of());
+    }
+
+    static EventFilter request(String api) {
+        return new EventFilter(Kind.REQUEST, api, "", "", Map.of());
+    }
+
+    static EventFilter response(String api, String error) {
+        return new EventFilter(Kind.RESPONSE, api, error, "", Map.of());
+    }
+
+    EventFilter on(String newPartition) {
+        return new EventFilter(kind, api, error, newPartition, nodes);
+    }
+
+    EventFilter with(Role role, int node) {
+        Map<Role, Integer> more = new EnumMap<>(Role.class);
+        more.putAll(nodes);
+        more.put(role, node);
+        return new EventFilter(kind, api, error, partition, more);
+    }
+
+    /** Reads the {@link #KEYS}, and refuses those that no event of the kind can match. */
+    static EventFilter read(Entries entries, ClusterNames names) {
+        Kind kind = entries.constant("is", Kind.class);
+        requireApplicable(entries, "api", kind == Kind.REQUEST || kind == Kind.RESPONSE);
+        requireApplicable(entries, "error", kind == Kind.RESPONSE);
+        requireApplicable(entries, "partition", kind.isMessage() || kind.roles().contains(Role.LEADER));
+        Map<Role, Integer> nodes = new EnumMap<>(Role.class);
+        for (Role role : Role.values()) {
+            requireApplicable(entries, YamlValue.keyword(role), kind.roles().contains(role));
+            entries.find(YamlValue.keyword(role)).ifPresent(node -> nodes.put(role, names.id(node)));
+        }
+        return new EventFilter(
+                kind,
+                entries.find("api").map(EventFilter::api).orElse(""),
+                entries.find("error").map(EventFilter::error).orElse(""),
+                entries.find("partition").map(names::observedPartition).orElse(""),
+                nodes);
+    }
+
+    private static void requireApplicable(Entries entries, String key, boolean applicable) {
+        if (entries.has(key) && !applicable) {
+            throw entries.required(key).error("does not apply to the event '" + entries.text("is") + "'");
+        }
+    }
+
+    private static String api(YamlValue value) {
+        List<String> recorded = TraceRecorder.recordedApis();
+        return recorded.stream()
+                .filter(value.text()::equalsIgnoreCase)
+                .findFirst()
+                .orElseThrow(() -> value.error("the protocol trace has no API '" + value.text() + "'; "
+                        + Suggestion.orAll(value.text(), recorded)));
+    }
+
+    private static String error(YamlValue value) {
+        List<String> known = Stream.of(Errors.values()).map(Errors::name).toList();
+        if (!known.contains(value.text())) {
+            throw value.error("Kafka has no error '" + value.text() + "'; did you mean '"
+                    + Suggestion.nearest(value.text(), known).orElse(Errors.NOT_LEADER_OR_FOLLOWER.name()) + "'?");
+        }
+        return value.text();
+    }
+
+    /** Returns the first of the events that matches. */
+    Optional<ProtocolEvent> firstIn(List<ProtocolEvent> events) {
+        return events.stream().filter(this::matches).findFirst();
+    }
+
+    private boolean matches(ProtocolEvent event) {
+        return event.kind() == kind
+                && (api.isEmpty() || api.equals(event.api()))
+                && (error.isEmpty() || error.equals(event.error()))
+                && (partition.isEmpty() || partition.equals(event.partition()))
+                && event.nodes().entrySet().containsAll(nodes.entrySet());
+    }
+
+    /** Returns whether a request, or a response, of an API can match. */
+    boolean canMatch(String messageApi, boolean request) {
+        return switch (kind) {
+            case REQUEST, RESPONSE -> request == (kind == Kind.REQUEST) && (api.isEmpty() || api.equals(messageApi));
+            case TRUNCATION -> !request && messageApi.equals(ApiKeys.FETCH.name);
+            case ISR_SHRINK_REQUEST, ISR_EXPAND_REQUEST -> request && messageApi.equals(ApiKeys.ALTER_PARTITION.name);
+            default -> false;
+        };
+    }
+
+    /** Returns the entries as {@link #read} reads them, as a mutable mapping. */
+    Map<String, Object> yaml() {
+        Map<String, Object> entries = YamlMapping.of(
+                "is", kind.keyword(),
+                "api", YamlMapping.unless("", api),
+                "error", YamlMapping.unless("", error),
+                "partition", YamlMapping.unless("", partition));
+        Stream.of(Role.values())
+                .filter(nodes::containsKey)
+                .forEach(role -> entries.put(YamlValue.keyword(role), nodes.get(role)));
+        return entries;
+    }
+
+    @Override
+    public String toString() {
+        return yaml().entrySet().stream()
+                .map(entry -> entry.getKey() + ": " + entry.getValue())
+                .collect(Collectors.joining(", ", "{", "}"));
+    }
+}

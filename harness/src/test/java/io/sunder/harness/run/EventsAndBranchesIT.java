@@ -1,0 +1,97 @@
+package io.sunder.harness.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.histories.history.Compression;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.simulator.shim.ProcessLog.LogLevel;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Simulates faults that wait for protocol events, and branches of a run. */
+@Tag("features")
+@Execution(ExecutionMode.SAME_THREAD)
+class EventsAndBranchesIT {
+    /** The fault has a witness only if it meets the very request that triggers it: no other comes within 1 ms. */
+    private static final String PARENT = """
+            name: parent
+            target: %s
+            topics: [{name: orders, partitions: 2, replication-factor: 3}]
+            workload: {name: log, producers: 1, consumers: 1, rate: 20}
+            time-limit: 3s
+            min-acknowledged: 10
+            faults:
+              - {when: {acked: 5}, shuffle-leaders: {topic: orders, every: 200ms}, for: 2s}
+              - when: {event: {is: request, api: Produce, after: {event: election}}}
+                close: {from: client, to: event(receiver), api: Produce, message: request}
+                for: 1ms
+            """.formatted(System.getProperty("sunder.events.target", "kafka"));
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path store;
+
+    private ReplayPass.Run simulate(String scenario) {
+        ReplayPass.Run run = new ReplayPass("events", store, List.of()).run(scenario, LogLevel.INFO);
+        assertThat(run.failure()).isEmpty();
+        return run;
+    }
+
+    /** Returns the events of a valid run, without the header. */
+    private List<String> events(String scenario) throws IOException {
+        ReplayPass.Run run = simulate(scenario);
+        assertThat(run.verdict().map(Verdict::outcome)).contains(Outcome.VALID);
+        try (InputStream in =
+                Compression.decompress(Files.newInputStream(run.directory().history()))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .skip(1)
+                    .toList();
+        }
+    }
+
+    @Test
+    void aBranchRepeatsTheHistoryUpToItsTimeAndThenDiffers() throws IOException {
+        List<String> parent = events(PARENT);
+        List<String> first = events(PARENT + "  - {id: fork, at: 2s, branch: 1}\n");
+        List<String> second = events(PARENT + "  - {id: fork, at: 2s, branch: 2}\n");
+
+        int branch = IntStream.range(0, first.size())
+                .filter(i -> first.get(i).contains("\"fork\""))
+                .findFirst()
+                .orElseThrow();
+        assertThat(first.subList(0, branch)).hasSizeGreaterThan(50).isEqualTo(parent.subList(0, branch));
+        assertThat(first.stream().filter(event -> !event.contains("\"fork\"")).toList())
+                .isNotEqualTo(second.stream()
+                        .filter(event -> !event.contains("\"fork\""))
+                        .toList());
+    }
+
+    @Test
+    void aHeldMetadataThreadExposesKafka20634() {
+        String scenario = ScenarioLibrary.text("kafka-20634").orElseThrow();
+
+        assertThat(IntStream.rangeClosed(1, Integer.getInteger("sunder.events.seeds", 10))
+                        .anyMatch(seed ->
+                                simulate(scenario + "seed: " + seed + "\n")
+                                        .verdict()
+                                        .orElseThrow()
+                                        .violations()
+                                        .stream()
+                                        .anyMatch(found -> found.kind() == AnomalyKind.PREMATURE_COMMIT)))
+                .isTrue();
+    }
+}
