@@ -115,7 +115,9 @@ public abstract class Addresses {
     public final Map<String, String> hosts(Node self) {
         Map<String, String> hosts = new LinkedHashMap<>();
         for (Node node : nodes) {
-            InetAddress address = topology.host(node).equals(self) ? bindAddress(node) : linkAddress(self, node);
+            boolean local = topology.host(node).equals(self)
+                    && topology.between(self, node).isEmpty();
+            InetAddress address = local ? bindAddress(node) : linkAddress(self, node);
             hosts.put(node.name(), address.getHostAddress());
         }
         return hosts;
@@ -130,7 +132,11 @@ public abstract class Addresses {
                 node,
                 data,
                 bindAddress(node).getHostAddress(),
-                listeners(node),
+                topology.combined()
+                        ? topology.inSameProcess(node).stream()
+                                .flatMap(each -> listeners(each).stream())
+                                .toList()
+                        : listeners(node),
                 controllers,
                 brokers().size());
     }

@@ -59,9 +59,28 @@ public abstract class BrokerCluster implements AutoCloseable {
 
     /** Returns the nodes that share a process with this node, including itself. The first represents the process. */
     public List<Integer> nodesInSameProcess(int id) {
-        return addresses.topology().oneProcess() && Node.Role.of(id) == Node.Role.BROKER
-                ? addresses.brokers().stream().map(Node::id).toList()
-                : List.of(id);
+        return addresses.nodes().stream()
+                .filter(node -> node.id() == id)
+                .findFirst()
+                .map(node -> addresses.topology().inSameProcess(node).stream()
+                        .map(Node::id)
+                        .toList())
+                .orElse(List.of(id));
+    }
+
+    /** Returns whether each controller runs in the process of a broker. */
+    public boolean hasCombinedNodes() {
+        return addresses.topology().combined();
+    }
+
+    /** Returns the nodes that have their own process, and so their own files. */
+    public List<Node> hosts() {
+        return addresses.topology().hosts();
+    }
+
+    /** Returns the {@code node.id} of a controller. */
+    public int kafkaId(int controller) {
+        return nodesInSameProcess(controller).get(0);
     }
 
     /** Returns the broker ids that the cluster itself reports, from broker 1 on. Valid after {@link #checkMesh}. */
@@ -176,12 +195,12 @@ public abstract class BrokerCluster implements AutoCloseable {
                 new Node(brokerId, broker(brokerId).node().role()), Purpose.DIRECT);
     }
 
-    /** Returns the address of each controller's listener, by node id. These addresses bypass the mesh. */
+    /** Returns the address of each controller's listener, by {@link #kafkaId}. These addresses bypass the mesh. */
     public Map<Integer, InetSocketAddress> controllerAddresses() {
         Map<Integer, InetSocketAddress> listeners = new LinkedHashMap<>();
         addresses
                 .controllers()
-                .forEach(node -> listeners.put(node.id(), addresses.addressFromHarness(node, Purpose.DIRECT)));
+                .forEach(node -> listeners.put(kafkaId(node.id()), addresses.addressFromHarness(node, Purpose.DIRECT)));
         return listeners;
     }
 

@@ -1,5 +1,6 @@
 package io.sunder.harness.cluster;
 
+import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.target.Topology;
@@ -89,7 +90,9 @@ public record ClusterSpec(
         }
         for (String key : properties.keySet()) {
             requireNode(key, brokers, controllers);
-            if (isReserved(key)) {
+            if (name(key).equals(Topology.ROLES_PROPERTY)) {
+                requireCombinedNodes(key, properties, target, brokers, controllers);
+            } else if (isReserved(key)) {
                 throw new IllegalArgumentException("the property " + key
                         + " cannot be set: the harness uses it to route every connection through the link mesh");
             }
@@ -143,14 +146,18 @@ public record ClusterSpec(
 
     /** Returns a node's property overrides. Node-specific values take precedence over cluster-wide ones. */
     public Map<String, String> propertiesOf(Node node) {
+        List<Integer> ids = Topology.isCombined(properties)
+                ? topology().inSameProcess(node).stream().map(Node::id).toList()
+                : List.of(node.id());
         Map<String, String> overrides = new TreeMap<>();
         properties.forEach((key, value) -> {
             if (key.indexOf(NODE_SEPARATOR) < 0) {
                 overrides.putIfAbsent(key, value);
-            } else if (key.endsWith(NODE_SEPARATOR + Integer.toString(node.id()))) {
+            } else if (ids.stream().anyMatch(id -> key.endsWith(NODE_SEPARATOR + Integer.toString(id)))) {
                 overrides.put(name(key), value);
             }
         });
+        overrides.remove(Topology.ROLES_PROPERTY);
         return overrides;
     }
 
@@ -163,6 +170,22 @@ public record ClusterSpec(
     public static String name(String key) {
         int at = key.indexOf(NODE_SEPARATOR);
         return at < 0 ? key : key.substring(0, at);
+    }
+
+    private static void requireCombinedNodes(
+            String key, Map<String, String> properties, Target target, int brokers, int controllers) {
+        if (!key.equals(Topology.ROLES_PROPERTY) || !Topology.isCombined(properties)) {
+            throw new IllegalArgumentException(
+                    "the property " + key
+                            + " cannot be set, except to broker,controller for the whole cluster; use 'brokers' and 'controllers'");
+        }
+        if (!(target instanceof ApacheKafka)) {
+            throw new IllegalArgumentException("combined nodes need Apache Kafka, not " + target);
+        }
+        if (controllers > brokers) {
+            throw new IllegalArgumentException("each controller runs in a broker on combined nodes, so " + controllers
+                    + " controllers need at least as many brokers, not " + brokers);
+        }
     }
 
     private static void requireNode(String key, int brokers, int controllers) {
@@ -185,7 +208,8 @@ public record ClusterSpec(
     }
 
     public Topology topology() {
-        return target.topology(brokers, controllers);
+        Topology separate = target.topology(brokers, controllers);
+        return Topology.isCombined(properties) ? separate.withCombinedNodes() : separate;
     }
 
     private static void requireBetween(String nodeKind, int value, int min, int max) {

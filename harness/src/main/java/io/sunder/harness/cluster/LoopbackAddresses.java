@@ -51,7 +51,9 @@ public final class LoopbackAddresses extends Addresses {
 
     @Override
     public InetAddress bindAddress(Node node) {
-        return address(number, node.id(), node.id());
+        // The listeners of a combined node share one address.
+        int id = topology().combined() ? topology().host(node).id() : node.id();
+        return address(number, id, id);
     }
 
     @Override

@@ -125,13 +125,15 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
         if (sides.isPresent()) {
             return this;
         }
-        Sides drawn = Sides.drawn(others(context.names(Role.BROKER)), others(context.names(Role.CONTROLLER)), random);
+        Sides drawn = Sides.drawn(others(context, Role.BROKER), others(context, Role.CONTROLLER), random);
         return new BridgeFault(node, Optional.of(drawn), effect, links);
     }
 
-    private List<String> others(List<String> names) {
-        Set<String> middle = LinkFault.names(node);
-        return names.stream().filter(name -> !middle.contains(name)).toList();
+    private List<String> others(FaultContext context, Role role) {
+        Set<String> middle = context.machines(node);
+        return context.names(role).stream()
+                .filter(name -> !middle.contains(name))
+                .toList();
     }
 
     @Override

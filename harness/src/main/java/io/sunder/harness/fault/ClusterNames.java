@@ -144,8 +144,8 @@ public final class ClusterNames {
             throw at.error("there is no node " + byId.id() + "; brokers are 1.." + brokers + ", controllers 101.."
                     + (100 + controllers));
         }
-        if (selector.equals(new Selector.ByClusterRole(Selector.ClusterRole.STANDBY_CONTROLLER)) && controllers < 2) {
-            throw at.error("a cluster with one controller has no standby; set 'controllers' to 3 or 5");
+        if (selector.equals(new Selector.ByClusterRole(Selector.ClusterRole.STANDBY_CONTROLLER))) {
+            requireControllers(2, at);
         }
         if (selector instanceof Selector.ByPartitionRole role) {
             requireObserved(role.partition(), at);
@@ -211,6 +211,23 @@ public final class ClusterNames {
             }
         }
         return selector;
+    }
+
+    /** Reads a selector of the controllers to remove from the voter set. */
+    Selector voters(YamlValue value) {
+        Selector selector = nodes(value);
+        if (!selector.isController()) {
+            throw value.error("only controllers are voters; their ids start at 101, also on combined nodes");
+        }
+        requireControllers(
+                1 + (selector instanceof Selector.All all ? all.parts().size() : 1), value);
+        return selector;
+    }
+
+    void requireControllers(int count, YamlValue at) {
+        if (controllers < count) {
+            throw at.error("needs at least " + count + " controllers, and 'controllers' is " + controllers);
+        }
     }
 
     /** Reads a list of node ids. Roles are not allowed. */

@@ -79,6 +79,11 @@ public interface Fault {
         return Set.of();
     }
 
+    /** Returns whether the fault changes the voters of the controller quorum, which only Apache Kafka supports. */
+    default boolean changesVoters() {
+        return false;
+    }
+
     /** Returns the name under which a target declares support for this fault. */
     default String family() {
         return linkEffect().isPresent() ? "links" : kind().name();

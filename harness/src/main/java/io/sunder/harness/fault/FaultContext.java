@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /** The running cluster that faults are injected into, and the locks that keep faults from conflicting. Thread-safe. */
 public final class FaultContext {
@@ -21,6 +22,7 @@ public final class FaultContext {
     private final Roles roles;
     private final Administrator administrator;
     private final HealCheck healCheck;
+    private Optional<VoterChanges> voterChanges = Optional.empty();
     private final Set<String> lockedResources = ConcurrentHashMap.newKeySet();
 
     public FaultContext(BrokerCluster cluster, LinkMesh mesh, Roles roles, Administrator administrator) {
@@ -33,6 +35,12 @@ public final class FaultContext {
         this.mesh = mesh;
         this.roles = roles;
         this.administrator = administrator;
+    }
+
+    /** Enables the faults that change the voter set. Must be called before any fault is prepared. */
+    public FaultContext withVoterChanges(VoterChanges changes) {
+        voterChanges = Optional.of(changes);
+        return this;
     }
 
     /**
@@ -66,6 +74,14 @@ public final class FaultContext {
             return Optional.empty();
         }
         Fault concrete = resolved.resolve(this, random.get());
+        if (cluster.hasCombinedNodes()) {
+            // A fault that is injected manually has not been validated with the scenario.
+            CombinedNodes.missingCapability(
+                            concrete, cluster.controllerAddresses().size())
+                    .ifPresent(missing -> {
+                        throw new FaultException(concrete.name() + " needs " + missing);
+                    });
+        }
         Optional<Injection> injection = concrete.inject(this, random.get());
         List<String> partitions = fault.aimedPartitions();
         if (!partitions.isEmpty() && injection.orElse(null) instanceof LinkInjection onLinks) {
@@ -91,15 +107,33 @@ public final class FaultContext {
         return roles;
     }
 
+    VoterChanges voterChanges() {
+        return voterChanges.orElseThrow(
+                () -> new FaultException("the voters of " + cluster.target() + " cannot be changed"));
+    }
+
     Administrator administrator() {
         return administrator;
     }
 
-    /** Returns the ids of all nodes with a role, as they appear in link names. */
+    /** Returns the id under which a link's end takes part in network partitions: on a combined node, the broker's. */
+    String machine(String end) {
+        return cluster.hasCombinedNodes() && !end.equals(LinkFault.CLIENTS)
+                ? Integer.toString(cluster.kafkaId(Integer.parseInt(end)))
+                : end;
+    }
+
+    /** Returns the {@link #machine} of each selected node. */
+    Set<String> machines(Selector nodes) {
+        return LinkFault.names(nodes).stream().map(this::machine).collect(Collectors.toSet());
+    }
+
+    /** Returns the ids of the nodes with a role that are a {@link #machine} of their own, as in link names. */
     List<String> names(Role role) {
         return cluster.nodes().stream()
                 .filter(node -> node.role() == role)
                 .map(node -> Integer.toString(node.id()))
+                .filter(name -> machine(name).equals(name))
                 .toList();
     }
 

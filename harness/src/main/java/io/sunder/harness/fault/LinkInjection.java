@@ -75,8 +75,8 @@ final class LinkInjection implements Injection {
             FaultContext context, BlockedTraffic blocked, Predicate<LinkId> group, LinkEffect effect) {
         Map<LinkId, Direction> links = new TreeMap<>();
         for (LinkId link : context.mesh().links()) {
-            boolean requests = blocked.test(link.to(), link.from());
-            boolean responses = blocked.test(link.from(), link.to());
+            boolean requests = blocked.test(context.machine(link.to()), link.from());
+            boolean responses = blocked.test(link.from(), context.machine(link.to()));
             if (group.test(link) && (requests || responses)) {
                 links.put(
                         link,

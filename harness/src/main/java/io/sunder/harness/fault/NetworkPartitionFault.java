@@ -155,7 +155,7 @@ public record NetworkPartitionFault(
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        Set<String> inside = LinkFault.names(group);
+        Set<String> inside = context.machines(group);
         return LinkInjection.networkPartition(
                 context,
                 (receiver, sender) -> switch (flow) {

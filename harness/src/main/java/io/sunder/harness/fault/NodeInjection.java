@@ -57,7 +57,15 @@ abstract class NodeInjection implements Injection {
 
     @Override
     public FaultEffects effects() {
-        return effects.stream().map(effect -> effect.on(affected)).reduce(FaultEffects.NONE, FaultEffects::and);
+        return effects.stream()
+                .map(effect -> effect.on(affectedBy(effect)))
+                .reduce(FaultEffects.NONE, FaultEffects::and);
+    }
+
+    /** A fault that damages the records of a combined node leaves its metadata log intact. */
+    private List<Integer> affectedBy(Effect effect) {
+        boolean onRecords = cluster.hasCombinedNodes() && (effect == Effect.DATA_LOSS || effect == Effect.CORRUPTION);
+        return onRecords ? ids : affected;
     }
 
     /** Returns the proofs if there is one for each process. */

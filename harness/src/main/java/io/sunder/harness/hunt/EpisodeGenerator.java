@@ -7,6 +7,7 @@ import io.sunder.harness.fault.DiskErrorFault;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.KillFault;
 import io.sunder.harness.fault.PowerLossFault;
+import io.sunder.harness.fault.Selector;
 import io.sunder.harness.hunt.EpisodePlan.PlannedFault;
 import io.sunder.harness.hunt.feature.EpisodeBuilder;
 import io.sunder.harness.hunt.feature.FeatureSampler;
@@ -271,7 +272,13 @@ final class EpisodeGenerator {
      * last leader even if that leader lost data (KIP-966). Every hunt would report that.
      */
     private boolean conflict(PlannedFault a, PlannedFault b, FeatureSet features) {
-        List<Fault> both = List.of(fault(a, features, DEFAULT_TOPIC), fault(b, features, DEFAULT_TOPIC));
+        // On combined nodes, a fault on a controller also hits a broker.
+        boolean combined = sampler.properties(features).contains(Precondition.COMBINED);
+        Selector anyBroker = new Selector.ByClusterRole(Selector.ClusterRole.ANY);
+        List<Fault> both = Stream.of(a, b)
+                .map(planned -> fault(planned, features, DEFAULT_TOPIC))
+                .map(fault -> fault.mapSelectors(nodes -> combined && nodes.isController() ? anyBroker : nodes))
+                .toList();
         return (a.startMs() == b.startMs() && a.template().equals(b.template()))
                 || (both.stream().allMatch(EpisodeGenerator::crashesBroker)
                         && both.stream().anyMatch(EpisodeGenerator::losesData));

@@ -1,5 +1,7 @@
 package io.sunder.harness.metadata;
 
+import io.sunder.harness.metadata.MetadataLogFollower.VoterChange;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ final class CommittedVoters {
     /** Every controller that has been a voter, as the log last described it. Any thread may read it. */
     private final Map<Integer, VotersRecord.Voter> known = new ConcurrentHashMap<>();
 
+    private final List<VoterChange> changes = new ArrayList<>();
     private List<Integer> ids;
 
     /** Creates the voter set of a log without a VotersRecord, in which all controllers vote. */
@@ -23,16 +26,24 @@ final class CommittedVoters {
         this.ids = List.copyOf(controllers);
     }
 
-    /** Applies a committed batch of control records. */
-    void apply(RecordBatch batch) {
+    /** Applies a committed batch of control records, which has the given offset in the log. */
+    void apply(RecordBatch batch, long offset) {
         for (Record control : batch) {
             if (ControlRecordType.parseTypeId(control.key()) == ControlRecordType.KRAFT_VOTERS.type()) {
                 List<VotersRecord.Voter> voters = ControlRecordUtils.deserializeVotersRecord(control.value())
                         .voters();
                 voters.forEach(voter -> known.put(voter.voterId(), voter));
                 ids = voters.stream().map(VotersRecord.Voter::voterId).sorted().toList();
+                changes.add(new VoterChange(offset, ids));
             }
         }
+    }
+
+    /** Returns the voter sets since the previous call, in log order. */
+    List<VoterChange> drainChanges() {
+        List<VoterChange> drained = List.copyOf(changes);
+        changes.clear();
+        return drained;
     }
 
     /** Returns the ids of the voters in ascending order. */

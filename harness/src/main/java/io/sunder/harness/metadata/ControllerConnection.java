@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
@@ -21,6 +22,7 @@ import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.common.record.internal.UnalignedMemoryRecords;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.DescribeQuorumResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.FetchSnapshotRequest;
@@ -117,6 +119,11 @@ class ControllerConnection implements Closeable {
                         .orElseThrow(() -> new IOException("controller " + nodeId + " did not report its epoch"));
         epoch = response.currentLeader().leaderEpoch();
         return response;
+    }
+
+    /** Describes the quorum. Returns empty if the controller is not the leader. */
+    final Optional<QuorumDescription> describe() throws IOException {
+        return QuorumDescription.of(send(QuorumDescription.request(), DescribeQuorumResponse.class));
     }
 
     /** Downloads the snapshot that the last fetch referred to. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.VotersRecord;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +43,9 @@ public final class MetadataLogFollower implements AutoCloseable {
     public record Update(
             List<Change> changes, Map<TopicPartition, PartitionState> states, boolean afterGap, boolean upToDate) {}
 
+    /** A committed voter set. If it comes from a snapshot, the offset is the last one in that snapshot. */
+    public record VoterChange(long offset, List<Integer> voters) {}
+
     /** A controller that responded as the leader, and the controllers that were then not in a later epoch. */
     private record Leader(ControllerConnection connection, Reply reply, List<Integer> notLater) {}
 
@@ -56,6 +60,12 @@ public final class MetadataLogFollower implements AutoCloseable {
     private Position position = Position.START;
     private boolean loading = true;
     private boolean failed;
+
+    /** The leader whose committed records the last poll has read completely. */
+    private Optional<Leader> caughtUpWith = Optional.empty();
+
+    /** The epoch and the voter set for which a leader was last described. */
+    private List<?> described = List.of();
 
     MetadataLogFollower(List<? extends ControllerConnection> controllers, MetadataDecoder decoder) {
         this.controllers = List.copyOf(controllers);
@@ -81,6 +91,7 @@ public final class MetadataLogFollower implements AutoCloseable {
      */
     public Optional<Update> poll() {
         try {
+            caughtUpWith = Optional.empty();
             Optional<Leader> leader = failed ? Optional.empty() : findLeader();
             Optional<Update> update = leader.flatMap(this::follow);
             quorum = new QuorumView(
@@ -98,6 +109,40 @@ public final class MetadataLogFollower implements AutoCloseable {
     /** Returns the quorum as of the last poll. Any thread may call it. */
     public QuorumView quorum() {
         return quorum;
+    }
+
+    /** Returns the directory id and the endpoints of a current or former voter. Any thread may call it. */
+    public Optional<VotersRecord.Voter> voter(int id) {
+        return voters.describe(id);
+    }
+
+    /** Returns the voter sets that the polls have read since the previous call, in log order. */
+    public List<VoterChange> drainVoterChanges() {
+        return voters.drainChanges();
+    }
+
+    /**
+     * Describes the leader if its log is exactly what the polls have read, so that it must use the last voter set in it.
+     * Returns one description for each epoch and voter set.
+     */
+    public Optional<QuorumDescription> describeLeader() {
+        if (caughtUpWith.isEmpty()) {
+            return Optional.empty();
+        }
+        Leader leader = caughtUpWith.get();
+        List<?> state = List.of(leader.reply.epoch(), voters.ids());
+        try {
+            Optional<QuorumDescription> description = state.equals(described)
+                    ? Optional.empty()
+                    : leader.connection
+                            .describe()
+                            .filter(found ->
+                                    found.epoch() == leader.reply.epoch() && found.isCommittedUpTo(position.offset()));
+            described = description.isPresent() ? state : described;
+            return description;
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     /** Queries controllers until a majority confirms a leader. Otherwise, returns the leader of the latest epoch. */
@@ -143,6 +188,7 @@ public final class MetadataLogFollower implements AutoCloseable {
         } catch (IOException e) {
             caughtUp = false; // the records that were already applied are committed, and are reported
         }
+        caughtUpWith = caughtUp ? Optional.of(leader) : Optional.empty();
         List<Change> changes = image.drainChanges();
         if (loading && !caughtUp) {
             return Optional.empty();
@@ -183,7 +229,7 @@ public final class MetadataLogFollower implements AutoCloseable {
             if (batch.baseOffset() != position.offset()) {
                 throw new IllegalStateException("the next batch starts at offset " + batch.baseOffset());
             }
-            apply(batch);
+            apply(batch, batch.baseOffset());
             position = new Position(batch.nextOffset(), batch.partitionLeaderEpoch());
         }
     }
@@ -191,15 +237,15 @@ public final class MetadataLogFollower implements AutoCloseable {
     /** Replaces the image with that of a snapshot. */
     private void reload(Iterable<? extends RecordBatch> snapshot, Position end) {
         image = new PartitionImage();
-        snapshot.forEach(this::apply);
+        snapshot.forEach(batch -> apply(batch, end.offset() - 1));
         position = end;
         loading = true;
     }
 
-    private void apply(RecordBatch batch) {
+    private void apply(RecordBatch batch, long offset) {
         batch.ensureValid();
         if (batch.isControlBatch()) {
-            voters.apply(batch);
+            voters.apply(batch, offset);
         } else {
             batch.forEach(entry -> decoder.apply(entry.value(), image));
         }

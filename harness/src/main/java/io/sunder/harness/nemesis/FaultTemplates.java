@@ -111,7 +111,8 @@ public final class FaultTemplates {
             both("pause-controller", 1.6, CONTROLLER, d -> new PauseFault(d.controller)),
             hunt("restart", 1, ANY, d -> new RollingFault(d.broker, RollingFault.EACH_WITHIN, Optional.empty())),
             both("lose-unflushed", 3, DISK, d -> new DataLossFault(DataLossFault.Scope.UNFLUSHED, d.broker)),
-            both("wipe", 2, DISK, d -> new DataLossFault(DataLossFault.Scope.EVERYTHING, d.broker)),
+            both("wipe", 2, DISK, d -> new DataLossFault(DataLossFault.Scope.EVERYTHING, d.broker))
+                    .excluding(Precondition.COMBINED),
             both("corrupt", 1, DISK, d -> new CorruptFault(d.replica, d.partition, d.oneOf(How.values()), Where.TAIL)),
 
             // Links

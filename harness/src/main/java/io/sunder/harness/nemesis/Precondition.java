@@ -12,6 +12,8 @@ public enum Precondition {
     SIMULATION,
     /** The cluster has several controllers. */
     QUORUM,
+    /** Each broker is also a controller. */
+    COMBINED,
 
     /** The clients use no coordinator. */
     PLAIN,

@@ -11,8 +11,10 @@ import io.sunder.harness.fault.NetworkPartitionFault;
 import io.sunder.harness.fault.NetworkPartitionFault.Flow;
 import io.sunder.harness.fault.NetworkPartitionFault.Shape;
 import io.sunder.harness.fault.PauseFault;
+import io.sunder.harness.fault.RemoveVoterFault;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.Selector.ClusterRole;
+import io.sunder.harness.fault.ShuffleVotersFault;
 import io.sunder.harness.fault.StopFault;
 import io.sunder.harness.link.Cut;
 import io.sunder.harness.link.Direction;
@@ -39,8 +41,12 @@ final class QuorumTemplates {
             hunt("stop-voter", 5, QUORUM, d -> new StopFault(voter(d))),
             hunt("pause-voter", 10, QUORUM, d -> new PauseFault(voter(d))),
             hunt("isolate-voter", 25, QUORUM, d -> NetworkPartitionFault.isolate(voter(d), blocked(d), false)),
+            hunt("remove-voter", 12, QUORUM, d -> new RemoveVoterFault(d.oneOf(d.controller, STANDBY))),
+            FaultTemplate.background(
+                    "voter-changes", 35, QUORUM, d -> new ShuffleVotersFault(Duration.ofMillis(d.oneOf(50, 150, 400)))),
             hunt("one-way-voter", 6, QUORUM, QuorumTemplates::oneWayPartition),
-            hunt("raft-messages", 6, QUORUM, QuorumTemplates::blockedRaftMessages));
+            hunt("raft-messages", 6, QUORUM, QuorumTemplates::blockedRaftMessages)
+                    .excluding(Precondition.COMBINED));
 
     private QuorumTemplates() {}
 

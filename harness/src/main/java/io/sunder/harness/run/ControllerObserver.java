@@ -6,6 +6,9 @@ import io.sunder.harness.metadata.MetadataLogFollower.Update;
 import io.sunder.harness.metadata.PartitionImage.Change;
 import io.sunder.harness.metadata.PartitionState;
 import io.sunder.harness.metadata.QuorumView;
+import io.sunder.harness.target.Node;
+import io.sunder.histories.history.QuorumEvent.CommittedVoterSet;
+import io.sunder.histories.history.QuorumEvent.LeaderVoterSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,15 +19,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.VotersRecord;
 
-/** Records the partition states that the controller has committed. Does nothing if Sunder cannot read its log. */
+/**
+ * Records the partition states that the controller has committed and, if there are several controllers, the voter sets.
+ * Does nothing if Sunder cannot read the metadata log.
+ */
 final class ControllerObserver implements AutoCloseable {
     /** The interval between polls. No change is missed, but the history shows it up to this much later. */
     static final Duration INTERVAL = Duration.ofMillis(150);
 
     private final Optional<MetadataLogFollower> follower;
+    private final boolean replicated;
 
     ControllerObserver(BrokerCluster cluster) {
+        this.replicated = cluster.controllerAddresses().size() > 1;
         this.follower = cluster.target()
                 .jvm()
                 .map(target -> MetadataLogFollower.of(cluster.controllerAddresses(), target.metadataDecoder()));
@@ -33,6 +42,11 @@ final class ControllerObserver implements AutoCloseable {
     /** Returns the quorum as of the last poll; empty if Sunder cannot read the log. Does not wait for a poll. */
     Optional<QuorumView> quorum() {
         return follower.map(MetadataLogFollower::quorum);
+    }
+
+    /** Returns the directory id and the endpoints of the current or former voter with this Kafka node id. */
+    Optional<VotersRecord.Voter> voter(int kafkaId) {
+        return follower.flatMap(log -> log.voter(kafkaId));
     }
 
     /** Reads the log up to now without recording it. Changes from before the run do not belong in its history. */
@@ -45,6 +59,20 @@ final class ControllerObserver implements AutoCloseable {
         long asOfEvent = journal.nextIndex();
         follower.flatMap(MetadataLogFollower::poll)
                 .ifPresent(update -> events(update, asOfEvent, watchedTopics).forEach(journal::controller));
+        follower.filter(any -> replicated).ifPresent(log -> recordVoters(log, journal));
+    }
+
+    private static void recordVoters(MetadataLogFollower log, RunJournal journal) {
+        log.drainVoterChanges()
+                .forEach(
+                        change -> journal.quorum(new CommittedVoterSet(change.offset(), controllers(change.voters()))));
+        log.describeLeader()
+                .ifPresent(leader -> journal.quorum(new LeaderVoterSet(
+                        Node.controllerOf(leader.leader()), leader.epoch(), controllers(leader.voters()))));
+    }
+
+    private static List<Integer> controllers(List<Integer> kafkaIds) {
+        return kafkaIds.stream().map(Node::controllerOf).toList();
     }
 
     /**

@@ -41,7 +41,8 @@ public final class FailedStartException extends ClusterException {
             journal.note("never-ready", List.of(summary));
             new ServerLogs(
                             directory.path(),
-                            new ServerLogs.LogPositions(directory.path(), cluster.nodes()),
+                            new ServerLogs.LogPositions(
+                                    directory.path(), cluster.topology().hosts()),
                             cluster.target().logPatterns(),
                             journal.started(),
                             false,

@@ -139,9 +139,12 @@ final class NodeJournal implements AutoCloseable {
             ExitCause cause = exit.cause() == ExitCause.SELF ? documentedCause() : exit.cause();
             for (int node : cluster.nodesInSameProcess(host.id())) {
                 Map<String, Object> event = event(node, incarnation, "exited");
-                event.put("cause", cause.json());
-                exit.status().ifPresent(status -> event.put("status", status));
-                exit.exception().ifPresent(exception -> event.put("exception", exception));
+                // The exit of a combined node is judged once, as that of its broker.
+                if (Node.Role.of(node) == host.role()) {
+                    event.put("cause", cause.json());
+                    exit.status().ifPresent(status -> event.put("status", status));
+                    exit.exception().ifPresent(exception -> event.put("exception", exception));
+                }
                 events.accept(event);
             }
         }
@@ -160,7 +163,7 @@ final class NodeJournal implements AutoCloseable {
         }
 
         private Map<String, Object> event(int node, int incarnation, String state) {
-            return YamlMapping.of("node", node, "incarnation", incarnation, "state", state, "role", host.role());
+            return YamlMapping.of("node", node, "incarnation", incarnation, "state", state, "role", Node.Role.of(node));
         }
     }
 }

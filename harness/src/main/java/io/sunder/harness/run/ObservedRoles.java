@@ -84,10 +84,12 @@ final class ObservedRoles implements Roles {
         Optional<QuorumView> quorum =
                 controllers.quorum().filter(any -> controllerIds().size() > 1);
         if (quorum.isPresent()) {
-            return quorum.get().leader();
+            return quorum.get().leader().stream().map(Node::controllerOf).findFirst();
         }
         if (!controllerIds().isEmpty()) {
-            return admin.controller();
+            return admin.controller().stream()
+                    .map(id -> controllers.quorum().isPresent() ? Node.controllerOf(id) : id)
+                    .findFirst();
         }
         if (!admin.supports(ApiKeys.DESCRIBE_QUORUM)) {
             return majorityVote(ObserverConnection::controller);
@@ -99,7 +101,10 @@ final class ObservedRoles implements Roles {
 
     @Override
     public List<Integer> voters() {
-        return controllers.quorum().map(QuorumView::voters).orElseGet(this::controllerIds);
+        return controllers
+                .quorum()
+                .map(quorum -> quorum.voters().stream().map(Node::controllerOf).toList())
+                .orElseGet(this::controllerIds);
     }
 
     private List<Integer> controllerIds() {

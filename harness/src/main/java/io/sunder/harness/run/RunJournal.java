@@ -6,6 +6,7 @@ import io.sunder.histories.history.ExitCause;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.histories.history.LinkNames;
+import io.sunder.histories.history.QuorumEvent;
 import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,6 +86,13 @@ final class RunJournal implements AutoCloseable {
     synchronized void replicas(Map<String, ?> states) {
         if (!closed) {
             recorder.observeReplicas(states);
+        }
+    }
+
+    /** Records an event of the controller quorum or of the metadata workload. */
+    synchronized void quorum(QuorumEvent event) {
+        if (!closed) {
+            recorder.observeQuorum(event);
         }
     }
 

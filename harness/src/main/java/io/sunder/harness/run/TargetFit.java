@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.fault.CombinedNodes;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.nemesis.Anchor;
@@ -7,6 +8,7 @@ import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.BootstrapTarget;
 import io.sunder.harness.target.Node.Role;
 import io.sunder.harness.target.Target;
@@ -14,6 +16,7 @@ import io.sunder.harness.target.TargetFile;
 import io.sunder.harness.target.Topology;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,6 +71,9 @@ public final class TargetFit {
                     + maxBrokers());
         }
         unsupportedProperties().forEach(name -> missing.add("the target does not support the property " + name));
+        if (!acceptsMetadataWorkload()) {
+            missing.add("its 'metadata-rate' needs Apache Kafka, started by Sunder");
+        }
         if (!acceptsFeatures()) {
             missing.add("its 'features' would modify an existing cluster");
         }
@@ -193,7 +199,13 @@ public final class TargetFit {
         if (brokers < cluster.brokers()) {
             topics.replaceAll(topic -> topic.withReplicationFactor(Math.min(brokers, topic.replicationFactor())));
         }
-        return new TargetFit(scenario.withCluster(adapted).withTopics(topics)).withSupportedFaults(notes);
+        WorkloadSettings workload = scenario.workload();
+        if (!acceptsMetadataWorkload()) {
+            notes.accept("without its metadata-rate");
+            workload = workload.with(Workload.METADATA_RATE, 0);
+        }
+        return new TargetFit(scenario.withCluster(adapted).withTopics(topics).withWorkload(workload))
+                .withSupportedFaults(notes);
     }
 
     private Scenario withSupportedFaults(Consumer<String> notes) {
@@ -227,6 +239,10 @@ public final class TargetFit {
         return target.file().map(TargetFile::maxBrokers).orElse(Integer.MAX_VALUE);
     }
 
+    private boolean acceptsMetadataWorkload() {
+        return target instanceof ApacheKafka || scenario.workload().get(Workload.METADATA_RATE) == 0;
+    }
+
     private boolean acceptsFeatures() {
         return target.existingCluster().isEmpty()
                 || scenario.cluster().features().isEmpty();
@@ -247,6 +263,9 @@ public final class TargetFit {
                             ? "a cluster started by Sunder"
                             : "'" + fault.family() + "' among the target's faults");
         }
+        if (fault.changesVoters() && !(target instanceof ApacheKafka)) {
+            return Optional.of("the dynamic quorum of Apache Kafka");
+        }
         if (fault.linkEffect().isPresent()) {
             if (target.existingCluster().isPresent()
                     && !BootstrapTarget.allowsLinks(scenario.cluster().properties())) {
@@ -262,7 +281,11 @@ public final class TargetFit {
         return fault.selectors().stream()
                 .filter(selector -> !has(selector))
                 .findFirst()
-                .map(selector -> "the node " + selector);
+                .map(selector -> "the node " + selector)
+                .or(() -> Topology.isCombined(scenario.cluster().properties())
+                        ? CombinedNodes.missingCapability(
+                                fault, scenario.cluster().controllers())
+                        : Optional.empty());
     }
 
     private boolean has(Selector selector) {

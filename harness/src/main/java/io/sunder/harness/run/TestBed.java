@@ -55,7 +55,7 @@ final class TestBed implements AutoCloseable {
         this.image = image;
         LongSupplier clock = run.clock()::nanoTime;
         this.trace = new TraceRecorder(run.settings().isSimulated() ? SimulatedCluster.unobserved(clock) : clock);
-        this.logs = new LogPositions(run.directory().path().normalize(), cluster.nodes());
+        this.logs = new LogPositions(run.directory().path().normalize(), cluster.hosts());
     }
 
     /** Starts the cluster. A stop request during startup takes effect immediately, without a graceful shutdown. */
@@ -154,7 +154,11 @@ final class TestBed implements AutoCloseable {
         if (run.scenario().limits().traceMb() > 0) {
             trace.start(
                     mesh,
-                    cluster.target().jvm().map(JvmTarget::metadataDecoder),
+                    // The broker of the active controller learns of a commit before any link carries it.
+                    cluster.target()
+                            .jvm()
+                            .filter(any -> !cluster.hasCombinedNodes())
+                            .map(JvmTarget::metadataDecoder),
                     run.settings().isSimulated() ? TraceRecorder.Mode.INLINE : TraceRecorder.Mode.BACKGROUND);
         }
         requireTraceForEvents();
@@ -193,7 +197,7 @@ final class TestBed implements AutoCloseable {
     }
 
     private String name(Node node) {
-        int nodeId = node.isBroker() ? cluster.nativeIds().get(node.id() - 1) : node.id();
+        int nodeId = node.isBroker() ? cluster.nativeIds().get(node.id() - 1) : cluster.kafkaId(node.id());
         return nodeId == node.id() ? node.name() : node.name() + " (id " + nodeId + ")";
     }
 

@@ -27,6 +27,7 @@ final class WorkloadPhase {
     private final TestBed bed;
     private final ClusterAdmin admin;
     private final Observer observer;
+    private final ControllerObserver controllers;
     private final RunJournal journal;
     private final RunListener listener;
     private final ObservedRoles roles;
@@ -49,12 +50,14 @@ final class WorkloadPhase {
         this.bed = bed;
         this.admin = admin;
         this.observer = observer;
+        this.controllers = controllers;
         this.journal = journal;
         this.listener = listener;
         this.roles = new ObservedRoles(bed.cluster(), scenario, observer, controllers, admin);
         this.schedule = new ScheduleFile(run.settings(), roles::replicas);
         this.time = new ScheduleClock(journal::elapsed, run.clock());
-        this.faults = new FaultContext(bed.cluster(), bed.mesh(), roles, admin.administrator(run.clock()::nanoTime));
+        this.faults = new FaultContext(bed.cluster(), bed.mesh(), roles, admin.administrator(run.clock()::nanoTime))
+                .withVoterChanges(new QuorumAdmin(bed.cluster(), controllers));
         this.firstOffsets = new TargetFit(scenario).firstOffsets(observer::servedEndOffset);
     }
 
@@ -64,6 +67,7 @@ final class WorkloadPhase {
         try (RunClients clients = prepared.reportingTo(journal);
                 RunningWorkload workload = newWorkload(clients);
                 RunSignals signals = new RunSignals(workload, bed.brokers(), roles::leader, bed.trace());
+                MetadataWorkload metadata = new MetadataWorkload(run, bed.cluster(), controllers, journal);
                 FaultScheduler nemesis = newNemesis(signals);
                 RecoveringCluster recovering =
                         new RecoveringCluster(run, bed.cluster(), observer, nodes, roles, workload::pauseSending);
@@ -72,6 +76,7 @@ final class WorkloadPhase {
             bed.startFaults().writeTo(journal::fault);
             suspensions.start();
             workload.start();
+            metadata.start();
             time.awaitFirstAcknowledgement(
                     scenario.faults(),
                     () -> signals.acknowledged() > 0
@@ -97,6 +102,7 @@ final class WorkloadPhase {
             }
             listener.healed();
             new RemotePrefixes(run, listener.workloadScenario(scenario), bed.brokers(), observer).record(journal);
+            metadata.finish();
             if (end.readAll() && !run.stop().isRequested()) {
                 admin.coordinators(journal.recorder(), workload.newProcess())
                         .record(listener.workloadScenario(scenario), admin::supports);

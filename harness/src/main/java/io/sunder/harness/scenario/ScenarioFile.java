@@ -5,6 +5,7 @@ import io.sunder.harness.nemesis.NemesisSpec;
 import io.sunder.harness.nemesis.ScheduleReader;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
+import io.sunder.harness.target.Topology;
 import io.sunder.harness.yaml.ParseErrors;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.YamlValue;
@@ -139,11 +140,15 @@ public final class ScenarioFile {
     /** Replaces each invalid setting with a value that causes no follow-up errors. */
     private static ClusterSettings cluster(Entries file, ParseErrors errors) {
         int brokers = errors.read(() -> file.integer("brokers")).orElse(ScenarioSyntax.MAX_BROKERS);
+        Map<String, String> properties = errors.read(() -> Racks.addTo(properties(file), file.find("racks"), brokers))
+                .orElse(Map.of());
+        int controllers = Topology.isCombined(properties) && !file.byKey().containsKey("controllers")
+                ? Math.min(brokers, ScenarioSyntax.MAX_CONTROLLERS)
+                : errors.read(() -> file.integer("controllers")).orElse(ScenarioSyntax.MAX_CONTROLLERS);
         return new ClusterSettings(
                 brokers,
-                errors.read(() -> file.integer("controllers")).orElse(ScenarioSyntax.MAX_CONTROLLERS),
-                errors.read(() -> Racks.addTo(properties(file), file.find("racks"), brokers))
-                        .orElse(Map.of()),
+                controllers,
+                properties,
                 errors.read(() -> strings(file.find("images"))).orElse(Map.of()),
                 errors.read(() -> features(file)).orElse(Map.of()),
                 errors.read(() -> file.constant("defaults", Defaults.class)).orElse(Defaults.SUNDER));

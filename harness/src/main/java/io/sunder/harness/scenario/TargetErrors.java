@@ -48,7 +48,9 @@ final class TargetErrors {
                 target instanceof BuiltInBroker || target.equals(new ApacheKafka.Release(ApacheKafka.DEFAULT_VERSION));
         file.find("properties").ifPresent(properties -> {
             for (String key : properties.map().keySet()) {
-                List<String> problems = new ArrayList<>(refusal(target, cluster.withProperties(Map.of(key, ""))));
+                List<String> problems = new ArrayList<>(refusal(
+                        target,
+                        cluster.withProperties(Map.of(key, cluster.properties().getOrDefault(key, "")))));
                 problems.addAll(namesAreKnown ? PropertyNames.misspelt(List.of(target), List.of(key)) : List.of());
                 problems.forEach(problem -> errors.add(properties.key(key).error(problem)));
             }

@@ -37,6 +37,9 @@ public enum Fact {
     END_OFFSET_BELOW_EPOCH_START("a new leader returned an end offset below the start of its epoch"),
     HIGH_WATERMARK_CAUGHT_UP("every request after that response found the high watermark advanced"),
     HIGH_WATERMARK_STILL_BEHIND("a request after that response found the high watermark still behind"),
+    VOTERS_IN_TRUNCATED_RANGE(
+            "a node truncated its metadata log, and a voter set was committed at an offset that it had truncated"),
+    LED_WITH_STALE_VOTERS("a controller led the quorum with a stale voter set, so that two leaders could commit"),
     MARKER_MISSING("the transaction has no marker in this partition"),
     PARTITION_WITHOUT_LEADER("the partition had no leader while the transaction ended"),
     ENDED_BY_REPEATED_MARKER(

@@ -16,6 +16,8 @@ import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,6 +68,13 @@ public final class Signatures {
                 .collect(Collectors.partitioningBy(found -> found.kind().isInvariant()));
         List<Findings> invariants = byInvariant.getOrDefault(true, List.of());
         TraceFacts trace = new TraceFacts(invariants, run);
+        Set<Fact> quorum = EnumSet.noneOf(Fact.class);
+        if (!checked.verdict().violations().isEmpty() && trace.truncatedVoters(checked.history())) {
+            quorum.add(Fact.VOTERS_IN_TRUNCATED_RANGE);
+        }
+        if (checked.verdict().count(AnomalyKind.STALE_VOTERS, AnomalyClass.VIOLATION) > 0) {
+            quorum.add(Fact.LED_WITH_STALE_VOTERS);
+        }
         for (Findings found : byInvariant.getOrDefault(false, List.of())) {
             Map<String, Long> unlocated = new TreeMap<>(found.byPartition());
             for (AnomalyLocations locations : checked.locations()) {
@@ -82,6 +91,7 @@ public final class Signatures {
             for (Exit exit : exits(found, checked.history())) {
                 unlocated.merge(exit.name(), -1L, Long::sum);
                 Set<Fact> circumstances = Circumstances.ofExit(checked.history());
+
                 add(groups, new Signature(found.kind(), circumstances, exit.error()), 1, exit.name());
             }
             Signature general =
@@ -96,7 +106,32 @@ public final class Signatures {
                 add(groups, new Signature(found.kind(), facts), 1, example.partition());
             }
         }
-        return List.copyOf(groups.values());
+        return withFactsOfQuorum(groups.values(), quorum);
+    }
+
+    /**
+     * Adds the facts about the controller quorum to the violations without a mechanism. A missed voter set can stall or
+     * end a node, but it affects records only if a controller leads with it.
+     */
+    private static List<ViolationGroup> withFactsOfQuorum(Collection<ViolationGroup> groups, Set<Fact> quorum) {
+        Map<Signature, ViolationGroup> explained = new LinkedHashMap<>();
+        for (ViolationGroup group : groups) {
+            Signature signature = group.signature();
+            boolean affected = quorum.contains(Fact.LED_WITH_STALE_VOTERS)
+                    || signature.anomaly().concernsNode()
+                    || signature.anomaly() == AnomalyKind.NO_PROGRESS;
+            if (affected && !quorum.isEmpty() && signature.mechanism().isEmpty()) {
+                Set<Fact> facts = EnumSet.copyOf(quorum);
+                // A baseline may need the circumstances of an exit besides its error.
+                facts.addAll(signature.error().isPresent() ? signature.facts() : Set.of());
+                signature = new Signature(signature.anomaly(), facts, signature.error());
+            }
+            explained.merge(
+                    signature,
+                    new ViolationGroup(signature, group.count(), group.partitions(), group.ticket()),
+                    ViolationGroup::plus);
+        }
+        return List.copyOf(explained.values());
     }
 
     /** The verdict has an example of every exit. */

@@ -2,6 +2,7 @@ package io.sunder.harness.signature;
 
 import io.sunder.harness.signature.OvertakenCommits.OvertakenCommit;
 import io.sunder.harness.signature.SkippedFirstBatches.BatchSequence;
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.FaultyStep.Mechanism;
@@ -51,6 +52,11 @@ final class TraceFacts {
                 .anyMatch(commit -> commit.partition().equals(partition)
                         && commit.offset() == violation.offset()
                         && commit.eventsBefore() <= violation.lastEvent());
+    }
+
+    /** Returns whether a node truncated a range of its metadata log in which a voter set was then committed. */
+    boolean truncatedVoters(HistoryIndex history) {
+        return TruncatedVoters.exist(trace, history);
     }
 
     /** Returns the facts of a broken invariant, if the trace shows its mechanism. */

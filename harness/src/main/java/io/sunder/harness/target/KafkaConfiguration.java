@@ -72,7 +72,9 @@ public final class KafkaConfiguration {
         Node node = layout.node();
         Map<String, String> properties = new TreeMap<>();
         properties.put("node.id", Integer.toString(node.id()));
-        properties.put("process.roles", node.role().label());
+        properties.put(
+                "process.roles",
+                layout.isCombined() ? "broker,controller" : node.role().label());
         properties.put("log.dirs", layout.data());
         properties.put("controller.listener.names", "CONTROLLER");
         properties.put("controller.quorum.bootstrap.servers", join(layout.controllers(), Object::toString));
@@ -183,15 +185,16 @@ public final class KafkaConfiguration {
     /** A single controller is formatted as standalone. Several controllers need the same list of initial voters. */
     static List<String> formatArguments(NodeLayout layout, String cluster) {
         String clusterId = id(cluster);
-        if (layout.node().isBroker()) {
+        if (layout.node().isBroker() && !layout.isCombined()) {
             return List.of("--cluster-id", clusterId, "--no-initial-controllers");
         }
         if (layout.controllers().size() == 1) {
             return List.of("--cluster-id", clusterId, "--standalone");
         }
+        int idOffset = layout.isCombined() ? Node.FIRST_CONTROLLER - 1 : 0;
         String controllers = join(
                 layout.controllers(),
-                each -> each.node().id() + "@" + each + ":"
+                each -> (each.node().id() - idOffset) + "@" + each + ":"
                         + id(cluster + "/" + each.node().name()));
         return List.of("--cluster-id", clusterId, "--initial-controllers", controllers);
     }

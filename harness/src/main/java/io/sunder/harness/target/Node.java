@@ -21,7 +21,7 @@ public record Node(int id, Role role, String name) {
 
     private static final Pattern NAME = Pattern.compile("(?:(broker|controller)-)?(\\d{1,6})");
 
-    /** A node's role. Each node has only one, because combined nodes would make controller faults ambiguous. */
+    /** A node's role. Each node has only one: a combined node of Kafka is two nodes that share a process. */
     public enum Role {
         BROKER,
         CONTROLLER,
@@ -71,6 +71,11 @@ public record Node(int id, Role role, String name) {
 
     public static Node controller(int id) {
         return new Node(id, Role.CONTROLLER);
+    }
+
+    /** Returns the id of the controller that has this node id in Kafka. On a combined node, that is the broker's id. */
+    public static int controllerOf(int kafkaId) {
+        return kafkaId < FIRST_CONTROLLER ? kafkaId + FIRST_CONTROLLER - 1 : kafkaId;
     }
 
     public boolean isBroker() {

@@ -22,6 +22,11 @@ public record NodeLayout(
         controllers = List.copyOf(controllers);
     }
 
+    /** Returns whether the node is a broker whose process also runs a controller. */
+    boolean isCombined() {
+        return node.isBroker() && listeners.stream().anyMatch(listener -> listener.purpose() == Purpose.CONTROLLER);
+    }
+
     /** The kind of peer that a listener serves. */
     public enum Purpose {
         /** Other brokers, through the mesh. Services also use this purpose. */

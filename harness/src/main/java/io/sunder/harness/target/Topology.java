@@ -14,8 +14,30 @@ import java.util.stream.Stream;
  *
  * @param ports the ports of each node: brokers first, then controllers, then services
  * @param oneProcess whether all brokers run in the process of broker 1
+ * @param combined whether controller 101 runs in the process of broker 1, and so on
  */
-public record Topology(Map<Node, List<Port>> ports, boolean oneProcess) {
+public record Topology(Map<Node, List<Port>> ports, boolean oneProcess, boolean combined) {
+    /** The property with which a scenario asks for combined nodes. */
+    public static final String ROLES_PROPERTY = "process.roles";
+
+    /** Creates a topology whose controllers have their own processes. */
+    public Topology(Map<Node, List<Port>> ports, boolean oneProcess) {
+        this(ports, oneProcess, false);
+    }
+
+    /** Returns whether node properties ask for combined nodes. */
+    public static boolean isCombined(Map<String, String> properties) {
+        return properties
+                .getOrDefault(ROLES_PROPERTY, "")
+                .strip()
+                .matches("broker\\s*,\\s*controller|controller\\s*,\\s*broker");
+    }
+
+    /** Returns a copy in which each controller runs in the process of a broker. */
+    public Topology withCombinedNodes() {
+        return new Topology(ports, oneProcess, true);
+    }
+
     /**
      * A port of a node.
      *
@@ -56,7 +78,15 @@ public record Topology(Map<Node, List<Port>> ports, boolean oneProcess) {
 
     /** Returns the node in whose process the given node runs. */
     public Node host(Node node) {
+        if (combined && node.role() == Node.Role.CONTROLLER) {
+            return Node.broker(node.id() - Node.FIRST_CONTROLLER + 1);
+        }
         return oneProcess && node.isBroker() ? Node.broker(1) : node;
+    }
+
+    /** Returns the nodes that run in the same process as the given one, starting with its {@link #host}. */
+    public List<Node> inSameProcess(Node node) {
+        return nodes().stream().filter(other -> host(other).equals(host(node))).toList();
     }
 
     /** Returns the nodes that have their own process. */
@@ -70,13 +100,14 @@ public record Topology(Map<Node, List<Port>> ports, boolean oneProcess) {
 
     /**
      * Returns the ports of {@code to} that {@code from} connects to. Controllers never connect to brokers, because
-     * brokers fetch the metadata log and send the heartbeats. Services open no connections.
+     * brokers fetch the metadata log and send the heartbeats. Services open no connections. A combined node opens all its
+     * connections as a broker, and also has a link to its own controller.
      */
     public List<Port> between(Node from, Node to) {
         boolean connects = from.role() != Node.Role.SERVICE
                 && from.role().compareTo(to.role()) <= 0
                 && from.equals(host(from))
-                && !from.equals(host(to));
+                && (!from.equals(host(to)) || from.role() != to.role());
         return connects ? ports.get(to).stream().filter(Port::isForNodes).toList() : List.of();
     }
 

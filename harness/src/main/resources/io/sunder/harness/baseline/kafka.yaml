@@ -47,6 +47,26 @@ findings:
     facts: [after-crash, single-voter]
     error: The leader requested truncation to offset 1, which is below the current high watermark
 
+  - ticket: kafka-voters-lost
+    about: A controller that truncates its metadata log misses a voter set, and leads with the old one.
+    versions: {kafka: ..4.4.0}
+    anomalies: [stale-voters, lost-metadata, epoch-fork, dual-leadership, lost-write, vanished-read, inconsistent-offsets,
+                committed-truncation, replica-divergence]
+    facts: [voters-in-truncated-range, led-with-stale-voters]
+
+  - ticket: kafka-voters-lost
+    about: A controller that missed a voter set commits with a minority, and the nodes that have those records exit.
+    versions: {kafka: ..4.4.0}
+    anomalies: [node-exit]
+    facts: [voters-in-truncated-range, led-with-stale-voters]
+    error: The leader requested truncation to offset 1, which is below the current high watermark
+
+  - ticket: kafka-voters-lost
+    about: A broker that truncates its metadata log misses a new voter, and cannot reach it when it leads.
+    versions: {kafka: ..4.4.0}
+    anomalies: [no-progress]
+    facts: [voters-in-truncated-range]
+
   - ticket: kafka-reorder-without-retries
     about: A re-elected leader appends a produce request that was sent to it in an earlier epoch.
     versions: {kafka: ..4.4.0}

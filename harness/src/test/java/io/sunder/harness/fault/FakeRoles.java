@@ -3,12 +3,14 @@ package io.sunder.harness.fault;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** One partition whose leader, replicas and ISR a test sets. */
 public final class FakeRoles implements Roles {
     public volatile OptionalInt leader = OptionalInt.of(1);
     public volatile List<Integer> isr = List.of(1, 2, 3);
     public volatile List<Integer> replicas = List.of(1, 2, 3);
+    final List<Integer> voters = new CopyOnWriteArrayList<>(List.of(101));
 
     @Override
     public List<Integer> brokers() {
@@ -33,6 +35,11 @@ public final class FakeRoles implements Roles {
     @Override
     public OptionalInt controller() {
         return OptionalInt.of(101);
+    }
+
+    @Override
+    public List<Integer> voters() {
+        return List.copyOf(voters);
     }
 
     @Override

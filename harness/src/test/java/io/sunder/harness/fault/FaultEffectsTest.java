@@ -68,6 +68,8 @@ class FaultEffectsTest {
             branch: 7                                                 | {}
             clock-skew: {nodes: 2, by: 5s}                            | {"clock-skew":[2]}
             elect: {partition: orders-0, leader: 2}                   | {"election":["orders-0"]}
+            remove-voter: 102                                         | {}
+            shuffle-voters: {every: 1s}                               | {}
             shuffle-leaders: {topic: orders}                          | {"election":["orders-0"]}
             elect: {partition: orders-0, type: preferred}             | {"election":["orders-0"]}
             elect: {partition: orders-0, type: unclean}               | {"unclean-election":["orders-0"]}

@@ -10,6 +10,7 @@ import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultKinds;
+import io.sunder.harness.fault.Selector;
 import io.sunder.harness.hunt.EpisodePlan.PlannedFault;
 import io.sunder.harness.hunt.feature.FeatureChoice;
 import io.sunder.harness.hunt.feature.FeatureSet;
@@ -21,6 +22,7 @@ import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.target.Topology;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.Contract;
@@ -96,7 +98,8 @@ class EpisodeGeneratorTest {
             List<String> crashes = scenario.faults().stream()
                     .map(FaultSpec::fault)
                     .filter(fault -> fault.name().matches("wipe|corrupt|lose-unflushed|power-loss|kill")
-                            && !fault.selectors().get(0).isController())
+                            && (Topology.isCombined(scenario.cluster().properties())
+                                    || !fault.selectors().stream().allMatch(Selector::isController)))
                     .map(Fault::name)
                     .toList();
             assertTrue(crashes.size() < 2 || crashes.stream().allMatch("kill"::equals), crashes::toString);

@@ -4,6 +4,7 @@ import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
+import io.sunder.histories.history.QuorumEvent;
 import io.sunder.histories.history.RecoveryReport;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,9 +15,11 @@ final class ClusterTrace implements HistoryVisitor {
     private static final int MAX_ENTRIES = 30;
 
     private final long lastEvent;
+    private final List<Long> proof;
     private final Deque<TimelineEntry> entries = new ArrayDeque<>();
 
-    ClusterTrace(long lastEvent) {
+    ClusterTrace(long lastEvent, List<Long> proof) {
+        this.proof = proof;
         this.lastEvent = lastEvent;
     }
 
@@ -47,6 +50,13 @@ final class ClusterTrace implements HistoryVisitor {
                         "node " + value.path("node") + " " + value.path("state").asString("") + cause);
             } else if (event.f().equals(RecoveryReport.F)) {
                 add(event, Kind.CLUSTER, "the wait for recovery ends");
+            } else if (event.f().equals(QuorumEvent.F)) {
+                // Reads and writes are too many for a timeline, so it has only those that the finding refers to.
+                QuorumEvent.read(value)
+                        .filter(quorum -> proof.contains(event.index())
+                                || !(quorum instanceof QuorumEvent.MetadataWrite
+                                        || quorum instanceof QuorumEvent.MetadataRead))
+                        .ifPresent(quorum -> add(event, Kind.CLUSTER, quorum.describe()));
             }
         });
     }

@@ -6,6 +6,7 @@ import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.QuorumEvent;
 import io.sunder.histories.history.RecoveryReport;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
@@ -100,7 +101,9 @@ final class Collector implements HistoryVisitor {
 
     @Override
     public void observed(Event event) {
-        if (event.f().equals("node") || event.f().equals(RecoveryReport.F)) {
+        if (event.f().equals("node")
+                || event.f().equals(RecoveryReport.F)
+                || event.f().equals(QuorumEvent.F)) {
             contextEvents.add(event.index());
             return;
         }

@@ -150,7 +150,8 @@ public final class Explainer {
 
     private static Explanation ofCluster(
             Path file, HistoryIndex historyIndex, Verdict verdict, long lastEvent, List<Finding> findings) {
-        ClusterTrace trace = new ClusterTrace(lastEvent);
+        ClusterTrace trace =
+                new ClusterTrace(lastEvent, findings.get(0).example().events());
         HistoryReader.read(file, historyIndex.partitionIds(), historyIndex.values(), trace);
         return Explanation.withoutRecord(verdict, findings.get(0).example().partition(), trace.timeline(), findings);
     }

@@ -404,6 +404,11 @@ public final class HistoryRecorder implements AutoCloseable {
         return appendInfo("observer", "local-start-offsets", offsets);
     }
 
+    /** Records an event of the controller quorum or of the metadata workload. */
+    public long observeQuorum(QuorumEvent event) {
+        return appendInfo("observer", QuorumEvent.F, event.json());
+    }
+
     /** Blocks until all recorded events have been written to the operating system. */
     public void flush() {
         writer.flush();

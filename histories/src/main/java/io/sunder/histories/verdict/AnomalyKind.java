@@ -75,6 +75,10 @@ public enum AnomalyKind {
             "commit-below-min-isr", "the high watermark passed a record with fewer copies than min.insync.replicas"),
     EPOCH_REGRESSION("epoch-regression", "the leader epochs in a replica's log decrease"),
     EPOCH_FORK("epoch-fork", "one leader epoch has two leaders"),
+    LOST_METADATA("lost-metadata", "a broker's metadata lacks a committed change, although it has a later one"),
+    STALE_VOTERS("stale-voters", "the active controller uses another voter set than the one in its log"),
+    STALLED_METADATA(
+            "stalled-metadata", "after the last heal, a node received no metadata changes while its peers did"),
     NODE_EXIT("node-exit", "a node exited although Sunder did not terminate it"),
     NO_PROGRESS("no-progress", "after the last heal, something stayed stalled while its peers were served"),
     HANGING_TRANSACTION("hanging-transaction", "a transaction that has ended still holds back the last stable offset"),
@@ -118,7 +122,8 @@ public enum AnomalyKind {
 
     /** Returns whether findings of this kind name a node, such as {@code broker-2}, in place of a partition. */
     public boolean concernsNode() {
-        return this == NODE_EXIT;
+        return EnumSet.of(LOST_METADATA, STALE_VOTERS, STALLED_METADATA, NODE_EXIT)
+                .contains(this);
     }
 
     /** Returns whether a log truncation can cause this kind of anomaly. */

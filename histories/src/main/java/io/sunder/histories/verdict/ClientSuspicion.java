@@ -24,6 +24,9 @@ public record ClientSuspicion(Provenance.Software client, List<AnomalyKind> kind
             AnomalyKind.COMMIT_BELOW_MIN_ISR,
             AnomalyKind.EPOCH_REGRESSION,
             AnomalyKind.EPOCH_FORK,
+            AnomalyKind.LOST_METADATA,
+            AnomalyKind.STALE_VOTERS,
+            AnomalyKind.STALLED_METADATA,
             AnomalyKind.NODE_EXIT);
 
     /** The anomalies in which a broker reports that it has discarded or overwritten committed records. */

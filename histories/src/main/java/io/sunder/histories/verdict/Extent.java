@@ -67,7 +67,7 @@ public record Extent(
      */
     public String headline(AnomalyKind kind) {
         if (kind.concernsNode()) {
-            return partition + " exited";
+            return kind == AnomalyKind.NODE_EXIT ? partition + " exited" : kind.json() + " on " + partition;
         }
         if (kind.isInvariant()) {
             return kind.json() + " in " + partition + (offsets.isEmpty() ? "" : ": " + describeOffsets());

@@ -63,9 +63,29 @@ public final class ContractHistories {
                 node: 3 started
                 node: 3 exited self
                 """);
+        quorum(rows);
         replicas(rows);
         progress(rows);
         return rows;
+    }
+
+    private static void quorum(Map<String, String> rows) {
+        String read = "1: send a 10 @ 0\n2: read a 0=10\nCHANGE\n";
+        rows.put("`lost-metadata`", read + """
+                quorum: {"kind":"write","type":"invoke","create":[0]}
+                quorum: {"kind":"write","type":"ok","create":[0]}
+                quorum: {"kind":"write","type":"invoke","create":[1]}
+                quorum: {"kind":"read","broker":3,"keys":[1]}
+                """);
+        rows.put("`stale-voters`", read + """
+                quorum: {"kind":"voters","offset":9,"voters":[101,102,103]}
+                quorum: {"kind":"leader","controller":101,"epoch":2,"voters":[101,102]}
+                """);
+        rows.put("`stalled-metadata`", read + """
+                node: 3 started
+                recovery: {"limit-ms":60000,"retry-timeout-ms":30000,"controller":"serving"}
+                quorum: {"kind":"recovery","waited-ms":60000,"current":[1,2],"behind":[3]}
+                """);
     }
 
     private static void progress(Map<String, String> rows) {

@@ -135,7 +135,7 @@ public final class HistoryText {
             String[] parts = rest.split(" ", -1);
             String cause = parts.length > 1 ? ",\"cause\":\"" + parts[1] + "\"" : "";
             row("\"observer\"", "info", who, "{\"node\":%s,\"state\":\"%s\"%s}".formatted(verb, parts[0], cause), "");
-        } else if (who.equals("recovery")) {
+        } else if (who.equals("recovery") || who.equals("quorum")) {
             row("\"observer\"", "info", who, what, "");
         } else if (who.equals("observer")) {
             observer(verb, rest);

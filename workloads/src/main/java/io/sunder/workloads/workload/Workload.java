@@ -60,6 +60,10 @@ public abstract class Workload {
     public static final Setting<Integer> TOMBSTONE_PERCENT = Setting.numberOrNone(
             "tombstone-percent", 100, "percentage of the records with a key that delete it; default: none");
 
+    public static final Setting<Integer> METADATA_RATE = Setting.numberOrNone(
+            "metadata-rate",
+            1_000,
+            "keys per second to create in the [cluster's metadata](quorum.md#the-metadata-workload); default: none");
     public static final Setting<String> CLIENT = Setting.text(
             "client",
             "java",
@@ -77,7 +81,8 @@ public abstract class Workload {
             CONSUMER,
             PRODUCER_ACKS,
             RECORD_KEYS,
-            TOMBSTONE_PERCENT);
+            TOMBSTONE_PERCENT,
+            METADATA_RATE);
 
     private final String name;
     private final String description;

@@ -1,10 +1,14 @@
 package io.sunder.harness.hunt.feature;
 
+import static io.sunder.harness.hunt.feature.Feature.Scope.CLIENTS;
 import static io.sunder.harness.hunt.feature.Feature.Scope.CLUSTER;
+import static io.sunder.harness.nemesis.Precondition.COMBINED;
 import static io.sunder.harness.nemesis.Precondition.QUORUM;
 
 import io.sunder.harness.nemesis.RandomDraws;
 import io.sunder.harness.target.Target;
+import io.sunder.harness.target.Topology;
+import io.sunder.workloads.workload.Workload;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -13,7 +17,16 @@ final class QuorumFeatures {
     private static final Predicate<Target> KAFKA = Features.kafkaSince("3.9.0");
 
     static final List<Feature> ALL = List.of(
-            Feature.of(CLUSTER, "three-controllers", 16, (episode, draws) -> controllers(episode, 3))
+            Feature.of(
+                            CLUSTER,
+                            "combined-nodes",
+                            8,
+                            (episode, draws) ->
+                                    controllers(episode, 3).nodeProperty(Topology.ROLES_PROPERTY, "broker,controller"))
+                    .providing(QUORUM, COMBINED)
+                    .onlyOn(KAFKA),
+            Feature.of(CLUSTER, "three-controllers", 14, (episode, draws) -> controllers(episode, 3))
+                    .excluding(QUORUM)
                     .providing(QUORUM)
                     .onlyOn(KAFKA),
             Feature.of(CLUSTER, "five-controllers", 4, (episode, draws) -> controllers(episode, 5))
@@ -21,7 +34,9 @@ final class QuorumFeatures {
                     .providing(QUORUM)
                     .onlyOn(KAFKA),
             Feature.of(CLUSTER, "metadata-snapshots", 20, QuorumFeatures::snapshots)
-                    .onlyOn(KAFKA));
+                    .onlyOn(KAFKA),
+            Feature.of(CLIENTS, "metadata-writes", 70, QuorumFeatures::metadataWrites)
+                    .needing(QUORUM));
 
     private QuorumFeatures() {}
 
@@ -31,6 +46,11 @@ final class QuorumFeatures {
                 .nodeProperty("controller.quorum.fetch.timeout.ms", 700)
                 .nodeProperty("controller.quorum.election.timeout.ms", 200)
                 .nodeProperty("controller.quorum.election.backoff.max.ms", 100);
+    }
+
+    private static void metadataWrites(EpisodeBuilder episode, RandomDraws draws) {
+        int rate = draws.oneOf(10, 50, 100);
+        episode.changeWorkload(load -> load.with(Workload.METADATA_RATE, rate));
     }
 
     /** A node that restarts then loads a snapshot, and a broker with an empty disk fetches one. */

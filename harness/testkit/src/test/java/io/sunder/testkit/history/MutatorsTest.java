@@ -20,10 +20,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MutatorsTest {
     /** The kinds without a mutator, with the reason. A kind that has neither a mutator nor a reason fails the test. */
     private static final Map<String, String> EXEMPT = Map.of(
-            "node-exit", "generated histories have no nodes",
-            "no-progress", "needs minutes without a fault; see ProgressTest",
-            "hanging-transaction", "needs minutes without a fault, or the brokers' responses; see ProgressTest",
-            "unavailable", "needs a limit in the header; see ProgressTest");
+            "node-exit",
+            "generated histories have no nodes",
+            "lost-metadata",
+            "generated histories have no metadata; see QuorumHealthTest",
+            "stale-voters",
+            "generated histories have no controllers; see QuorumHealthTest",
+            "stalled-metadata",
+            "generated histories have no metadata; see QuorumHealthTest",
+            "no-progress",
+            "needs minutes without a fault; see ProgressTest",
+            "hanging-transaction",
+            "needs minutes without a fault, or the brokers' responses; see ProgressTest",
+            "unavailable",
+            "needs a limit in the header; see ProgressTest");
 
     @Test
     void everyKindHasAMutatorOrAReason() {

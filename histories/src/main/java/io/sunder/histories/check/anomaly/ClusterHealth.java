@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks the observer's {@code node} and {@code recovery} events. It needs no records, so it runs after all passes. */
+/** Checks the observer's {@code node}, {@code recovery} and {@code quorum} events. It needs no records, so it runs after all passes. */
 public final class ClusterHealth {
     private final List<Finding> findings = new ArrayList<>();
     private final List<UnknownReason> unknown = new ArrayList<>();
@@ -31,7 +31,7 @@ public final class ClusterHealth {
         this.times = times;
     }
 
-    /** Judges the node exits and the recovery report of a history. */
+    /** Judges the node exits, the recovery report and the quorum of a history. */
     public static ClusterHealth check(HistoryIndex history) {
         ClusterHealth health = new ClusterHealth(history.times());
         ClusterTimeline cluster = history.cluster();
@@ -46,6 +46,7 @@ public final class ClusterHealth {
                 .ifPresent(recovery -> new RecoveryStalls(
                                 recovery.report(), recovery.reportEvent(), faults, failed, controllerFailed)
                         .check(health.findings::add, health.unknown::add));
+        new QuorumHealth(history, health.findings::add, health.unknown::add).check(failed);
         return health;
     }
 

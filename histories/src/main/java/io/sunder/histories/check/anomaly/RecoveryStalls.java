@@ -33,7 +33,7 @@ record RecoveryStalls(
         Set<Integer> failedNodes,
         boolean controllerFailed) {
     /** The time for a retry to take effect after its timeout. */
-    private static final long RETRY_MARGIN_MS = 10_000;
+    static final long RETRY_MARGIN_MS = 10_000;
 
     /** Reports each unrecovered partition as a finding, or as a reason for an unknown verdict. */
     void check(Consumer<Finding> findings, Consumer<UnknownReason> unknown) {

@@ -3,12 +3,14 @@ package io.sunder.histories.check.timeline;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.LegacyNames;
+import io.sunder.histories.history.QuorumEvent;
 import io.sunder.histories.history.RecoveryReport;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,7 @@ public final class ClusterTimeline {
     private final Map<String, ObservedPartition> observed = new TreeMap<>();
     private final Map<String, PartitionTimeline> partitions = new ConcurrentHashMap<>();
     private final Map<String, LocalStart> localStarts = new TreeMap<>();
+    private final SortedMap<Long, QuorumEvent> quorum = new TreeMap<>();
     private final ArrayDeque<Long> recentRows = new ArrayDeque<>();
     private Precision precision = Precision.EXACT;
 
@@ -66,6 +69,10 @@ public final class ClusterTimeline {
                     .properties()
                     .forEach(field -> localStarts.put(
                             field.getKey(), new LocalStart(field.getValue().asLong(0), event.index())));
+            return;
+        }
+        if (event.f().equals(QuorumEvent.F)) {
+            event.value().flatMap(QuorumEvent::read).ifPresent(value -> quorum.put(event.index(), value));
             return;
         }
         replicas.onEvent(event, precision);
@@ -150,6 +157,11 @@ public final class ClusterTimeline {
     /** Returns the last reported start of the local logs of each tiered partition. */
     public Map<String, LocalStart> localStarts() {
         return Collections.unmodifiableMap(localStarts);
+    }
+
+    /** Returns the events of the controller quorum and of the metadata workload, by event index. */
+    public SortedMap<Long, QuorumEvent> quorum() {
+        return Collections.unmodifiableSortedMap(quorum);
     }
 
     public ReplicaTimeline replicas() {
