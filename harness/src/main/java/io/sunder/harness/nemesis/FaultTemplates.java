@@ -80,11 +80,11 @@ public final class FaultTemplates {
     private static final LinkEffect STALL = new Stall();
     private static final LinkEffect CUT = new Cut();
     private static final LinkEffect BLACKHOLE = new Blackhole();
-    private static final Selector BROKERS = Selector.of(List.of(1, 2, 3));
+    static final Selector BROKERS = Selector.of(List.of(1, 2, 3));
     private static final Links NODE_LINKS = new LinkFault.OfGroup(LinkGroup.NODES, Optional.empty());
     private static final Links FETCH_LINKS = new LinkFault.OfGroup(LinkGroup.FETCH, Optional.empty());
-    private static final Links CLIENT_LINKS = new LinkFault.OfGroup(LinkGroup.CLIENT, Optional.empty());
-    private static final String OFFSETS = "__consumer_offsets";
+    static final Links CLIENT_LINKS = new LinkFault.OfGroup(LinkGroup.CLIENT, Optional.empty());
+    static final String OFFSETS = "__consumer_offsets";
     private static final String TXN_STATE = "__transaction_state";
 
     /** As a count of frames: all of them. */
@@ -166,6 +166,7 @@ public final class FaultTemplates {
     /** The templates for all runtimes. */
     public static final List<FaultTemplate> ALL = Stream.of(
                     GENERAL, // one line for each area
+                    ClientTemplates.ALL,
                     QuorumTemplates.ALL)
             .flatMap(List::stream)
             .toList();
@@ -282,7 +283,7 @@ public final class FaultTemplates {
         return new StallThreadsFault(anyNode(d), "*", OptionalInt.of(d.oneOf(3, 5, 10)));
     }
 
-    private static Fault shuffle(String topic, int intervalMs) {
+    static Fault shuffle(String topic, int intervalMs) {
         return new ShuffleLeadersFault(topic, Duration.ofMillis(intervalMs));
     }
 
@@ -304,12 +305,12 @@ public final class FaultTemplates {
         return new LinkFault(effect, Direction.RESPONSE, links);
     }
 
-    private static Fault eitherWay(FaultDraw d, LinkEffect effect, Links links) {
+    static Fault eitherWay(FaultDraw d, LinkEffect effect, Links links) {
         return new LinkFault(effect, d.oneOf(Direction.REQUEST, Direction.RESPONSE), links);
     }
 
     /** Holds or drops the first {@code count} frames of an API, or closes their connections. */
-    private static LinkEffect intercept(FaultDraw d, String api, int count) {
+    static LinkEffect intercept(FaultDraw d, String api, int count) {
         return new FrameEffect(d.oneOf(HOLD, DROP, CLOSE), new FrameFilter(api, 1, count, "", ""), Duration.ZERO);
     }
 
@@ -329,7 +330,7 @@ public final class FaultTemplates {
         return new Delay(Duration.ofMillis(latencyMs), Duration.ofMillis(jitterMs));
     }
 
-    private static Links between(Selector from, Selector to) {
+    static Links between(Selector from, Selector to) {
         return new LinkFault.Between(Optional.of(from), to);
     }
 

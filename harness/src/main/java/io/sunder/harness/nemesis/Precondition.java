@@ -24,6 +24,27 @@ public enum Precondition {
     /** The consumers are members of a consumer group. */
     GROUPS,
 
+    /** The consumers are members of a share group. */
+    SHARES,
+
+    /** The brokers have short sessions for the consumer protocol (KIP-848) and for share groups. */
+    SHORT_BROKER_SESSIONS,
+
+    /** The group coordinator compresses what it writes. */
+    COMPRESSED_OFFSETS,
+
+    /** The group's records in the offsets topic are large, and compress well. */
+    LARGE_GROUP_RECORDS,
+
+    /** Some members of the consumer group use the consumer protocol (KIP-848). */
+    CONSUMER_PROTOCOL,
+
+    /** The client library commits the offsets of the group. */
+    AUTO_COMMIT,
+
+    /** The topic allows unclean leader elections. */
+    UNCLEAN_ELECTIONS,
+
     /** The producers use transactions. */
     TXNS
 }

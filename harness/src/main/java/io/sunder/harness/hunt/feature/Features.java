@@ -16,6 +16,8 @@ public final class Features {
                     QuorumFeatures.ALL, //
                     TopicFeatures.ALL, //
                     ProducerFeatures.ALL, //
+                    GroupFeatures.ALL, //
+                    RecordFeatures.ALL, //
                     ConsumerFeatures.ALL)
             .flatMap(List::stream)
             .sorted(Comparator.comparing(Feature::scope))

@@ -4,8 +4,11 @@ import static io.sunder.harness.hunt.feature.Feature.Scope.CLIENTS;
 import static io.sunder.harness.nemesis.Precondition.PLAIN;
 import static io.sunder.harness.nemesis.Precondition.TXNS;
 
+import io.sunder.harness.nemesis.RandomDraws;
 import io.sunder.histories.history.Contract.Acks;
+import io.sunder.workloads.workload.TxnWorkload;
 import io.sunder.workloads.workload.Workload;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -20,12 +23,28 @@ final class ProducerFeatures {
             feature("no-retries", ProducerFeatures::noRetries).needing(PLAIN),
             // Most faults outlast this timeout, so the coordinator aborts transactions that are being committed.
             feature("short-transactions", episode -> episode.producer("transaction.timeout.ms", 1_000))
+                    .needing(TXNS),
+            // A delayed request can only harm a transaction that is open when it arrives.
+            Feature.of(CLIENTS, "slow-transactions", 60, ProducerFeatures::slowTransactions)
+                    .needing(TXNS),
+            Feature.of(CLIENTS, "changing-transactional-ids", 20, ProducerFeatures::changingIds)
                     .needing(TXNS));
 
     private ProducerFeatures() {}
 
     private static Feature feature(String name, Consumer<EpisodeBuilder> change) {
         return Feature.of(CLIENTS, name, 33, (episode, draws) -> change.accept(episode));
+    }
+
+    private static void slowTransactions(EpisodeBuilder episode, RandomDraws draws) {
+        Duration time = Duration.ofMillis(draws.oneOf(150, 400));
+        episode.changeWorkload(
+                load -> load.with(TxnWorkload.PROCESSING_TIME, time).with(TxnWorkload.TRANSACTORS, 3));
+    }
+
+    private static void changingIds(EpisodeBuilder episode, RandomDraws draws) {
+        int commits = draws.oneOf(2, 5);
+        episode.changeWorkload(load -> load.with(TxnWorkload.COMMITS_PER_ID, commits));
     }
 
     private static void mixedAcks(EpisodeBuilder episode) {

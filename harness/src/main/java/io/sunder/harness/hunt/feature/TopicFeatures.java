@@ -1,6 +1,8 @@
 package io.sunder.harness.hunt.feature;
 
 import static io.sunder.harness.hunt.feature.Feature.Scope.TOPIC;
+import static io.sunder.harness.nemesis.Precondition.SHARES;
+import static io.sunder.harness.nemesis.Precondition.UNCLEAN_ELECTIONS;
 
 import java.util.List;
 
@@ -8,7 +10,18 @@ import java.util.List;
 final class TopicFeatures {
     static final List<Feature> ALL = List.of(
             Feature.of(TOPIC, "small-isr", 33, (episode, draws) -> episode.topicConfig("min.insync.replicas", 1)),
-            Feature.of(TOPIC, "short-segments", 33, (episode, draws) -> episode.topicConfig("segment.ms", 200)));
+            Feature.of(TOPIC, "short-segments", 33, (episode, draws) -> episode.topicConfig("segment.ms", 200)),
+            Feature.of(TOPIC, "unclean-elections", 12, (episode, draws) -> uncleanElections(episode))
+                    // A share group keeps its state for offsets that the new leader assigns to other records.
+                    .excluding(SHARES)
+                    .providing(UNCLEAN_ELECTIONS));
 
     private TopicFeatures() {}
+
+    /** A producer whose records were truncated may retry until its delivery timeout, which prolongs the episode. */
+    private static void uncleanElections(EpisodeBuilder episode) {
+        episode.topicConfig("unclean.leader.election.enable", true)
+                .topicConfig("min.insync.replicas", 1)
+                .producer("delivery.timeout.ms", 5_000);
+    }
 }

@@ -25,7 +25,7 @@ final class WorkloadFeatures {
                     .providing(PLAIN),
             Feature.of(WORKLOAD, "follower-read", 20, (episode, draws) -> followerReads(episode))
                     .providing(PLAIN),
-            Feature.of(WORKLOAD, "group", 10, (episode, draws) -> group(episode))
+            Feature.of(WORKLOAD, "group", 18, (episode, draws) -> group(episode))
                     .providing(COORDINATED, GROUPS),
             Feature.of(WORKLOAD, "txn", 20, (episode, draws) -> transactions(episode))
                     .providing(COORDINATED, TXNS));
@@ -38,7 +38,7 @@ final class WorkloadFeatures {
     }
 
     /** The group is named after the topic, so that episodes on one cluster do not share it. */
-    private static EpisodeBuilder coordinated(EpisodeBuilder episode, String workload) {
+    static EpisodeBuilder coordinated(EpisodeBuilder episode, String workload) {
         return episode.startWorkload(workload, FEW_PARTITIONS)
                 .consumer("group.id", episode.topicName())
                 .consumer("heartbeat.interval.ms", 100);

@@ -1,19 +1,25 @@
 package io.sunder.harness.hunt.feature;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.sunder.harness.hunt.feature.FeatureSet.EnabledFeature;
 import io.sunder.harness.nemesis.RandomDraws;
 import io.sunder.harness.target.Target;
 import io.sunder.workloads.client.ClientDefaults;
+import io.sunder.workloads.client.MemberIdentity;
+import io.sunder.workloads.workload.GroupWorkload;
 import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +72,27 @@ class FeatureSamplerTest {
                         .map(Target::parse)
                         .map(Features.kafkaSince("4.1.0")::test))
                 .containsExactly(false, true, true, true, false);
+    }
+
+    @Test
+    void kafkasConsumerAcceptsEveryCombinationInAndOutsideTheGroup() {
+        for (FeatureSet episode : sample(300)) {
+            WorkloadSettings load = sampler.apply(episode, "t").workload();
+            Map<String, String> consumer = load.get(Workload.CONSUMER);
+            Stream.concat(
+                            Stream.of(ClientDefaults.consumer("localhost:1", "a", consumer, Optional.empty())),
+                            load.get(GroupWorkload.PROTOCOLS).stream()
+                                    .map(protocol -> new MemberIdentity(0, Optional.of(protocol)).properties(consumer))
+                                    .map(own -> ClientDefaults.member("localhost:1", "a", own)))
+                    .map(HashMap::new)
+                    .forEach(properties -> {
+                        properties.put("key.deserializer", ByteArrayDeserializer.class);
+                        properties.put("value.deserializer", ByteArrayDeserializer.class);
+                        assertThatCode(() -> new ConsumerConfig(properties))
+                                .as("%s", episode)
+                                .doesNotThrowAnyException();
+                    });
+        }
     }
 
     @Test

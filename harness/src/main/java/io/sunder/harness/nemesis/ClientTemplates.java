@@ -1,0 +1,103 @@
+package io.sunder.harness.nemesis;
+
+import static io.sunder.harness.nemesis.FaultTemplate.background;
+import static io.sunder.harness.nemesis.FaultTemplate.hunt;
+import static io.sunder.harness.nemesis.FaultTemplates.BROKERS;
+import static io.sunder.harness.nemesis.FaultTemplates.CLIENT_LINKS;
+import static io.sunder.harness.nemesis.FaultTemplates.OFFSETS;
+import static io.sunder.harness.nemesis.FaultTemplates.between;
+import static io.sunder.harness.nemesis.FaultTemplates.eitherWay;
+import static io.sunder.harness.nemesis.FaultTemplates.intercept;
+import static io.sunder.harness.nemesis.FaultTemplates.shuffle;
+import static io.sunder.harness.nemesis.Precondition.CONSUMER_PROTOCOL;
+import static io.sunder.harness.nemesis.Precondition.GROUPS;
+import static io.sunder.harness.nemesis.Precondition.LARGE_GROUP_RECORDS;
+import static io.sunder.harness.nemesis.Precondition.SHARES;
+import static io.sunder.harness.nemesis.Precondition.TXNS;
+import static io.sunder.harness.nemesis.Precondition.UNCLEAN_ELECTIONS;
+
+import io.sunder.harness.fault.ConfigFault;
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.KillFault;
+import io.sunder.harness.fault.LinkFault;
+import io.sunder.harness.fault.NetworkPartitionFault;
+import io.sunder.harness.fault.PauseFault;
+import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.Selector.PartitionRole;
+import io.sunder.harness.link.Cut;
+import io.sunder.harness.link.Delay;
+import io.sunder.harness.link.Direction;
+import io.sunder.harness.link.FrameEffect;
+import io.sunder.harness.link.FrameEffect.FrameFilter;
+import io.sunder.harness.link.Stall;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** The faults of hunts that aim at groups, share groups, open transactions and unclean elections. */
+final class ClientTemplates {
+    private static final String SHARE_STATE = "__share_group_state";
+
+    /** The templates for unclean elections agree on the leader that first loses its followers, and then fails. */
+    private static final Selector LONE_LEADER = new Selector.ById(1);
+
+    static final List<FaultTemplate> ALL = List.of(
+            hunt("rebalance", 12, GROUPS, d -> blocked(d, "JoinGroup", "SyncGroup", "Heartbeat", "OffsetFetch")),
+            hunt("group-heartbeat", 20, CONSUMER_PROTOCOL, d -> blocked(d, "ConsumerGroupHeartbeat")),
+            hunt("fail-group-coordinator", 15, GROUPS, d -> failure(d, leaderOf(OFFSETS))),
+            // Ten of the group's records exceed this size before they are compressed (KAFKA-20845).
+            background(
+                    "small-offsets-batches",
+                    90,
+                    LARGE_GROUP_RECORDS,
+                    d -> ConfigFault.ofTopic(OFFSETS, Map.of("max.message.bytes", "1500"))),
+            background("late-end-txn", 40, TXNS, ClientTemplates::lateEndTxn),
+            background("share-elections", 45, SHARES, d -> shuffle(d.topic(), d.oneOf(400, 800))),
+            hunt(
+                    "share-requests",
+                    20,
+                    SHARES,
+                    d -> blocked(d, "ShareFetch", "ShareAcknowledge", "ShareGroupHeartbeat")),
+            hunt("share-state", 15, SHARES, ClientTemplates::blockedShareState),
+            hunt(
+                    "share-coordinator",
+                    20,
+                    SHARES,
+                    d -> shuffle(d.oneOf(SHARE_STATE, SHARE_STATE, OFFSETS), d.oneOf(200, 500))),
+            hunt("fail-share-coordinator", 10, SHARES, d -> failure(d, leaderOf(SHARE_STATE))),
+            background(
+                    "lone-leader",
+                    70,
+                    UNCLEAN_ELECTIONS,
+                    d -> new LinkFault(new Cut(), Direction.BOTH, between(Selector.of(List.of(2, 3)), LONE_LEADER))),
+            hunt("fail-lone-leader", 80, UNCLEAN_ELECTIONS, d -> failure(d, LONE_LEADER)));
+
+    private ClientTemplates() {}
+
+    private static Fault blocked(FaultDraw d, String... apis) {
+        return eitherWay(d, intercept(d, d.oneOf(apis), d.oneOf(1, 3, 10)), CLIENT_LINKS);
+    }
+
+    private static Fault blockedShareState(FaultDraw d) {
+        String api = d.oneOf("WriteShareGroupState", "WriteShareGroupState", "ReadShareGroupState");
+        return eitherWay(d, intercept(d, api, d.oneOf(1, 3)), between(BROKERS, BROKERS));
+    }
+
+    /** The delay exceeds the usual request timeout, so the request arrives shortly after its retry (KAFKA-17754). */
+    private static Fault lateEndTxn(FaultDraw d) {
+        FrameFilter some = new FrameFilter("EndTxn", 1, 0, "", "", "", d.oneOf(20, 35));
+        Delay delay = new Delay(Duration.ofMillis(1_500), Duration.ofMillis(300));
+        return new LinkFault(FrameEffect.delay(some, delay), Direction.REQUEST, CLIENT_LINKS);
+    }
+
+    private static Fault failure(FaultDraw d, Selector broker) {
+        return d.oneOf(
+                new KillFault(broker),
+                new PauseFault(broker),
+                NetworkPartitionFault.isolate(broker, new Stall(), false));
+    }
+
+    private static Selector leaderOf(String internalTopic) {
+        return new Selector.ByPartitionRole(PartitionRole.LEADER, internalTopic + "-0");
+    }
+}
