@@ -65,6 +65,11 @@ abstract class AdminInjection implements Injection {
         lock("the replica assignment of " + partition);
     }
 
+    /** Locks the set of a topic's partitions. */
+    final void lockPartitions(String topic) {
+        lock("the set of partitions of " + topic);
+    }
+
     final void unlockAll() {
         locked.forEach(lockedByAnyFault::remove);
         locked.clear();

@@ -20,6 +20,9 @@ public interface Administrator {
     /** Returns whether a reassignment of the partition is in progress. */
     boolean isReassigning(String partition);
 
+    /** Adds partitions to a topic until it has {@code count}. Succeeds if it already has that many. */
+    void growTo(String topic, int count);
+
     /** Triggers a preferred leader election. Fails if the preferred replica is already the leader. */
     void electPreferred(String partition);
 

@@ -80,6 +80,11 @@ public final class ClusterNames {
         }
     }
 
+    /** Returns whether the scenario certainly has a partition when it starts. */
+    boolean isKnown(String partition) {
+        return partitions.contains(partition);
+    }
+
     private boolean hasPartition(String partition) {
         return partitions.isEmpty() || partitions.contains(partition);
     }

@@ -23,10 +23,17 @@ public final class FaultContext {
     private final Administrator administrator;
     private final HealCheck healCheck;
     private Optional<VoterChanges> voterChanges = Optional.empty();
+    private Optional<RunningTopics> topics = Optional.empty();
     private final Set<String> lockedResources = ConcurrentHashMap.newKeySet();
 
     public FaultContext(BrokerCluster cluster, LinkMesh mesh, Roles roles, Administrator administrator) {
         this(cluster, mesh, roles, administrator, HealCheck.DEFAULT);
+    }
+
+    /** Lets faults change the run's topics, and returns this context. Call it before the first fault. */
+    public FaultContext changing(RunningTopics running) {
+        topics = Optional.of(running);
+        return this;
     }
 
     FaultContext(BrokerCluster cluster, LinkMesh mesh, Roles roles, Administrator administrator, HealCheck healCheck) {
@@ -114,6 +121,11 @@ public final class FaultContext {
 
     Administrator administrator() {
         return administrator;
+    }
+
+    RunningTopics topics() {
+        return topics.orElseThrow(
+                () -> new FaultException("a topic can be changed only while the workload is running"));
     }
 
     /** Returns the id under which a link's end takes part in network partitions: on a combined node, the broker's. */

@@ -27,6 +27,7 @@ import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.ListPartitionReassignmentsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.ElectionType;
@@ -35,6 +36,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
 
 /** An {@link Administrator} that uses Kafka's admin client. The caller must close the client. */
 public final class KafkaAdministrator implements Administrator {
@@ -102,6 +104,22 @@ public final class KafkaAdministrator implements Administrator {
     @Override
     public boolean isReassigning(String partitionName) {
         return !reassignments(PartitionNames.parse(partitionName)).isEmpty();
+    }
+
+    @Override
+    public void growTo(String topic, int count) {
+        try {
+            await(
+                    "the topic " + topic + " cannot grow to " + count + " partitions",
+                    admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(count)))
+                            .all(),
+                    REQUEST_TIMEOUT);
+        } catch (AdminException e) {
+            // The controller returns this error to the retry of a request that it has applied.
+            if (!(e.getCause() instanceof InvalidPartitionsException)) {
+                throw e;
+            }
+        }
     }
 
     @Override

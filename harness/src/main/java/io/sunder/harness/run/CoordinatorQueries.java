@@ -7,6 +7,7 @@ import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.histories.history.OpenTransaction;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.ClientErrors;
+import io.sunder.workloads.client.CurrentPartitions;
 import io.sunder.workloads.client.PartitionNames;
 import io.sunder.workloads.workload.Workload;
 import java.time.Duration;
@@ -64,10 +65,13 @@ final class CoordinatorQueries {
     }
 
     /** Records the responses of the coordinators that a scenario's workload uses. */
-    void record(Scenario scenario, Predicate<ApiKeys> supported) throws InterruptedException {
+    void record(Scenario scenario, CurrentPartitions current, Predicate<ApiKeys> supported)
+            throws InterruptedException {
         List<String> topics = scenario.workload().kind().coordinatorTopics();
-        List<TopicPartition> partitions =
-                scenario.partitions().stream().map(PartitionNames::parse).toList();
+        List<TopicPartition> partitions = scenario.plannedPartitions().stream()
+                .filter(current::exists)
+                .map(PartitionNames::parse)
+                .toList();
         if (topics.contains(Topic.TRANSACTION_STATE_TOPIC_NAME)
                 && Stream.of(ApiKeys.DESCRIBE_PRODUCERS, ApiKeys.LIST_TRANSACTIONS, ApiKeys.DESCRIBE_TRANSACTIONS)
                         .allMatch(supported)) {

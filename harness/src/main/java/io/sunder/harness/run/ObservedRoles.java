@@ -16,6 +16,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 
@@ -28,7 +29,7 @@ final class ObservedRoles implements Roles {
     private final Observer observer;
     private final ControllerObserver controllers;
     private final ClusterAdmin admin;
-    private final List<String> partitions;
+    private final Supplier<List<String>> partitions;
     private final List<Node> nodes;
     private final boolean followersServeClients;
 
@@ -37,9 +38,10 @@ final class ObservedRoles implements Roles {
             Scenario scenario,
             Observer observer,
             ControllerObserver controllers,
-            ClusterAdmin admin) {
+            ClusterAdmin admin,
+            Supplier<List<String>> partitions) {
         this.brokers = Brokers.of(cluster);
-        this.partitions = scenario.partitions();
+        this.partitions = partitions;
         this.changeTimeout = scenario.cluster().defaults().roleTimeout();
         this.observer = observer;
         this.controllers = controllers;
@@ -124,7 +126,7 @@ final class ObservedRoles implements Roles {
 
     @Override
     public List<String> partitions() {
-        return partitions;
+        return partitions.get();
     }
 
     @Override

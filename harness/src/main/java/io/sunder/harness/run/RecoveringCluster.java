@@ -68,7 +68,7 @@ final class RecoveringCluster implements RecoveryWait.Subject, AutoCloseable {
 
     @Override
     public boolean poll() {
-        List<String> planned = run.scenario().partitions();
+        List<String> planned = roles.partitions();
         Set<String> described = observer.view().partitions().keySet();
         if (!run.stop().isRequested()) {
             missing.poll(

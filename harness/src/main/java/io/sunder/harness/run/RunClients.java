@@ -85,8 +85,8 @@ public final class RunClients implements AutoCloseable {
         };
         Optional<List<String>> command = program(scenario).map(client -> command(client, console));
         this.guard = command.map(unused -> OrphanGuard.start());
-        this.programs =
-                command.map(words -> programs(run, guard.orElseThrow().guarded(words), scenario.partitions(), notes));
+        this.programs = command.map(
+                words -> programs(run, guard.orElseThrow().guarded(words), scenario.plannedPartitions(), notes));
         this.hello = prepare(scenario.workload());
     }
 

@@ -7,6 +7,7 @@ import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
+import io.sunder.workloads.client.PartitionNames;
 import io.sunder.workloads.workload.RunningWorkload.BrokerAddress;
 import io.sunder.workloads.workload.RunningWorkload.ClusterAddresses;
 import io.sunder.workloads.workload.StallLimit;
@@ -19,9 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.common.TopicPartition;
 
 /** Derives the workload's settings and addresses from a scenario. */
 final class RunWorkload {
@@ -115,10 +114,7 @@ final class RunWorkload {
         List<String> racks = Racks.of(scenario);
         return new ClusterAddresses(
                 bootstrapServers,
-                scenario.topics().stream()
-                        .flatMap(topic -> IntStream.range(0, topic.partitions())
-                                .mapToObj(partition -> new TopicPartition(topic.name(), partition)))
-                        .toList(),
+                scenario.plannedPartitions().stream().map(PartitionNames::parse).toList(),
                 brokers.entrySet().stream()
                         .sorted(Map.Entry.comparingByKey())
                         .map(broker ->

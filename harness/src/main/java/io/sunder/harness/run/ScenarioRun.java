@@ -298,7 +298,7 @@ public final class ScenarioRun {
         controller.poll(journal, observer::watches); // the initial states precede all operations
         observer.repeat(ControllerObserver.INTERVAL, () -> controller.poll(journal, observer::watches));
         observer.recordMetadata(journal);
-        observer.recordReplicas(scenario.partitions(), journal);
+        observer.recordReplicas(scenario.plannedPartitions(), journal);
         ServerLogs logs = new ServerLogs(
                 directory.path(),
                 bed.logs(),

@@ -30,6 +30,7 @@ final class WorkloadPhase {
     private final ControllerObserver controllers;
     private final RunJournal journal;
     private final RunListener listener;
+    private final ChangingTopics topics;
     private final ObservedRoles roles;
     private final ScheduleFile schedule;
     private final ScheduleClock time;
@@ -53,11 +54,13 @@ final class WorkloadPhase {
         this.controllers = controllers;
         this.journal = journal;
         this.listener = listener;
-        this.roles = new ObservedRoles(bed.cluster(), scenario, observer, controllers, admin);
+        this.topics = new ChangingTopics(scenario);
+        this.roles = new ObservedRoles(bed.cluster(), scenario, observer, controllers, admin, topics::partitions);
         this.schedule = new ScheduleFile(run.settings(), roles::replicas);
         this.time = new ScheduleClock(journal::elapsed, run.clock());
         this.faults = new FaultContext(bed.cluster(), bed.mesh(), roles, admin.administrator(run.clock()::nanoTime))
-                .withVoterChanges(new QuorumAdmin(bed.cluster(), controllers));
+                .withVoterChanges(new QuorumAdmin(bed.cluster(), controllers))
+                .changing(topics);
         this.firstOffsets = new TargetFit(scenario).firstOffsets(observer::servedEndOffset);
     }
 
@@ -105,7 +108,7 @@ final class WorkloadPhase {
             metadata.finish();
             if (end.readAll() && !run.stop().isRequested()) {
                 admin.coordinators(journal.recorder(), workload.newProcess())
-                        .record(listener.workloadScenario(scenario), admin::supports);
+                        .record(listener.workloadScenario(scenario), topics.current(), admin::supports);
             }
             listener.conclude().forEach(problem -> journal.note("client", List.of(problem)));
             end.recordStopDuringFinalRead();
@@ -121,6 +124,7 @@ final class WorkloadPhase {
         return new RunningWorkload(
                 settings,
                 addresses.from(firstOffsets),
+                topics.current(),
                 journal.recorder(),
                 scenario.seed(),
                 clients.kafka(),

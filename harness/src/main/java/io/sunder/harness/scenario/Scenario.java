@@ -1,6 +1,7 @@
 package io.sunder.harness.scenario;
 
 import io.sunder.harness.cluster.RemoteStore;
+import io.sunder.harness.fault.AddPartitionsFault;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.ConfigFault;
 import io.sunder.harness.nemesis.FaultSpec;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.types.Password;
 
@@ -162,9 +164,22 @@ public record Scenario(
                 || nemesis.stream().flatMap(spec -> spec.kinds().stream()).anyMatch(NemesisKind::needsSimulation);
     }
 
-    /** Returns all partitions of the run, as {@code topic-number}. */
+    /** Returns the partitions that the run starts with, as {@code topic-number}. */
     public List<String> partitions() {
         return topics.stream().flatMap(TopicSpec::partitionNames).toList();
+    }
+
+    /** Returns the partitions that the run starts with, and those that its faults may add. */
+    public List<String> plannedPartitions() {
+        return topics.stream()
+                .flatMap(topic -> IntStream.range(
+                                0,
+                                AddPartitionsFault.maxPartitions(
+                                        topic.name(),
+                                        topic.partitions(),
+                                        faults.stream().map(FaultSpec::fault)))
+                        .mapToObj(partition -> topic.name() + "-" + partition))
+                .toList();
     }
 
     /** Returns the nodes and partitions that faults may refer to. */

@@ -34,8 +34,7 @@ final class LoadReductions {
     private static List<Scenario> topics(Scenario scenario) {
         List<Scenario> candidates = new ArrayList<>();
         for (TopicSpec topic : scenario.topics()) {
-            if (scenario.topics().size() > 1
-                    && topic.partitionNames().noneMatch(partitionName -> isReferenced(scenario, partitionName))) {
+            if (scenario.topics().size() > 1 && !isReferenced(scenario, topic.name())) {
                 candidates.add(scenario.withTopics(scenario.topics().stream()
                         .filter(other -> !other.equals(topic))
                         .toList()));
@@ -72,12 +71,12 @@ final class LoadReductions {
                 topic.existing());
     }
 
-    /** Returns whether any fault refers to a partition. The YAML of a fault includes all of its targets. */
-    private static boolean isReferenced(Scenario scenario, String partitionName) {
+    /** Returns whether any fault may refer to a topic or a partition. The YAML of a fault includes all of its targets. */
+    private static boolean isReferenced(Scenario scenario, String name) {
         Duration limit = scenario.limits().time();
         return scenario.faults().stream()
                 .flatMap(fault -> fault.yaml(limit).values().stream())
-                .anyMatch(value -> String.valueOf(value).contains(partitionName));
+                .anyMatch(value -> String.valueOf(value).contains(name));
     }
 
     private static List<Scenario> rate(Scenario scenario) {

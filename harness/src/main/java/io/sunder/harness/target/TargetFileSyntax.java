@@ -29,6 +29,7 @@ public final class TargetFileSyntax {
             "rolling-restart",
             "elect",
             "reassign",
+            "add-partitions",
             "config",
             "throttle-replication");
 

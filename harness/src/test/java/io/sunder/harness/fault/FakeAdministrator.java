@@ -16,6 +16,7 @@ public class FakeAdministrator implements Administrator {
     final Map<SettingsOwner, Map<String, String>> settings = new HashMap<>();
     List<Integer> replicas = List.of(1, 2, 3);
     boolean reassigning;
+    int partitionCount = 2;
     /** Whether changes are acknowledged without being applied. */
     boolean ignoresChanges;
 
@@ -42,6 +43,12 @@ public class FakeAdministrator implements Administrator {
     @Override
     public boolean isReassigning(String key) {
         return reassigning;
+    }
+
+    @Override
+    public void growTo(String topic, int count) {
+        partitionCount = count;
+        fail();
     }
 
     @Override

@@ -74,6 +74,8 @@ class FaultEffectsTest {
             elect: {partition: orders-0, type: preferred}             | {"election":["orders-0"]}
             elect: {partition: orders-0, type: unclean}               | {"unclean-election":["orders-0"]}
             reassign: {partition: orders-0, to: rotate}               | {"reassignment":["orders-0"]}
+            add-partitions: {topic: orders, to: 4}                    | {}
+            add-partitions: {topic: orders, by: 1}                    | {}
             throttle-replication: {partition: orders-0, bytes-per-second: 9} | {}
             config: {topic: orders, set: {flush.ms: 5}}               | {}
             config: {brokers: 2, set: {num.io.threads: 5}}            | {}
@@ -118,7 +120,8 @@ class FaultEffectsTest {
     }
 
     private Map<String, List<?>> does(Fault fault) {
-        FaultContext context = new FaultContext(cluster, mesh, roles, new FakeAdministrator());
+        FaultContext context =
+                new FaultContext(cluster, mesh, roles, new FakeAdministrator()).changing(new FakeTopics());
         return FaultFixture.prepare(context, fault).effects().json();
     }
 

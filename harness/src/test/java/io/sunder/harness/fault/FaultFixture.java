@@ -11,6 +11,7 @@ public final class FaultFixture {
     public final FakeCluster cluster = new FakeCluster();
     final FakeRoles roles = new FakeRoles();
     final FakeAdministrator administrator = new FakeAdministrator();
+    final FakeTopics topics = new FakeTopics();
 
     /** Parses a fault such as {@code kill: leader(orders-0)} for three brokers and the given number of controllers. */
     static Fault read(String fault, int controllers) {
@@ -25,7 +26,8 @@ public final class FaultFixture {
     }
 
     FaultContext on(LinkMesh mesh) {
-        return new FaultContext(cluster, mesh, roles, administrator, new HealCheck(Duration.ofMillis(50)));
+        return new FaultContext(cluster, mesh, roles, administrator, new HealCheck(Duration.ofMillis(50)))
+                .changing(topics);
     }
 
     /** Prepares the fault for injection. */

@@ -20,7 +20,7 @@ class ProgressWaitTest {
     private long await(int stallLimitSeconds, Map<Long, String> advances) throws InterruptedException {
         VirtualClock clock = new VirtualClock(
                 now -> Optional.ofNullable(advances.get(now.toSeconds())).ifPresent(producer::advanced));
-        progress.start();
+        progress.start(List.of());
         pending = new ProgressWait(Duration.ofSeconds(stallLimitSeconds), RECOVERY_LIMIT, clock, () -> false)
                 .await(progress);
         return clock.elapsed().toSeconds();

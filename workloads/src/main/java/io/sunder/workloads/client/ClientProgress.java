@@ -1,5 +1,6 @@
 package io.sunder.workloads.client;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ public final class ClientProgress {
         private final List<String> steps;
         private final boolean reads;
         private final Set<String> done = ConcurrentHashMap.newKeySet();
+        private final Set<String> notRequired = ConcurrentHashMap.newKeySet();
 
         private Client(String name, List<String> steps, boolean reads) {
             this.name = name;
@@ -53,7 +55,7 @@ public final class ClientProgress {
         }
 
         private boolean isPending(String step) {
-            return !done.contains(step) && (!reads || written.contains(step));
+            return !done.contains(step) && !notRequired.contains(step) && (!reads || written.contains(step));
         }
     }
 
@@ -83,8 +85,9 @@ public final class ClientProgress {
         }
     }
 
-    /** Starts tracking. Earlier advances do not count. */
-    public void start() {
+    /** Starts tracking. Earlier advances do not count, and no client has to advance in the {@code absent} partitions. */
+    public void start(Collection<String> absent) {
+        clients.forEach(client -> absent.stream().filter(client.steps::contains).forEach(client.notRequired::add));
         tracking = true;
     }
 

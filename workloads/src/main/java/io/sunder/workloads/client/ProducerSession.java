@@ -44,7 +44,7 @@ public final class ProducerSession {
     private final BlockingQueue<Integer> idle;
     private final Set<PendingSend> inFlight = ConcurrentHashMap.newKeySet();
     private final AtomicIntegerArray inFlightByPartition;
-    private final int sharePerPartition;
+    private final int processes;
     private volatile Optional<ClientProgress.Client> client = Optional.empty();
     private volatile boolean broken;
 
@@ -70,8 +70,7 @@ public final class ProducerSession {
         this.info = info;
         this.idle = new ArrayBlockingQueue<>(processes);
         this.inFlightByPartition = new AtomicIntegerArray(records.count());
-        // Rounded up, so that an idle process always finds a partition below its share.
-        this.sharePerPartition = (processes + records.count() - 1) / records.count();
+        this.processes = processes;
         for (int i = 0; i < processes; i++) {
             idle.add(recording.newProcess());
         }
@@ -100,9 +99,12 @@ public final class ProducerSession {
 
     /** Returns the first partition below its share of processes, searching cyclically from {@code preferred}. */
     public OptionalInt partitionWithCapacity(int preferred) {
+        // Rounded up, so that an idle process always finds a partition below its share.
+        int sharePerPartition = (processes - 1) / records.existingCount() + 1;
         return IntStream.range(0, records.count())
                 .map(i -> (preferred + i) % records.count())
-                .filter(partition -> inFlightByPartition.get(partition) < sharePerPartition)
+                .filter(partition ->
+                        records.exists(partition) && inFlightByPartition.get(partition) < sharePerPartition)
                 .findFirst();
     }
 
@@ -211,7 +213,7 @@ public final class ProducerSession {
                 recording.failed(e);
             }
             inFlight.remove(this);
-            // Decrement before the process becomes idle; see sharePerPartition.
+            // Decrement before the process becomes idle; see partitionWithCapacity.
             inFlightByPartition.decrementAndGet(partition);
             idle.add(type == EventType.INFO ? recording.newProcess() : process);
         }

@@ -77,6 +77,11 @@ public abstract class RecordedReader {
         client = Optional.of(owner);
     }
 
+    /** Returns whether partitions were added that this consumer was not opened for. */
+    public final boolean lacksAddedPartitions() {
+        return records.count() < recording.records().existingCount();
+    }
+
     /** Polls once and returns the number of records. */
     public final int poll(Duration timeout) {
         recording.invokePoll(process);

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -44,6 +45,7 @@ public final class WorkloadRecords {
     private final int recordSize;
     private final Map<String, Long> firstOffsets;
     private final int tombstonePercent;
+    private final CurrentPartitions current;
 
     /**
      * Creates the mapping for a list of partitions.
@@ -67,12 +69,18 @@ public final class WorkloadRecords {
                         .toList(),
                 recordSize,
                 Map.of(),
-                0);
+                0,
+                new CurrentPartitions(List.of()));
     }
 
     private WorkloadRecords(
-            List<PartitionEntry> entries, int recordSize, Map<String, Long> firstOffsets, int tombstonePercent) {
+            List<PartitionEntry> entries,
+            int recordSize,
+            Map<String, Long> firstOffsets,
+            int tombstonePercent,
+            CurrentPartitions current) {
         this.tombstonePercent = tombstonePercent;
+        this.current = current;
         this.firstOffsets = firstOffsets;
         this.entries = entries;
         this.recordSize = recordSize;
@@ -102,22 +110,57 @@ public final class WorkloadRecords {
     }
 
     private WorkloadRecords only(Predicate<PartitionEntry> kept) {
-        return new WorkloadRecords(entries.stream().filter(kept).toList(), recordSize, firstOffsets, tombstonePercent);
+        return new WorkloadRecords(
+                entries.stream().filter(kept).toList(), recordSize, firstOffsets, tombstonePercent, current);
     }
 
     /** Returns a mapping that omits the records below the offsets from the history, because they predate the run. */
     public WorkloadRecords from(Map<String, Long> offsets) {
-        return new WorkloadRecords(entries, recordSize, offsets, tombstonePercent);
+        return new WorkloadRecords(entries, recordSize, offsets, tombstonePercent, current);
     }
 
     /** Returns a mapping in which a percentage of the records with a key are tombstones. */
     public WorkloadRecords withTombstones(int percent) {
-        return new WorkloadRecords(entries, recordSize, firstOffsets, percent);
+        return new WorkloadRecords(entries, recordSize, firstOffsets, percent, current);
     }
 
     /** Returns whether the records of the partition with an index have keys. */
     public boolean hasKeys(int index) {
         return !entries.get(index).recordKeys().isEmpty();
+    }
+
+    /** Returns a mapping in which only some of the partitions may exist at first. */
+    public WorkloadRecords following(CurrentPartitions partitions) {
+        return new WorkloadRecords(entries, recordSize, firstOffsets, tombstonePercent, partitions);
+    }
+
+    /** Returns the mapping for the partitions that exist now. They are reindexed. */
+    public WorkloadRecords existing() {
+        return only(entry -> current.exists(entry.name()));
+    }
+
+    /** Returns whether the partition with an index exists now. */
+    public boolean exists(int index) {
+        return current.exists(entries.get(index).name());
+    }
+
+    /** Returns the number of partitions that exist now. */
+    public int existingCount() {
+        int count = 0;
+        for (int index = 0; index < count(); index++) {
+            count += exists(index) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** Draws the index of an existing partition, from {@code firstIndex} on. The first of each topic always exists. */
+    public int drawExisting(RandomGenerator random, int firstIndex) {
+        while (true) {
+            int index = firstIndex + random.nextInt(count() - firstIndex);
+            if (exists(index)) {
+                return index;
+            }
+        }
     }
 
     /** Returns the offset at which the run's own records start. */

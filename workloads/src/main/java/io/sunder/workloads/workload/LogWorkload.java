@@ -26,7 +26,9 @@ class LogWorkload extends Workload {
     @Override
     final ReaderWorker<?> consumer(Context run, int n) {
         return new ReaderWorker<>(
-                () -> run.clients().consumer("consumer", rack(run.racks(), n), run.records()),
+                () -> run.clients()
+                        .consumer(
+                                "consumer", rack(run.racks(), n), run.records().existing()),
                 new FromBeginning(
                         run.progress()
                                 .reader("consumer " + (n + 1), run.records().names()),
@@ -79,16 +81,16 @@ class LogWorkload extends Workload {
         private static final Duration REJECTION_BACKOFF = Duration.ofMillis(20);
 
         private final Supplier<ProducerSession> sessions;
-        private final int partitions;
+        private final WorkloadRecords written;
         private final ClientProgress.Client progress;
 
         /** {@code n} is the producer's index, counted from 0. */
         ProducerWorker(Workload.Context run, int n) {
             super(run, n);
-            WorkloadRecords written = run.settings().kind().written(run.records());
+            this.written = run.settings().kind().written(run.records());
             this.sessions =
                     () -> run.clients().producer(run.settings().acksOf(n), run.get(Workload.IN_FLIGHT), written);
-            this.partitions = written.count();
+
             this.progress = run.progress().writer("producer " + (n + 1), written.names());
         }
 
@@ -122,7 +124,7 @@ class LogWorkload extends Workload {
 
         private void sendWhenPermitted(ProducerSession session, int process) throws InterruptedException {
             OptionalInt partition = awaitPermits(1, session::broken)
-                    ? session.partitionWithCapacity(progress.nextPending(random.nextInt(partitions)))
+                    ? session.partitionWithCapacity(progress.nextPending(written.drawExisting(random, 0)))
                     : OptionalInt.empty();
             if (partition.isEmpty()) {
                 session.release(process);

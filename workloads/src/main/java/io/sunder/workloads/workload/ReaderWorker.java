@@ -14,7 +14,7 @@ import org.apache.kafka.common.errors.WakeupException;
 
 /**
  * Reads repeatedly until it is stopped. After a fatal error, the consumer is recorded as crashed and replaced by a new
- * consumer and process, which starts from the beginning.
+ * consumer and process, which starts from the beginning. So is a consumer whose assignment lacks partitions that were added.
  */
 final class ReaderWorker<R extends RecordedReader> implements Runnable {
 
@@ -110,7 +110,7 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
     private void readUntilFatal(R consumer) throws InterruptedException {
         try {
             reading.start(consumer);
-            while (!stopping && !reading.shouldReplace()) {
+            while (!stopping && !reading.shouldReplace() && !consumer.lacksAddedPartitions()) {
                 pause(readOnce(consumer));
             }
         } catch (WakeupException e) {

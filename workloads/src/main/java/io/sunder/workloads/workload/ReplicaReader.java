@@ -101,7 +101,7 @@ final class ReplicaReader implements Runnable {
     /** Reads the new records of all logs, omitting partitions that the broker does not serve. */
     synchronized void readIncrement() {
         if (!complete) {
-            read(IntStream.range(0, records.count()).toArray(), false);
+            read(IntStream.range(0, records.count()).filter(records::exists).toArray(), false);
         }
     }
 
@@ -111,7 +111,7 @@ final class ReplicaReader implements Runnable {
         boolean responsive = true;
         for (int index = 0; index < records.count() && responsive; index++) {
             int[] one = {index};
-            responsive = read(one, true) || (!stopping && read(one, true));
+            responsive = !records.exists(index) || read(one, true) || (!stopping && read(one, true));
         }
         connection.close();
     }

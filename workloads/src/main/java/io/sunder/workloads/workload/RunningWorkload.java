@@ -5,6 +5,7 @@ import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.ClientErrors;
 import io.sunder.workloads.client.ClientProgress;
 import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.client.CurrentPartitions;
 import io.sunder.workloads.client.LeaderEndOffsets;
 import io.sunder.workloads.client.RecordedClients;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
@@ -62,7 +63,7 @@ public final class RunningWorkload implements AutoCloseable {
      * The cluster as the clients see it.
      *
      * @param bootstrapServers a list of the form {@code host:port,...}
-     * @param partitions all partitions of the workload's topics, grouped by topic; they must exist
+     * @param partitions all partitions of the workload's topics, grouped by topic, including those that a fault may add
      * @param brokers the brokers whose local logs are read during the run and in full at the end
      * @param firstOffsets the end offset of each partition before the run
      * @param compactedTopics the topics that are compacted at some time in the run, and so reject records without a key
@@ -102,6 +103,7 @@ public final class RunningWorkload implements AutoCloseable {
     public RunningWorkload(
             WorkloadSettings settings,
             ClusterAddresses cluster,
+            CurrentPartitions current,
             HistoryRecorder history,
             long seed,
             KafkaClients kafka,
@@ -112,7 +114,8 @@ public final class RunningWorkload implements AutoCloseable {
                         topic -> cluster.recordKeys(topic, settings),
                         settings.get(Workload.RECORD_SIZE))
                 .withTombstones(settings.get(Workload.TOMBSTONE_PERCENT))
-                .from(cluster.firstOffsets());
+                .from(cluster.firstOffsets())
+                .following(current);
         this.recording = new Recording(history, records);
         this.clients = new RecordedClients(
                 kafka,
@@ -143,7 +146,7 @@ public final class RunningWorkload implements AutoCloseable {
         }
         for (int i = 0; i < settings.get(Workload.END_OFFSET_READERS); i++) {
             readers.add(new ReaderWorker<>(
-                    () -> clients.consumer("end-offsets", Optional.empty(), records),
+                    () -> clients.consumer("end-offsets", Optional.empty(), records.existing()),
                     new LogWorkload.EndOffsetPolling(),
                     clock));
         }
@@ -204,7 +207,9 @@ public final class RunningWorkload implements AutoCloseable {
 
     /** Resumes sending if it was paused, and returns the clients' progress from now on. Call it after recovery. */
     public ClientProgress trackProgress() {
-        recording.progress().start();
+        List<String> absent = new ArrayList<>(recording.records().names());
+        absent.removeAll(recording.records().existing().names());
+        recording.progress().start(absent);
         pacer.setPaused(false);
         return recording.progress();
     }
@@ -251,13 +256,13 @@ public final class RunningWorkload implements AutoCloseable {
     public FinalReader.Extent finalRead(Duration timeout, Set<String> deleted) {
         FinalReader reader = new FinalReader(
                 clients::finalReader,
-                recording.records().without(deleted),
+                recording.records().existing().without(deleted),
                 () -> stats().lastAcknowledged(),
                 clock,
                 () -> closing);
         finalReader = Optional.of(reader);
         if (!closing) {
-            leaderEndOffsets.request(recording, recording.records().without(deleted));
+            leaderEndOffsets.request(recording, recording.records().existing().without(deleted));
         }
         FinalReader.Extent read = reader.read(timeout);
         if (!closing) {

@@ -93,7 +93,8 @@ public final class TxnWorkload extends LogWorkload {
      */
     private static final class Transactor extends SendingWorker {
         private final Supplier<TransactionSession> sessions;
-        private final List<Integer> partitions;
+        private final WorkloadRecords records;
+        private final int firstOutput;
         private final int sends;
         private final int abortPercent;
         private final ClientProgress progress;
@@ -107,15 +108,13 @@ public final class TxnWorkload extends LogWorkload {
         Transactor(Context run, int n) {
             super(run, FIRST_TRANSACTOR_STREAM + n);
             WorkloadRecords input = run.records().ofFirstTopic();
-            int all = run.records().count();
             this.name = "sunder-transactor-" + n;
             this.sessions = () -> run.clients()
                     .transactor(transactionalId(), GroupWorkload.identity(run, n, random), input, run.get(MISBEHAVE));
             this.processingTime = run.get(PROCESSING_TIME);
             this.commitsPerId = run.get(COMMITS_PER_ID);
-            this.partitions = IntStream.range(input.count() == all ? 0 : input.count(), all)
-                    .boxed()
-                    .toList();
+            this.records = run.records();
+            this.firstOutput = input.count() == records.count() ? 0 : input.count();
             this.sends = run.get(SENDS);
             this.abortPercent = run.get(ABORT_PERCENT);
             this.progress = run.progress();
@@ -150,8 +149,8 @@ public final class TxnWorkload extends LogWorkload {
             mayHaveOpenTransaction = false;
             while (awaitPermits(sends, () -> false)) {
                 TransactionSession.Plan plan = new TransactionSession.Plan(
-                        random.ints(sends, 0, partitions.size())
-                                .mapToObj(partitions::get)
+                        IntStream.range(0, sends)
+                                .mapToObj(send -> records.drawExisting(random, firstOutput))
                                 .toList(),
                         nextValues(sends),
                         // After recovery, a deliberate abort could not be distinguished from a stall.

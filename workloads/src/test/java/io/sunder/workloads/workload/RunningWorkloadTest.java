@@ -9,6 +9,7 @@ import io.sunder.workloads.client.CapturingProducer;
 import io.sunder.workloads.client.ClientProgress;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.ConsumerClient;
+import io.sunder.workloads.client.CurrentPartitions;
 import io.sunder.workloads.client.ProducerClient;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
 import io.sunder.workloads.client.RecordedRun;
@@ -270,7 +271,14 @@ class RunningWorkloadTest {
 
     private RunningWorkload workload(WorkloadSettings settings, long seed) {
         ClusterAddresses unreachable = new ClusterAddresses("127.0.0.1:1", RECORDS.partitions(), List.of());
-        return new RunningWorkload(settings, unreachable, run.recorder(), seed, clients(), Clock.system());
+        return new RunningWorkload(
+                settings,
+                unreachable,
+                new CurrentPartitions(List.of()),
+                run.recorder(),
+                seed,
+                clients(),
+                Clock.system());
     }
 
     private KafkaClients clients() {
