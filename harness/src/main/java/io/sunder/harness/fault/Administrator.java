@@ -1,5 +1,6 @@
 package io.sunder.harness.fault;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,18 @@ public interface Administrator {
 
     /** Adds partitions to a topic until it has {@code count}. Succeeds if it already has that many. */
     void growTo(String topic, int count);
+
+    /** Returns the leaders' log start offsets, omitting the partitions whose leader does not respond promptly. */
+    Map<String, Long> logStartOffsets(Collection<String> partitions);
+
+    /** Returns the leaders' high watermarks, omitting the partitions whose leader does not respond promptly. */
+    Map<String, Long> highWatermarks(Collection<String> partitions);
+
+    /**
+     * Deletes each partition's records below an offset. A timeout is not an error, because a leader that has deleted its
+     * records still waits for its followers. Fails only if every partition rejects the request.
+     */
+    void deleteRecords(Map<String, Long> beforeOffsets);
 
     /** Triggers a preferred leader election. Fails if the preferred replica is already the leader. */
     void electPreferred(String partition);

@@ -28,6 +28,7 @@ import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.ListPartitionReassignmentsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.ElectionType;
@@ -46,6 +47,7 @@ public final class KafkaAdministrator implements Administrator {
     private static final Duration LOG_DIRS_TIMEOUT = Duration.ofSeconds(1);
 
     private final Admin admin;
+    private final LogRequests logs;
     private final List<Integer> nativeIds;
     private final LongSupplier nanoTime;
 
@@ -59,6 +61,7 @@ public final class KafkaAdministrator implements Administrator {
     public KafkaAdministrator(Admin admin, List<Integer> nativeIds, LongSupplier nanoTime) {
         this.nativeIds = nativeIds;
         this.admin = admin;
+        this.logs = new LogRequests(admin);
         this.nanoTime = nanoTime;
     }
 
@@ -120,6 +123,21 @@ public final class KafkaAdministrator implements Administrator {
                 throw e;
             }
         }
+    }
+
+    @Override
+    public Map<String, Long> logStartOffsets(Collection<String> partitions) {
+        return logs.offsets(partitions, OffsetSpec.earliest());
+    }
+
+    @Override
+    public Map<String, Long> highWatermarks(Collection<String> partitions) {
+        return logs.offsets(partitions, OffsetSpec.latest());
+    }
+
+    @Override
+    public void deleteRecords(Map<String, Long> beforeOffsets) {
+        logs.deleteRecords(beforeOffsets);
     }
 
     @Override

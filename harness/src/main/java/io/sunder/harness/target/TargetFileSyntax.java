@@ -30,6 +30,7 @@ public final class TargetFileSyntax {
             "elect",
             "reassign",
             "add-partitions",
+            "delete-records",
             "config",
             "throttle-replication");
 

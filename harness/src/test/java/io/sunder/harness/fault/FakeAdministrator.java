@@ -3,11 +3,13 @@ package io.sunder.harness.fault;
 import io.sunder.harness.fault.Administrator.ReplicaSizes;
 import io.sunder.harness.fault.Administrator.SettingsOwner;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
 /** One partition and its settings in memory. If {@code trouble} is set, changes are applied and then throw it. */
 public class FakeAdministrator implements Administrator {
@@ -16,6 +18,7 @@ public class FakeAdministrator implements Administrator {
     final Map<SettingsOwner, Map<String, String>> settings = new HashMap<>();
     List<Integer> replicas = List.of(1, 2, 3);
     boolean reassigning;
+    final Map<String, Long> logStarts = new HashMap<>();
     int partitionCount = 2;
     /** Whether changes are acknowledged without being applied. */
     boolean ignoresChanges;
@@ -48,6 +51,22 @@ public class FakeAdministrator implements Administrator {
     @Override
     public void growTo(String topic, int count) {
         partitionCount = count;
+        fail();
+    }
+
+    @Override
+    public Map<String, Long> logStartOffsets(Collection<String> partitions) {
+        return partitions.stream().collect(Collectors.toMap(name -> name, name -> logStarts.getOrDefault(name, 0L)));
+    }
+
+    @Override
+    public Map<String, Long> highWatermarks(Collection<String> partitions) {
+        return partitions.stream().collect(Collectors.toMap(name -> name, name -> 100L));
+    }
+
+    @Override
+    public void deleteRecords(Map<String, Long> beforeOffsets) {
+        logStarts.putAll(ignoresChanges ? Map.of() : beforeOffsets);
         fail();
     }
 

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -84,20 +85,29 @@ public final class FaultEffects {
             if (!affected.isEmpty()) {
                 one.put(this, affected.stream().map(String::valueOf).distinct().toList());
             }
-            return new FaultEffects(one);
+            return new FaultEffects(one, Map.of());
         }
     }
 
     /** A fault that does not partition, stop or pause a node, or destroy its data. */
-    public static final FaultEffects NONE = new FaultEffects(Map.of());
+    public static final FaultEffects NONE = new FaultEffects(Map.of(), Map.of());
 
     private static final Pattern ID = Pattern.compile("\\d{1,9}");
     private static final Pattern LINK = Pattern.compile("\\d{1,9}>\\d{1,9}");
 
-    private final Map<Effect, List<String>> affected;
+    private static final String RECORD_DELETION = "record-deletion";
 
-    private FaultEffects(Map<Effect, List<String>> affected) {
+    private final Map<Effect, List<String>> affected;
+    private final Map<String, Long> deletedBefore;
+
+    private FaultEffects(Map<Effect, List<String>> affected, Map<String, Long> deletedBefore) {
         this.affected = Collections.unmodifiableMap(affected);
+        this.deletedBefore = new TreeMap<>(deletedBefore);
+    }
+
+    /** Returns the effect of a request to delete the records below an offset, which is given by partition. */
+    public static FaultEffects deletingBefore(Map<String, Long> offsets) {
+        return new FaultEffects(Map.of(), offsets);
     }
 
     /**
@@ -108,7 +118,11 @@ public final class FaultEffects {
      */
     public static FaultEffects of(String kind, List<String> targets, JsonNode recorded) {
         List<String> links = targets.stream().map(LinkNames::recorded).toList();
-        FaultEffects effects = NONE;
+        Map<String, Long> offsets = new TreeMap<>();
+        recorded.path(RECORD_DELETION)
+                .forEach(one -> offsets.put(
+                        one.path("partition").asString(""), one.path("before").asLong(0)));
+        FaultEffects effects = deletingBefore(offsets);
         for (Effect effect : Effect.values()) {
             effects = effects.and(effect.on(
                     recorded.isObject() ? recordedTargets(effect, recorded) : defaultTargets(effect, kind, links)));
@@ -163,7 +177,9 @@ public final class FaultEffects {
     public FaultEffects and(FaultEffects other) {
         Map<Effect, List<String>> both = new LinkedHashMap<>(affected);
         both.putAll(other.affected);
-        return new FaultEffects(both);
+        Map<String, Long> offsets = new TreeMap<>(deletedBefore);
+        offsets.putAll(other.deletedBefore);
+        return new FaultEffects(both, offsets);
     }
 
     /** Returns the value of the field {@code effects}. Effects without targets are omitted. */
@@ -172,7 +188,20 @@ public final class FaultEffects {
         affected.forEach((effect, names) -> json.put(
                 effect.json(),
                 effect.onNodes ? names.stream().map(Integer::valueOf).toList() : names));
+        if (!deletedBefore.isEmpty()) {
+            json.put(
+                    RECORD_DELETION,
+                    deletedBefore.entrySet().stream()
+                            .map(one -> new TreeMap<String, Object>(
+                                    Map.of("partition", one.getKey(), "before", one.getValue())))
+                            .toList());
+        }
         return json;
+    }
+
+    /** Returns the offset below which the fault may have deleted a partition's records, or 0. */
+    public long deletedBefore(String partition) {
+        return deletedBefore.getOrDefault(partition, 0L);
     }
 
     /** Returns whether any of the given effects applies to any target. */

@@ -8,6 +8,7 @@ import io.sunder.histories.check.index.GroupProgress.Move;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.Isolation;
@@ -120,7 +121,8 @@ public final class Processing {
                         .filter(PartitionFinalRead::complete)
                         .isPresent()
                 && contract.cleanupPolicy() == CleanupPolicy.DELETE
-                && contract.retention() == RecordRetention.UNLIMITED;
+                && contract.retention() == RecordRetention.UNLIMITED
+                && history.faults().deletedBefore(history.partition(partition).name(), EventIndex.NEVER) == 0;
         return conclusive ? history.partition(partition).records().latestSentRead(Long.MAX_VALUE) : Records.NONE;
     }
 

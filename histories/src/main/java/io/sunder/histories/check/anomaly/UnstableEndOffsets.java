@@ -57,7 +57,11 @@ public final class UnstableEndOffsets {
         Records records = partition.records();
         long offset = records.offset(row);
         // The end offset may be that of a log that was truncated before the transaction wrote to it.
-        Ruling ruling = partition.losses().ofOffset(offset, response.event(), commitEvent);
+        Ruling ruling = partition
+                .losses()
+                .ofOffset(offset, response.event(), commitEvent)
+                // The last stable offset is never below the log start offset.
+                .or(() -> partition.rules().cleanup().onRequest(response.offset() - 1, response.event()));
         found.addAnomaly(
                 AnomalyKind.UNSTABLE_END_OFFSET,
                 ruling,

@@ -129,7 +129,7 @@ public final class FinalReads {
      * Returns the final read of a partition, if there was one.
      *
      * @param transactions whether the history has transactions, whose markers occupy offsets that consumers do not see
-     * @param deletes whether retention or compaction may remove the last records of the log
+     * @param deletes whether retention, compaction or a user may remove the last records of the log
      */
     public Optional<PartitionFinalRead> of(int partition, PartitionIndex index, boolean transactions, boolean deletes) {
         Optional<PartitionFinalRead> incomplete = Optional.empty();

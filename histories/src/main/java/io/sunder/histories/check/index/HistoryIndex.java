@@ -4,6 +4,7 @@ import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.progress.ProgressTracker;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.timeline.ClusterTimeline;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults;
 import io.sunder.histories.history.Contract;
@@ -291,7 +292,8 @@ public final class HistoryIndex implements HistoryVisitor {
         PartitionIndex index = byPartition.get(partition);
         Contract contract = contract(index.name());
         boolean deletes = contract.cleanupPolicy() == Contract.CleanupPolicy.COMPACT
-                || contract.retention() == Contract.RecordRetention.LIMITED;
+                || contract.retention() == Contract.RecordRetention.LIMITED
+                || faults.deletedBefore(index.name(), EventIndex.NEVER) > 0;
         return finalReads.of(partition, index, transactions.any(), deletes);
     }
 

@@ -1,15 +1,20 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.index.Records;
 
-/** Rules on records that the topic's cleanup policy may have deleted. Deletion never lowers an end offset or reuses an offset. */
+/** Rules on records that the topic's cleanup policy or a user may have deleted. Deletion never lowers an end offset or reuses an offset. */
 public final class Cleanup {
     private final Compaction compaction;
     private final Retention retention;
+    private final RequestedDeletions requested;
+    private final Records records;
 
     Cleanup(PartitionEvidence partition) {
         this.compaction = new Compaction(partition);
         this.retention = new Retention(partition);
+        this.requested = new RequestedDeletions(partition);
+        this.records = partition.records();
     }
 
     /**
@@ -21,7 +26,11 @@ public final class Cleanup {
     public Ruling deletion(int row, Gaps.Kind kind, long detectedEvent) {
         return compaction
                 .ofRecord(row, detectedEvent)
-                .or(() -> kind == Gaps.Kind.WITHIN_POLL ? Ruling.FORBIDDEN : retention.ofRecord(row, detectedEvent));
+                .or(() -> kind == Gaps.Kind.WITHIN_POLL
+                        ? Ruling.FORBIDDEN
+                        : requested
+                                .ofOffset(Math.max(records.offset(row), records.claimedOffset(row)), detectedEvent)
+                                .or(() -> retention.ofRecord(row, detectedEvent)));
     }
 
     /** Returns whether compaction may have removed a record from a replica's log by an event. */
@@ -31,6 +40,11 @@ public final class Cleanup {
 
     /** Rules on a log that no longer has an offset at the given event, whether that of a record or of a marker. */
     public Ruling retention(long offset, long detectedEvent) {
-        return retention.ofOffset(offset, detectedEvent);
+        return requested.ofOffset(offset, detectedEvent).or(() -> retention.ofOffset(offset, detectedEvent));
+    }
+
+    /** Rules on an offset that a user may have deleted by the given event. */
+    public Ruling onRequest(long offset, long detectedEvent) {
+        return requested.ofOffset(offset, detectedEvent);
     }
 }

@@ -42,7 +42,7 @@ public final class EndOffsetBounds {
         long sentByEvent = before(response, losses.scope(Level.REPLICATED, endOffset, response.event()))
                 .map(Commitment::event)
                 .orElse(response.event());
-        Ruling held = mayHoldBack(endOffset, sentByEvent);
+        Ruling held = mayHoldBack(endOffset, sentByEvent, response.event());
         Level level = held.isPermitted() ? Level.VISIBLE : Level.REPLICATED;
         Optional<Commitment> first = before(response, Scope.all(level));
         if (first.isEmpty()) {
@@ -79,7 +79,8 @@ public final class EndOffsetBounds {
     public Ruling regression(EndOffsets.Regression regression) {
         EndOffsets.Response previous = regression.previous();
         EndOffsets.Response response = regression.response();
-        boolean held = mayHoldBack(response.endOffset(), previous.event()).isPermitted();
+        boolean held = mayHoldBack(response.endOffset(), previous.event(), response.event())
+                .isPermitted();
         boolean unfenced =
                 response.leaderEpoch() != EndOffsets.UNKNOWN_EPOCH && response.leaderEpoch() < previous.leaderEpoch();
         return losses.ofEndOffset(held ? Event.UNKNOWN_OFFSET : response.endOffset(), previous, response.event())
@@ -91,7 +92,7 @@ public final class EndOffsetBounds {
         Scope scope = losses.scope(Level.VISIBLE, Event.UNKNOWN_OFFSET, read.responseEvent());
         return partition.index().hasTransactions()
                         && prefix.firstEvent(read.targetOffset(), scope) > read.requestEvent()
-                ? mayHoldBack(read.targetOffset(), read.responseEvent())
+                ? mayHoldBack(read.targetOffset(), read.responseEvent(), read.responseEvent())
                 : Ruling.FORBIDDEN;
     }
 
@@ -101,7 +102,7 @@ public final class EndOffsetBounds {
                 .filter(commitment -> commitment.event() < requestEvent);
     }
 
-    private Ruling mayHoldBack(long endOffset, long sentByEvent) {
+    private Ruling mayHoldBack(long endOffset, long sentByEvent, long responseEvent) {
         boolean possible = partition.contract().isolation() == Isolation.READ_COMMITTED
                 && (partition.index().hasTransactions()
                         || (!partition.history().expectations().complete()
@@ -112,6 +113,6 @@ public final class EndOffsetBounds {
         if (stable == null) {
             stable = new StableOffsets(partition);
         }
-        return stable.mayHoldBack(endOffset, sentByEvent);
+        return stable.mayHoldBack(endOffset, sentByEvent, responseEvent);
     }
 }

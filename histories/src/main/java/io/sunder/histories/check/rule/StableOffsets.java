@@ -8,6 +8,7 @@ import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.ints.IntList;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
+import java.util.stream.IntStream;
 
 /**
  * Decides whether an open transaction may have held back an end offset. Under read_committed, the end offset is the
@@ -69,7 +70,28 @@ final class StableOffsets {
     }
 
     /** Rules on whether a transaction may have started at an offset, with a record that was sent by the given event. */
-    Ruling mayHoldBack(long endOffset, long sentByEvent) {
+    Ruling mayHoldBack(long endOffset, long sentByEvent, long responseEvent) {
+        return startsAt(endOffset, sentByEvent).or(() -> startsInDeletedPrefix(endOffset, sentByEvent, responseEvent));
+    }
+
+    /** The last stable offset is the log start offset while a transaction that started below it is open. */
+    private Ruling startsInDeletedPrefix(long endOffset, long sentByEvent, long responseEvent) {
+        if (endOffset == 0
+                || new RequestedDeletions(partition)
+                        .ofOffset(endOffset - 1, responseEvent)
+                        .isForbidden()) {
+            return Ruling.FORBIDDEN;
+        }
+        return IntStream.range(0, records.size())
+                .filter(row -> records.inTransaction(row)
+                        && records.offset(row) < endOffset
+                        && records.invoked(row) <= sentByEvent)
+                .mapToObj(this::clause)
+                .findFirst()
+                .orElse(Ruling.FORBIDDEN);
+    }
+
+    private Ruling startsAt(long endOffset, long sentByEvent) {
         IntList rowsAtEnd = records.rowsAt(endOffset);
         if (rowsByOffset.containsKey(endOffset)) {
             return Ruling.anyOf(rowsByOffset

@@ -6,6 +6,7 @@ import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.history.LegacyNames;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -376,6 +377,19 @@ public final class Faults {
                 ? fault.effects().any(outages)
                 : possibleCoordinators.stream().anyMatch(node -> fault.effects().on(node, outages));
         return stopsCoordinator || fault.effects().partitionsClients();
+    }
+
+    /** Returns the highest offset below which faults that began before an event may have deleted a partition's records, or 0. */
+    public long deletedBefore(String partition, long event) {
+        long offset = 0;
+        for (Collection<RecordedFault> faults : List.of(ended, active.values())) {
+            for (RecordedFault fault : faults) {
+                offset = fault.beginIndex() < event
+                        ? Math.max(offset, fault.effects().deletedBefore(partition))
+                        : offset;
+            }
+        }
+        return offset;
     }
 
     /** Returns all faults in order of injection. */

@@ -1,0 +1,111 @@
+package io.sunder.harness.fault;
+
+import static io.sunder.harness.yaml.KeySyntax.key;
+
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
+import io.sunder.harness.yaml.YamlMapping;
+import io.sunder.harness.yaml.YamlValue.Entries;
+import io.sunder.histories.history.FaultEffects;
+import io.sunder.workloads.client.PartitionNames;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/**
+ * Deletes the oldest records of a partition, or of every partition of a topic (KIP-107). The witness is a log start
+ * offset that has moved. Nothing is left to heal.
+ *
+ * @param name the name of a topic if {@code wholeTopic}, and otherwise that of a partition
+ * @param keep the number of offsets below the high watermark that are not deleted
+ */
+public record DeleteRecordsFault(String name, boolean wholeTopic, int keep) implements Fault {
+    static final FaultKind KIND = FaultKind.of(
+                    "delete-records",
+                    "deletes the oldest records, as kafka-delete-records does: topic or partition, keep",
+                    "{partition: orders-0, keep: 10}",
+                    MappingSyntax.of(
+                                    key("topic", ScalarSyntax.TEXT, "The topic whose partitions lose records."),
+                                    key("partition", NameSyntax.PARTITION, "The partition that loses records."),
+                                    key(
+                                                    "keep",
+                                                    ScalarSyntax.integer(0, Integer.MAX_VALUE),
+                                                    "The number of offsets below the high watermark that remain.")
+                                            .orElse(0))
+                            .exactlyOne("topic", "partition"),
+                    DeleteRecordsFault::read)
+            .excludedFromRandom("it cannot be undone");
+
+    private static Fault read(Entries entries, ClusterNames names) {
+        boolean wholeTopic = entries.has("topic");
+        String name =
+                wholeTopic ? names.topic(entries.required("topic")) : names.partition(entries.required("partition"));
+        return new DeleteRecordsFault(name, wholeTopic, entries.integer("keep"));
+    }
+
+    /** Returns the topic that loses records. */
+    public String topic() {
+        return wholeTopic ? name : PartitionNames.topic(name);
+    }
+
+    @Override
+    public FaultKind kind() {
+        return KIND;
+    }
+
+    @Override
+    public Object yaml() {
+        return YamlMapping.of(wholeTopic ? "topic" : "partition", name, "keep", keep);
+    }
+
+    @Override
+    public Set<ApiKeys> apis() {
+        return Set.of(ApiKeys.DELETE_RECORDS);
+    }
+
+    /** Waits for a partition that has a leader and records to delete. The offsets are part of the fault's effects. */
+    @Override
+    public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
+        List<String> partitions = wholeTopic ? context.topics().partitions(name) : List.of(name);
+        Map<String, Long> starts = context.administrator().logStartOffsets(partitions);
+        Map<String, Long> offsets = new TreeMap<>();
+        context.administrator().highWatermarks(partitions).forEach((partition, highWatermark) -> {
+            if (highWatermark - keep > starts.getOrDefault(partition, Long.MAX_VALUE)) {
+                offsets.put(partition, highWatermark - keep);
+            }
+        });
+        return offsets.isEmpty() ? Optional.empty() : Optional.of(new DeletionInjection(context, offsets));
+    }
+
+    private final class DeletionInjection extends AdminInjection {
+        private final Map<String, Long> offsets;
+
+        DeletionInjection(FaultContext context, Map<String, Long> offsets) {
+            super(context, List.of(name), FaultEffects.deletingBefore(offsets));
+            this.offsets = offsets;
+        }
+
+        @Override
+        public void start() {
+            administrator.deleteRecords(offsets);
+        }
+
+        @Override
+        public Optional<String> witness() {
+            if (proof.isEmpty()) {
+                Map<String, Long> starts = new TreeMap<>(administrator.logStartOffsets(offsets.keySet()));
+                starts.entrySet().removeIf(start -> start.getValue() < offsets.get(start.getKey()));
+                proof = starts.entrySet().stream()
+                        .findFirst()
+                        .map(start -> "the log of " + start.getKey()
+                                + " started at offset " + start.getValue()
+                                + (starts.size() > 1 ? ", and " + (starts.size() - 1) + " more had lost records" : ""));
+            }
+            return proof;
+        }
+    }
+}
