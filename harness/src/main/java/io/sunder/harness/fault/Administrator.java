@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The Admin API operations that faults use. Partitions are named {@code topic-number}. Thread-safe.
@@ -18,8 +19,22 @@ public interface Administrator {
     /** Starts a reassignment, replacing any that is in progress. Does not wait for the data to move. */
     void reassign(String partition, List<Integer> replicas);
 
+    /**
+     * Starts the reassignments of several partitions and cancels those of others, in one batch that takes at most a few
+     * seconds.
+     *
+     * @param targets the target replicas of each partition, or empty to cancel its reassignment
+     * @return the partitions for which the controller confirmed the change in time
+     */
+    Set<String> alterReassignments(Map<String, Optional<List<Integer>>> targets);
+
+    /** Returns those of the partitions that are being reassigned. */
+    Set<String> reassigning(Collection<String> partitions);
+
     /** Returns whether a reassignment of the partition is in progress. */
-    boolean isReassigning(String partition);
+    default boolean isReassigning(String partition) {
+        return !reassigning(List.of(partition)).isEmpty();
+    }
 
     /** Adds partitions to a topic until it has {@code count}. Succeeds if it already has that many. */
     void growTo(String topic, int count);

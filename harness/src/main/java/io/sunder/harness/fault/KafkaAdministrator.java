@@ -8,14 +8,17 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterPartitionReassignmentsOptions;
@@ -68,7 +71,7 @@ public final class KafkaAdministrator implements Administrator {
     @Override
     public List<Integer> replicas(String partitionName) {
         TopicPartition partition = PartitionNames.parse(partitionName);
-        PartitionReassignment move = reassignments(partition).get(partition);
+        PartitionReassignment move = reassignments(Set.of(partition)).get(partition);
         List<Integer> leaving = move == null ? List.of() : move.removingReplicas();
         return partitions(partition.topic()).get(partition.partition()).replicas().stream()
                 .map(Node::id)
@@ -77,10 +80,10 @@ public final class KafkaAdministrator implements Administrator {
                 .toList();
     }
 
-    private Map<TopicPartition, PartitionReassignment> reassignments(TopicPartition partition) {
+    private Map<TopicPartition, PartitionReassignment> reassignments(Set<TopicPartition> partitions) {
         return await(
-                "reassignments of " + partition + " cannot be listed",
-                admin.listPartitionReassignments(Set.of(partition)).reassignments(),
+                "reassignments of " + partitions + " cannot be listed",
+                admin.listPartitionReassignments(partitions).reassignments(),
                 SHORT_TIMEOUT);
     }
 
@@ -105,8 +108,27 @@ public final class KafkaAdministrator implements Administrator {
     }
 
     @Override
-    public boolean isReassigning(String partitionName) {
-        return !reassignments(PartitionNames.parse(partitionName)).isEmpty();
+    public Set<String> alterReassignments(Map<String, Optional<List<Integer>>> targets) {
+        Map<TopicPartition, Optional<NewPartitionReassignment>> requested = new LinkedHashMap<>();
+        targets.forEach((name, replicas) -> requested.put(
+                PartitionNames.parse(name), replicas.map(ids -> new NewPartitionReassignment(toNativeIds(ids)))));
+        // Set a client timeout too, or the client would send the request after the fault is healed.
+        var options = new AlterPartitionReassignmentsOptions().timeoutMs((int) SHORT_TIMEOUT.toMillis());
+        Set<String> confirmed = new TreeSet<>();
+        admin.alterPartitionReassignments(requested, options)
+                .values()
+                .forEach((partition, result) ->
+                        tryGet(result.thenApply(done -> partition.toString())).ifPresent(confirmed::add));
+        return confirmed;
+    }
+
+    @Override
+    public Set<String> reassigning(Collection<String> partitions) {
+        return reassignments(partitions.stream().map(PartitionNames::parse).collect(Collectors.toSet()))
+                .keySet()
+                .stream()
+                .map(TopicPartition::toString)
+                .collect(Collectors.toSet());
     }
 
     @Override

@@ -12,12 +12,16 @@ import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects.Effect;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Reassigns a partition; the heal reassigns it back. The witness is that the move is in progress or complete. */
+/**
+ * Reassigns a partition, which may change its replication factor. The heal cancels the move if it is still in progress,
+ * and reassigns the partition back. The witness is that the move is in progress or complete.
+ */
 public record ReassignFault(String partition, Goal goal) implements Fault {
     static final FaultKind KIND = FaultKind.of(
             "reassign",
@@ -169,6 +173,8 @@ public record ReassignFault(String partition, Goal goal) implements Fault {
         @Override
         public void heal() {
             if (!before.isEmpty() && !healed) {
+                // The controller rejects this if the move is complete, or if no old replica could lead.
+                administrator.alterReassignments(Map.of(partition, Optional.empty()));
                 administrator.reassign(partition, before);
                 if (!healCheck.awaitEnd(this::isStillMoved)) {
                     throw new AdminException(partition + " is still assigned to " + administrator.replicas(partition)

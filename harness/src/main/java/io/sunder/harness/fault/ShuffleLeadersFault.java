@@ -2,7 +2,6 @@ package io.sunder.harness.fault;
 
 import static io.sunder.harness.yaml.KeySyntax.key;
 
-import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.MappingSyntax;
 import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
@@ -17,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -44,15 +41,9 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
                     ShuffleLeadersFault::read)
             .excludedFromRandom("the family 'elect' draws single elections, which the shrinker can remove one by one");
 
-    private static final Duration MIN_PAUSE = Duration.ofMillis(10);
-
     private static Fault read(Entries entries, ClusterNames names) {
         YamlValue topic = entries.required("topic");
-        Duration pause = entries.duration("every");
-        if (pause.compareTo(MIN_PAUSE) < 0) {
-            throw entries.required("every").error("at least " + DurationText.format(MIN_PAUSE) + " was expected");
-        }
-        return new ShuffleLeadersFault(names.observedTopic(topic), pause);
+        return new ShuffleLeadersFault(names.observedTopic(topic), RoundsInjection.pause(entries));
     }
 
     @Override
@@ -85,43 +76,26 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
                 new ShuffleInjection(context, partitions.isEmpty() ? List.of(topic + "-0") : partitions, random));
     }
 
-    private final class ShuffleInjection extends AdminInjection {
+    private final class ShuffleInjection extends RoundsInjection {
         private final Roles roles;
         private final RandomGenerator random;
-        private final Thread thread = new Thread(this::shuffle, "shuffle-leaders");
-        private final CountDownLatch healed = new CountDownLatch(1);
         private final AtomicInteger elected = new AtomicInteger();
-        private volatile Optional<String> problem = Optional.empty();
 
         ShuffleInjection(FaultContext context, List<String> partitions, RandomGenerator random) {
-            super(context, partitions, Effect.ELECTION.on(partitions));
+            super(context, KIND, partitions, Effect.ELECTION, every);
             this.roles = context.roles();
             this.random = random;
-            thread.setDaemon(true);
         }
 
         @Override
-        public void start() {
-            targets().forEach(this::lockAssignment);
-            thread.start();
-        }
-
-        private void shuffle() {
-            try {
-                do {
-                    Map<String, List<Integer>> round = new LinkedHashMap<>();
-                    for (String partition : targets()) {
-                        if (random.nextBoolean()) {
-                            withAnotherLeader(partition).ifPresent(replicas -> round.put(partition, replicas));
-                        }
-                    }
-                    elected.addAndGet(round.isEmpty() ? 0 : administrator.electFirst(round));
-                } while (!healed.await(every.toNanos(), TimeUnit.NANOSECONDS));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } catch (RuntimeException e) {
-                problem = Optional.of("was aborted: " + e);
+        void round() {
+            Map<String, List<Integer>> round = new LinkedHashMap<>();
+            for (String partition : targets()) {
+                if (random.nextBoolean()) {
+                    withAnotherLeader(partition).ifPresent(replicas -> round.put(partition, replicas));
+                }
             }
+            elected.addAndGet(round.isEmpty() ? 0 : administrator.electFirst(round));
         }
 
         /** Returns the replicas with a random in-sync follower first, or empty if there is no such follower. */
@@ -142,24 +116,6 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
             return count == 0
                     ? Optional.empty()
                     : Optional.of("the controller held " + count + (count == 1 ? " election" : " elections"));
-        }
-
-        @Override
-        public Optional<String> problem() {
-            return problem;
-        }
-
-        /** Waits for the current round, which is bounded by request timeouts. */
-        @Override
-        public void heal() {
-            healed.countDown();
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } finally {
-                unlockAll();
-            }
         }
     }
 }

@@ -3,6 +3,8 @@ package io.sunder.harness.run;
 import io.sunder.harness.fault.ClockSkewFault;
 import io.sunder.harness.fault.ConfigFault;
 import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.ReassignFault;
+import io.sunder.harness.fault.ShuffleReplicasFault;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
@@ -16,6 +18,7 @@ import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.ProgressLimits;
 import io.sunder.histories.history.Provenance;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
+import io.sunder.workloads.client.PartitionNames;
 import io.sunder.workloads.client.WorkloadRecords;
 import io.sunder.workloads.workload.Workload;
 import java.time.Duration;
@@ -114,11 +117,12 @@ final class RunHeader {
         try {
             return configurations(initial, configChanges(topic, scenario)).stream()
                     .distinct()
-                    .map(config -> scenario.workload()
-                            .contract(
-                                    Racks.of(scenario),
-                                    TopicGuarantees.of(topic.replicationFactor(), config, maxAge, maxRecordBytes))
-                            .withLifetimes(RunLifetimes.of(config, scenario)))
+                    .flatMap(config -> replicationFactors(topic, scenario)
+                            .map(factor -> scenario.workload()
+                                    .contract(
+                                            Racks.of(scenario),
+                                            TopicGuarantees.of(factor, config, maxAge, maxRecordBytes))
+                                    .withLifetimes(RunLifetimes.of(config, scenario))))
                     .reduce(Contract::orWeaker)
                     .orElseThrow()
                     .withEligibleLeaderReplicas(settings.eligibleLeaderReplicas())
@@ -144,6 +148,22 @@ final class RunHeader {
             }
         }
         return configurations;
+    }
+
+    /** Returns the topic's replication factor, and the others that faults may give a partition. */
+    private static Stream<Integer> replicationFactors(TopicSpec topic, Scenario scenario) {
+        int initial = topic.replicationFactor();
+        Stream<Integer> listed = faults(scenario, ReassignFault.class)
+                .filter(fault -> PartitionNames.topic(fault.partition()).equals(topic.name()))
+                .map(fault -> fault.goal() instanceof ReassignFault.Replicas replicas
+                        ? replicas.ids().size()
+                        : initial);
+        Stream<Integer> drawn = faults(scenario, ShuffleReplicasFault.class)
+                .filter(fault -> fault.topic().equals(topic.name()))
+                .flatMap(fault -> Stream.of(
+                        ShuffleReplicasFault.minReplicas(initial),
+                        Math.min(initial + 1, scenario.cluster().brokers())));
+        return Stream.concat(Stream.of(initial), Stream.concat(listed, drawn));
     }
 
     /** Returns an upper bound of the age of the run's records, by any broker's clock. */

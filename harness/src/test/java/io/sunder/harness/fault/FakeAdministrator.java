@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
@@ -17,7 +18,8 @@ public class FakeAdministrator implements Administrator {
     final List<Map<String, List<Integer>>> rounds = new CopyOnWriteArrayList<>();
     final Map<SettingsOwner, Map<String, String>> settings = new HashMap<>();
     List<Integer> replicas = List.of(1, 2, 3);
-    boolean reassigning;
+    volatile boolean reassigning;
+    final List<Map<String, Optional<List<Integer>>>> moves = new CopyOnWriteArrayList<>();
     final Map<String, Long> logStarts = new HashMap<>();
     int partitionCount = 2;
     /** Whether changes are acknowledged without being applied. */
@@ -44,8 +46,14 @@ public class FakeAdministrator implements Administrator {
     }
 
     @Override
-    public boolean isReassigning(String key) {
-        return reassigning;
+    public Set<String> alterReassignments(Map<String, Optional<List<Integer>>> targets) {
+        moves.add(targets);
+        return trouble.isPresent() ? Set.of() : targets.keySet();
+    }
+
+    @Override
+    public Set<String> reassigning(Collection<String> partitions) {
+        return reassigning ? Set.copyOf(partitions) : Set.of();
     }
 
     @Override

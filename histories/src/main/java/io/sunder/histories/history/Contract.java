@@ -145,8 +145,10 @@ public record Contract(
                 idempotence,
                 isolation,
                 uncleanLeaderElection || other.uncleanLeaderElection,
-                Math.min(minInsyncReplicas, other.minInsyncReplicas),
-                replicationFactor,
+                replicationFactor == other.replicationFactor
+                        ? Math.min(minInsyncReplicas, other.minInsyncReplicas)
+                        : Math.min(effectiveMinIsr(), other.effectiveMinIsr()),
+                Math.max(replicationFactor, other.replicationFactor),
                 other.cleanupPolicy == CleanupPolicy.COMPACT ? CleanupPolicy.COMPACT : cleanupPolicy,
                 other.retention == RecordRetention.LIMITED ? RecordRetention.LIMITED : retention,
                 assignment,
