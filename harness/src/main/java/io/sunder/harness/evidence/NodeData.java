@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.DirectoryTree;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.target.Node;
+import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
@@ -111,6 +112,7 @@ public final class NodeData {
                 .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
                 .flatMap(found -> found.extents().stream())
                 .map(Extent::partition)
+                .map(TopicIncarnations::kafkaName)
                 .collect(Collectors.toSet());
     }
 
@@ -181,7 +183,8 @@ public final class NodeData {
                 .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION
                         || found.kind().canResultFromTruncation())
                 .flatMap(found -> found.extents().stream())
-                .filter(extent -> extent.partition().equals(name))
+                .filter(extent ->
+                        TopicIncarnations.kafkaName(extent.partition()).equals(name))
                 .flatMap(extent -> extent.offsets().stream().limit(MAX_RANGES))
                 .forEach(range -> {
                     for (long step = 0; step < RANGE_EDGE_OFFSETS && step <= range.last() - range.first(); step++) {

@@ -78,7 +78,7 @@ public record AddPartitionsFault(String topic, int count, boolean relative) impl
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return Optional.of(new GrowthInjection(context));
+        return AdminInjection.areTopicsLocked(context) ? Optional.empty() : Optional.of(new GrowthInjection(context));
     }
 
     private final class GrowthInjection extends AdminInjection {
@@ -93,7 +93,7 @@ public record AddPartitionsFault(String topic, int count, boolean relative) impl
 
         @Override
         public void start() {
-            lockPartitions(topic);
+            lockTopics();
             before = topics.partitions(topic).size();
             int target = relative ? before + count : count;
             if (target <= before) {

@@ -8,6 +8,8 @@ import java.util.Set;
 
 /** Base class of injections that use the Admin API. By default, the heal restores settings and releases all locks. */
 abstract class AdminInjection implements Injection {
+    private static final String TOPICS = "a topic";
+
     final Administrator administrator;
     final HealCheck healCheck;
 
@@ -65,9 +67,14 @@ abstract class AdminInjection implements Injection {
         lock("the replica assignment of " + partition);
     }
 
-    /** Locks the set of a topic's partitions. */
-    final void lockPartitions(String topic) {
-        lock("the set of partitions of " + topic);
+    /** Locks the topics' ids, partitions and log start offsets, which the workload and the history follow. */
+    final void lockTopics() {
+        lock(TOPICS);
+    }
+
+    /** Returns whether a fault has {@linkplain #lockTopics locked the topics}. Other such faults wait for it. */
+    static boolean areTopicsLocked(FaultContext context) {
+        return context.lockedResources().contains(TOPICS);
     }
 
     final void unlockAll() {

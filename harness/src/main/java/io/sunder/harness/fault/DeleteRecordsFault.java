@@ -14,16 +14,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * Deletes the oldest records of a partition, or of every partition of a topic (KIP-107). The witness is a log start
  * offset that has moved. Nothing is left to heal.
  *
- * @param name the name of a topic if {@code wholeTopic}, and otherwise that of a partition
+ * @param target the name of a topic if {@code wholeTopic}, and otherwise that of a partition
  * @param keep the number of offsets below the high watermark that are not deleted
  */
-public record DeleteRecordsFault(String name, boolean wholeTopic, int keep) implements Fault {
+public record DeleteRecordsFault(String target, boolean wholeTopic, int keep) implements Fault {
     static final FaultKind KIND = FaultKind.of(
                     "delete-records",
                     "deletes the oldest records, as kafka-delete-records does: topic or partition, keep",
@@ -42,14 +43,14 @@ public record DeleteRecordsFault(String name, boolean wholeTopic, int keep) impl
 
     private static Fault read(Entries entries, ClusterNames names) {
         boolean wholeTopic = entries.has("topic");
-        String name =
+        String target =
                 wholeTopic ? names.topic(entries.required("topic")) : names.partition(entries.required("partition"));
-        return new DeleteRecordsFault(name, wholeTopic, entries.integer("keep"));
+        return new DeleteRecordsFault(target, wholeTopic, entries.integer("keep"));
     }
 
     /** Returns the topic that loses records. */
     public String topic() {
-        return wholeTopic ? name : PartitionNames.topic(name);
+        return wholeTopic ? target : PartitionNames.topic(target);
     }
 
     @Override
@@ -59,7 +60,7 @@ public record DeleteRecordsFault(String name, boolean wholeTopic, int keep) impl
 
     @Override
     public Object yaml() {
-        return YamlMapping.of(wholeTopic ? "topic" : "partition", name, "keep", keep);
+        return YamlMapping.of(wholeTopic ? "topic" : "partition", target, "keep", keep);
     }
 
     @Override
@@ -70,7 +71,7 @@ public record DeleteRecordsFault(String name, boolean wholeTopic, int keep) impl
     /** Waits for a partition that has a leader and records to delete. The offsets are part of the fault's effects. */
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        List<String> partitions = wholeTopic ? context.topics().partitions(name) : List.of(name);
+        List<String> partitions = wholeTopic ? context.topics().partitions(target) : List.of(target);
         Map<String, Long> starts = context.administrator().logStartOffsets(partitions);
         Map<String, Long> offsets = new TreeMap<>();
         context.administrator().highWatermarks(partitions).forEach((partition, highWatermark) -> {
@@ -78,25 +79,45 @@ public record DeleteRecordsFault(String name, boolean wholeTopic, int keep) impl
                 offsets.put(partition, highWatermark - keep);
             }
         });
-        return offsets.isEmpty() ? Optional.empty() : Optional.of(new DeletionInjection(context, offsets));
+        return offsets.isEmpty() || AdminInjection.areTopicsLocked(context)
+                ? Optional.empty()
+                : Optional.of(new DeletionInjection(context, offsets));
+    }
+
+    private static Map<String, Long> inHistory(RunningTopics topics, Map<String, Long> offsets) {
+        return offsets.keySet().stream().collect(Collectors.toMap(topics::historyName, offsets::get));
     }
 
     private final class DeletionInjection extends AdminInjection {
+        private final RunningTopics topics;
         private final Map<String, Long> offsets;
 
+        private boolean requested;
+
         DeletionInjection(FaultContext context, Map<String, Long> offsets) {
-            super(context, List.of(name), FaultEffects.deletingBefore(offsets));
+            super(context, List.of(target), FaultEffects.deletingBefore(inHistory(context.topics(), offsets)));
+            this.topics = context.topics();
             this.offsets = offsets;
         }
 
         @Override
         public void start() {
-            administrator.deleteRecords(offsets);
+            lockTopics();
+            try {
+                if (offsets.keySet().stream()
+                        .anyMatch(partition -> effects().deletedBefore(topics.historyName(partition)) == 0)) {
+                    throw new FaultException("the topic " + topic() + " was recreated in the meantime");
+                }
+                requested = true;
+                administrator.deleteRecords(offsets);
+            } finally {
+                unlockAll();
+            }
         }
 
         @Override
         public Optional<String> witness() {
-            if (proof.isEmpty()) {
+            if (requested && proof.isEmpty()) {
                 Map<String, Long> starts = new TreeMap<>(administrator.logStartOffsets(offsets.keySet()));
                 starts.entrySet().removeIf(start -> start.getValue() < offsets.get(start.getKey()));
                 proof = starts.entrySet().stream()

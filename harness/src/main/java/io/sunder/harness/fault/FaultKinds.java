@@ -21,7 +21,11 @@ public final class FaultKinds {
                     List.of(ElectFault.KIND, ShuffleLeadersFault.KIND),
                     List.of(ReassignFault.KIND, ThrottleReplicationFault.KIND, ConfigFault.KIND),
                     List.of(RemoveVoterFault.KIND, ShuffleVotersFault.KIND),
-                    List.of(ShuffleReplicasFault.KIND, AddPartitionsFault.KIND, DeleteRecordsFault.KIND),
+                    List.of(
+                            ShuffleReplicasFault.KIND,
+                            AddPartitionsFault.KIND,
+                            DeleteRecordsFault.KIND,
+                            RecreateTopicFault.KIND),
                     List.of(PauseFault.KIND, CommandFault.KIND),
                     List.of(PowerLossFault.KIND, SlowDiskFault.KIND, DiskErrorFault.KIND),
                     List.of(PreemptFault.KIND, StallThreadsFault.KIND, BranchFault.KIND))

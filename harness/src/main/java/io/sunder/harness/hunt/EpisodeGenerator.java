@@ -317,7 +317,7 @@ final class EpisodeGenerator {
                         + String.join(", ", plan.features().names()) + ".",
                 settings.target(),
                 episode.cluster().overriding(settings.properties()),
-                List.of(episode.topic()),
+                episode.topics(),
                 episode.workload(),
                 limits,
                 seed,

@@ -1,6 +1,7 @@
 package io.sunder.harness.metadata;
 
 import io.sunder.histories.trace.MetadataChange;
+import io.sunder.workloads.client.PartitionNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -32,6 +33,7 @@ public final class PartitionImage {
 
     private final Optional<Listener> listener;
     private final Map<Uuid, String> topics = new HashMap<>();
+    private final Map<String, Uuid> ids = new HashMap<>();
     private final Map<TopicPartition, MetadataChange.Partition> partitions = new LinkedHashMap<>();
     private final Map<Integer, MetadataChange.Broker> brokers = new HashMap<>();
     private final Map<Setting, String> settings = new HashMap<>();
@@ -58,6 +60,7 @@ public final class PartitionImage {
 
     void addTopic(Uuid id, String name) {
         topics.put(id, name);
+        ids.put(name, id);
         listener.ifPresent(present -> present.topicCreated(id, name));
     }
 
@@ -71,7 +74,7 @@ public final class PartitionImage {
     }
 
     void removeTopic(String name) {
-        topics.values().remove(name);
+        topics.remove(ids.remove(name));
         partitions.keySet().removeIf(partition -> partition.topic().equals(name));
         settings.keySet().removeIf(setting -> setting.topic().equals(name));
         report(new MetadataChange.DeletedTopic(name));
@@ -126,8 +129,13 @@ public final class PartitionImage {
         return Collections.unmodifiableMap(states);
     }
 
-    private static PartitionState summary(MetadataChange.Partition state) {
-        return new PartitionState(state.leader(), state.leaderEpoch(), state.isr(), state.elr());
+    private PartitionState summary(MetadataChange.Partition state) {
+        return new PartitionState(
+                state.leader(),
+                state.leaderEpoch(),
+                state.isr(),
+                state.elr(),
+                ids.get(PartitionNames.topic(state.partition())));
     }
 
     /** Returns the changes since the previous call, in log order. */

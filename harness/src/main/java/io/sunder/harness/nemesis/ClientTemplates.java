@@ -13,6 +13,7 @@ import static io.sunder.harness.nemesis.Precondition.CONSUMER_PROTOCOL;
 import static io.sunder.harness.nemesis.Precondition.GROUPS;
 import static io.sunder.harness.nemesis.Precondition.LARGE_GROUP_RECORDS;
 import static io.sunder.harness.nemesis.Precondition.SHARES;
+import static io.sunder.harness.nemesis.Precondition.SPARE_BROKER;
 import static io.sunder.harness.nemesis.Precondition.TXNS;
 import static io.sunder.harness.nemesis.Precondition.UNCLEAN_ELECTIONS;
 
@@ -52,7 +53,8 @@ final class ClientTemplates {
                     LARGE_GROUP_RECORDS,
                     d -> ConfigFault.ofTopic(OFFSETS, Map.of("max.message.bytes", "1500"))),
             background("late-end-txn", 40, TXNS, ClientTemplates::lateEndTxn),
-            background("share-elections", 45, SHARES, d -> shuffle(d.topic(), d.oneOf(400, 800))),
+            background("share-elections", 45, SHARES, d -> shuffle(d.topic(), d.oneOf(400, 800)))
+                    .excluding(SPARE_BROKER),
             hunt(
                     "share-requests",
                     20,

@@ -22,6 +22,7 @@ import static io.sunder.harness.nemesis.Precondition.ANY;
 import static io.sunder.harness.nemesis.Precondition.COORDINATED;
 import static io.sunder.harness.nemesis.Precondition.GROUPS;
 import static io.sunder.harness.nemesis.Precondition.PLAIN;
+import static io.sunder.harness.nemesis.Precondition.SPARE_BROKER;
 import static io.sunder.harness.nemesis.Precondition.TXNS;
 
 import io.sunder.harness.fault.BridgeFault;
@@ -93,8 +94,10 @@ public final class FaultTemplates {
     private static final List<FaultTemplate> GENERAL = List.of(
             // Background: elections and slow fetches put each partition into a different state. Groups and
             // transactions get less of both, or they would make no progress.
-            background("fast-elections", 85, PLAIN, d -> shuffle(d.topic(), d.oneOf(100, 200, 400))),
-            background("slow-elections", 45, COORDINATED, d -> shuffle(d.topic(), d.oneOf(200, 400, 800))),
+            background("fast-elections", 85, PLAIN, d -> shuffle(d.topic(), d.oneOf(100, 200, 400)))
+                    .excluding(SPARE_BROKER),
+            background("slow-elections", 45, COORDINATED, d -> shuffle(d.topic(), d.oneOf(200, 400, 800)))
+                    .excluding(SPARE_BROKER),
             background("many-lags", 75, PLAIN, d -> d.oneOf(lag(5, 800), lag(15, 400), lag(40, 150))),
             background("few-lags", 30, COORDINATED, d -> d.oneOf(lag(2, 800), lag(20, 150))),
             background("lost-acks", 15, ANY, d -> responses(frames(CLOSE, "Produce", d.oneOf(3, 15)), CLIENT_LINKS)),
@@ -167,6 +170,7 @@ public final class FaultTemplates {
     public static final List<FaultTemplate> ALL = Stream.of(
                     GENERAL, // one line for each area
                     ClientTemplates.ALL,
+                    TopicChangeTemplates.ALL, //
                     QuorumTemplates.ALL)
             .flatMap(List::stream)
             .toList();

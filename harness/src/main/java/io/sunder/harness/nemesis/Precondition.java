@@ -15,6 +15,14 @@ public enum Precondition {
     /** Each broker is also a controller. */
     COMBINED,
 
+    /** The cluster has a fourth broker, which starts without replicas of the episode's topic. */
+    SPARE_BROKER,
+    /** Faults may add partitions to the topic. */
+    GROWING_TOPIC,
+    /** Faults may delete the oldest records of the topic. */
+    DELETED_RECORDS,
+    /** Faults may delete the topic and create it again. */
+    RECREATED_TOPIC,
     /** The clients use no coordinator. */
     PLAIN,
 

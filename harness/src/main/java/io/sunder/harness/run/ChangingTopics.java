@@ -1,22 +1,33 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.RunningTopics;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.client.CurrentPartitions;
 import io.sunder.workloads.client.PartitionNames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Passes the changes that faults make to the run's topics on to its clients. */
+/** Passes the changes that faults make to the run's topics on to its clients and observers. */
 final class ChangingTopics implements RunningTopics {
     private final List<String> planned;
     private final CurrentPartitions current;
+    private final List<TopicSpec> specs;
+    private volatile Optional<TopicRecreation.Run> run = Optional.empty();
 
     ChangingTopics(Scenario scenario) {
+        this.specs = scenario.topics();
         this.planned = scenario.plannedPartitions();
         List<String> absent = new ArrayList<>(planned);
         absent.removeAll(scenario.partitions());
         this.current = new CurrentPartitions(absent);
+    }
+
+    /** Lets faults recreate topics. The workload must be the only source of client operations. */
+    void allowRecreation(TopicRecreation.Run parts) {
+        run = Optional.of(parts);
     }
 
     /** Returns the state that the clients follow. */
@@ -48,5 +59,23 @@ final class ChangingTopics implements RunningTopics {
     @Override
     public void grown(String topic, int count) {
         current.added(planned(topic).subList(0, count));
+    }
+
+    @Override
+    public String historyName(String partition) {
+        return current.historyName(partition);
+    }
+
+    @Override
+    public Recreation recreation(String topic) {
+        TopicSpec spec = specs.stream()
+                .filter(one -> one.name().equals(topic))
+                .findFirst()
+                .orElseThrow();
+        return new TopicRecreation(
+                run.orElseThrow(
+                        () -> new FaultException("the run has clients of its own, which Sunder cannot replace")),
+                current,
+                spec.withPartitions(partitions(topic).size()));
     }
 }

@@ -4,6 +4,7 @@ import io.sunder.harness.fault.Administrator;
 import io.sunder.harness.fault.KafkaAdministrator;
 import io.sunder.harness.yaml.Suggestion;
 import io.sunder.histories.history.HistoryRecorder;
+import io.sunder.workloads.client.CurrentPartitions;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -64,8 +65,8 @@ final class ClusterAdmin implements AutoCloseable {
     }
 
     /** Returns the queries of the coordinators, backed by the same client and recorded as the given process. */
-    CoordinatorQueries coordinators(HistoryRecorder history, int process) {
-        return new CoordinatorQueries(admin, history, process);
+    CoordinatorQueries coordinators(HistoryRecorder history, int process, CurrentPartitions current) {
+        return new CoordinatorQueries(admin, history, process, current);
     }
 
     /** Returns whether the cluster advertises the API. */

@@ -112,6 +112,7 @@ final class ControllerObserver implements AutoCloseable {
         fields.put("epoch", state.epoch());
         fields.put("isr", state.isr());
         fields.put("elr", state.elr());
+        fields.put("topic-id", state.topicId().toString());
         events.get(events.size() - 1).put(partition.toString(), fields);
         return fields;
     }

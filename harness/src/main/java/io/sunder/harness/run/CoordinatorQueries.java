@@ -52,21 +52,22 @@ final class CoordinatorQueries {
     private final Admin admin;
     private final HistoryRecorder history;
     private final int process;
+    private final CurrentPartitions current;
 
     /** A request to the cluster. */
     private interface Request<T> {
         T send() throws InterruptedException, ExecutionException, TimeoutException;
     }
 
-    CoordinatorQueries(Admin admin, HistoryRecorder history, int process) {
+    CoordinatorQueries(Admin admin, HistoryRecorder history, int process, CurrentPartitions current) {
+        this.current = current;
         this.admin = admin;
         this.history = history;
         this.process = process;
     }
 
     /** Records the responses of the coordinators that a scenario's workload uses. */
-    void record(Scenario scenario, CurrentPartitions current, Predicate<ApiKeys> supported)
-            throws InterruptedException {
+    void record(Scenario scenario, Predicate<ApiKeys> supported) throws InterruptedException {
         List<String> topics = scenario.workload().kind().coordinatorTopics();
         List<TopicPartition> partitions = scenario.plannedPartitions().stream()
                 .filter(current::exists)
@@ -135,14 +136,15 @@ final class CoordinatorQueries {
             Request<Map<TopicPartition, T>> request)
             throws InterruptedException {
         Map<String, Long> offsets = new TreeMap<>();
-        partitions.forEach(partition -> offsets.put(partition.toString(), HistoryRecorder.UNKNOWN_OFFSET));
+        partitions.forEach(
+                partition -> offsets.put(current.historyName(partition.toString()), HistoryRecorder.UNKNOWN_OFFSET));
         history.committedOffsets(EventType.INVOKE, process, group, offsets, null);
         attempt(request, error -> history.committedOffsets(EventType.FAIL, process, group, offsets, error))
                 .ifPresent(response -> {
                     // The client omits a partition that had an error, and maps one without an offset to null.
                     Map<String, Long> committed = new TreeMap<>();
                     response.forEach((partition, found) -> committed.put(
-                            partition.toString(),
+                            current.historyName(partition.toString()),
                             found == null ? HistoryRecorder.UNKNOWN_OFFSET : offset.applyAsLong(found)));
                     history.committedOffsets(EventType.OK, process, group, committed, null);
                 });
@@ -186,7 +188,7 @@ final class CoordinatorQueries {
         return partitions.stream()
                 .flatMap(partition -> inTransaction(leaders.get(partition))
                         .map(producer -> new OpenTransaction(
-                                partition.toString(),
+                                current.historyName(partition.toString()),
                                 producer.producerId(),
                                 producer.currentTransactionStartOffset().orElseThrow(),
                                 known.stream()

@@ -46,6 +46,8 @@ public final class Observer implements AutoCloseable {
     /** Polling starts before the history is opened. */
     private volatile LongSupplier nextIndex = () -> 0;
 
+    private volatile long outdatedUntilEvent = -1;
+
     /** Starts polling the brokers for the metadata of {@code topics}. {@code nanoTime} is a monotonic clock. */
     Observer(Brokers brokers, Target.RecoveryCriterion recoveryCriterion, List<String> topics, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -104,6 +106,11 @@ public final class Observer implements AutoCloseable {
     /** Adds a topic to watch. The topic need not exist yet. */
     public void watch(String topic) {
         watched.add(topic);
+    }
+
+    /** Ignores the responses to all requests so far, because they may describe a deleted topic. */
+    void discardView() {
+        outdatedUntilEvent = nextIndex.getAsLong();
     }
 
     boolean watches(String topic) {
@@ -171,7 +178,8 @@ public final class Observer implements AutoCloseable {
     }
 
     private boolean isFresh(Response response) {
-        return nanoTime.getAsLong() - response.nanos() <= MAX_RESPONSE_AGE_NANOS;
+        return response.asOfEvent() > outdatedUntilEvent
+                && nanoTime.getAsLong() - response.nanos() <= MAX_RESPONSE_AGE_NANOS;
     }
 
     /** Runs a task periodically until this observer is closed. */

@@ -1,12 +1,14 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.docker.ImageSettings;
+import io.sunder.harness.fault.AddPartitionsFault;
 import io.sunder.harness.fault.BridgeFault;
 import io.sunder.harness.fault.ClockSkewFault;
 import io.sunder.harness.fault.CommandFault;
 import io.sunder.harness.fault.ConfigFault;
 import io.sunder.harness.fault.CorruptFault;
 import io.sunder.harness.fault.DataLossFault;
+import io.sunder.harness.fault.DeleteRecordsFault;
 import io.sunder.harness.fault.DiskErrorFault;
 import io.sunder.harness.fault.DiskFullFault;
 import io.sunder.harness.fault.ElectFault;
@@ -19,8 +21,10 @@ import io.sunder.harness.fault.PauseFault;
 import io.sunder.harness.fault.PowerLossFault;
 import io.sunder.harness.fault.PreemptFault;
 import io.sunder.harness.fault.ReassignFault;
+import io.sunder.harness.fault.RecreateTopicFault;
 import io.sunder.harness.fault.RollingFault;
 import io.sunder.harness.fault.ShuffleLeadersFault;
+import io.sunder.harness.fault.ShuffleReplicasFault;
 import io.sunder.harness.fault.SlowDiskFault;
 import io.sunder.harness.fault.StallThreadsFault;
 import io.sunder.harness.fault.StopFault;
@@ -47,10 +51,12 @@ import java.util.stream.Stream;
 public final class Privileges {
     /** Faults that affect only the run's own nodes, links and topics. */
     private static final Set<Class<? extends Fault>> CONFINED_FAULTS = Set.of(
+            AddPartitionsFault.class,
             BridgeFault.class,
             ClockSkewFault.class,
             CorruptFault.class,
             DataLossFault.class,
+            DeleteRecordsFault.class,
             DiskErrorFault.class,
             DiskFullFault.class,
             ElectFault.class,
@@ -63,7 +69,9 @@ public final class Privileges {
             PowerLossFault.class,
             PreemptFault.class,
             ReassignFault.class,
+            RecreateTopicFault.class,
             ShuffleLeadersFault.class,
+            ShuffleReplicasFault.class,
             SlowDiskFault.class,
             StallThreadsFault.class,
             StopFault.class,

@@ -28,6 +28,7 @@ final class RunJournal implements AutoCloseable {
     private final long origin;
     private final Instant started;
     private final HistoryRecorder recorder;
+    private final ObservedIncarnations incarnations = new ObservedIncarnations();
     private boolean closed;
 
     RunJournal(Path file, HistoryHeader header, Console console, Clock clock) {
@@ -42,6 +43,11 @@ final class RunJournal implements AutoCloseable {
     /** Returns the recorder for client operations. */
     HistoryRecorder recorder() {
         return recorder;
+    }
+
+    /** Returns the names under which the observers' reports are recorded. */
+    ObservedIncarnations incarnations() {
+        return incarnations;
     }
 
     /** Returns the nanoseconds since the start of the run. */
@@ -71,21 +77,22 @@ final class RunJournal implements AutoCloseable {
     /** Records the partition states in the brokers' metadata. Called several times a second. */
     synchronized void observed(Map<String, ?> states) {
         if (!closed) {
-            recorder.observe(states);
+            recorder.observe(incarnations.rename(states));
         }
     }
 
     /** Records partition states that the controller has committed. */
     synchronized void controller(Map<String, ?> states) {
         if (!closed) {
-            recorder.observeController(states);
+            recorder.observeController(incarnations.rename(states));
         }
     }
 
     /** Records replica states by partition. The observer may call this shortly after the journal is closed. */
     synchronized void replicas(Map<String, ?> states) {
-        if (!closed) {
-            recorder.observeReplicas(states);
+        Map<String, ?> renamed = incarnations.rename(states);
+        if (!closed && !renamed.isEmpty()) {
+            recorder.observeReplicas(renamed);
         }
     }
 
@@ -111,7 +118,7 @@ final class RunJournal implements AutoCloseable {
     /** Records that a partition no longer exists. */
     void gone(String partition) {
         console.note(partition + " is gone: the cluster reports that it does not exist");
-        recorder.observe(Map.of(partition, Map.of("exists", false)));
+        observed(Map.of(partition, Map.of("exists", false)));
     }
 
     /** Returns the log for faults whose events are recorded as they happen. */

@@ -200,6 +200,27 @@ final class RunTopics {
         return new CreateTopicsRequest.Builder(request);
     }
 
+    /** Returns the id of a topic that the run created; zero if the cluster has no topic ids. */
+    synchronized Uuid id(String topic) {
+        return created.getOrDefault(topic, Uuid.ZERO_UUID);
+    }
+
+    /** Creates a topic again that {@link #delete} has deleted, and returns its new id. Can be repeated after a failure. */
+    synchronized Uuid createAgain(TopicSpec topic, Uuid deletedId) throws InterruptedException {
+        create(topic, false);
+        if (id(topic.name()).equals(Uuid.ZERO_UUID)) {
+            // An earlier attempt has created it, and a broker may still describe the deleted one.
+            created.put(topic.name(), retry("the topic " + topic.name() + " cannot be described", broker -> {
+                Uuid id = describe(broker, topic.name(), false).topicId();
+                if (id.equals(Uuid.ZERO_UUID) || id.equals(deletedId)) {
+                    throw new IOException("no broker has the new topic");
+                }
+                return id;
+            }));
+        }
+        return id(topic.name());
+    }
+
     /** Returns the topics that {@link #ensureCreated} created. */
     List<String> created() {
         return List.copyOf(created.keySet());

@@ -214,7 +214,7 @@ public final class ScenarioRun {
                 observer.repeat(NodeJournal.POLL_INTERVAL, nodes::poll);
                 ServerLogs logs = recordClusterState(bed, observer, controller, journal, directory);
                 new WorkloadPhase(context(directory), bed, admin, observer, controller, journal, listener)
-                        .execute(clients, nodes);
+                        .execute(clients, nodes, topics);
                 controller.poll(journal, observer::watches);
                 saveEvidence("the nodes' last log lines", () -> logs.poll(journal.elapsed()));
                 if (target.jvm().isPresent()) {

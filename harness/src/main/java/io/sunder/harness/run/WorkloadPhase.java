@@ -65,7 +65,7 @@ final class WorkloadPhase {
     }
 
     /** Runs the workload and the faults until the listener ends the run. Then heals and performs the final read. */
-    void execute(RunClients prepared, NodeJournal nodes) throws InterruptedException {
+    void execute(RunClients prepared, NodeJournal nodes, RunTopics created) throws InterruptedException {
         run.console().progress("starting the clients");
         try (RunClients clients = prepared.reportingTo(journal);
                 RunningWorkload workload = newWorkload(clients);
@@ -77,6 +77,9 @@ final class WorkloadPhase {
                 SuspensionDetector suspensions = new SuspensionDetector(
                         journal::nanos, System::currentTimeMillis, run.clock(), journal::suspended)) {
             bed.startFaults().writeTo(journal::fault);
+            if (!listener.hasExternalClients()) {
+                topics.allowRecreation(new TopicRecreation.Run(bed, created, journal, observer, workload));
+            }
             suspensions.start();
             workload.start();
             metadata.start();
@@ -107,8 +110,8 @@ final class WorkloadPhase {
             new RemotePrefixes(run, listener.workloadScenario(scenario), bed.brokers(), observer).record(journal);
             metadata.finish();
             if (end.readAll() && !run.stop().isRequested()) {
-                admin.coordinators(journal.recorder(), workload.newProcess())
-                        .record(listener.workloadScenario(scenario), topics.current(), admin::supports);
+                admin.coordinators(journal.recorder(), workload.newProcess(), topics.current())
+                        .record(listener.workloadScenario(scenario), admin::supports);
             }
             listener.conclude().forEach(problem -> journal.note("client", List.of(problem)));
             end.recordStopDuringFinalRead();

@@ -106,6 +106,11 @@ public record Scenario(
                     .toList();
         }
 
+        /** Returns a copy with another number of brokers. */
+        public ClusterSettings withBrokers(int count) {
+            return new ClusterSettings(count, controllers, properties, images, features, defaults);
+        }
+
         /** Returns a copy with other node properties. */
         public ClusterSettings withProperties(Map<String, String> newProperties) {
             return new ClusterSettings(brokers, controllers, newProperties, images, features, defaults);

@@ -99,6 +99,14 @@ public record TopicSpec(
         return new TopicSpec(name, partitions, replicationFactor, replicas, SecretSettings.masked(config), existing);
     }
 
+    /** Returns a copy with another number of partitions. An explicit assignment is shortened or repeated. */
+    public TopicSpec withPartitions(int count) {
+        List<List<Integer>> placed = IntStream.range(0, replicas.isEmpty() ? 0 : count)
+                .mapToObj(partition -> replicas.get(partition % replicas.size()))
+                .toList();
+        return new TopicSpec(name, count, replicationFactor, placed, config, existing);
+    }
+
     /** Returns a copy with an explicit replica assignment. */
     public TopicSpec withReplicas(List<List<Integer>> newReplicas) {
         return new TopicSpec(name, partitions, replicationFactor, newReplicas, config, existing);

@@ -52,23 +52,13 @@ final class LoadReductions {
                 minimum = isReferenced(scenario, topic.name() + "-" + partition) ? partition + 1 : minimum;
             }
             for (int fewer : between(minimum, topic.partitions())) {
-                TopicSpec smaller = withPartitions(topic, fewer);
+                TopicSpec smaller = topic.withPartitions(fewer);
                 candidates.add(scenario.withTopics(scenario.topics().stream()
                         .map(other -> other.equals(topic) ? smaller : other)
                         .toList()));
             }
         }
         return candidates;
-    }
-
-    private static TopicSpec withPartitions(TopicSpec topic, int partitions) {
-        return new TopicSpec(
-                topic.name(),
-                partitions,
-                topic.replicationFactor(),
-                topic.replicas().stream().limit(partitions).toList(),
-                topic.config(),
-                topic.existing());
     }
 
     /** Returns whether any fault may refer to a topic or a partition. The YAML of a fault includes all of its targets. */

@@ -9,6 +9,7 @@ import io.sunder.histories.check.timeline.NodeIncarnations.Incarnation;
 import io.sunder.histories.check.timeline.ObservedState;
 import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.history.Event;
+import io.sunder.histories.history.TopicIncarnations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -151,7 +152,8 @@ final class ProducerFacts {
 
     /** Returns the facts on the rejection of a batch in a producer epoch. */
     private Set<Fact> ofRejection(DumpedBatch resent, int producerEpoch) {
-        if (trace.skippedFirstBatch(new BatchSequence(partition.index().name(), resent.producer(), producerEpoch))) {
+        if (trace.skippedFirstBatch(new BatchSequence(
+                TopicIncarnations.kafkaName(partition.index().name()), resent.producer(), producerEpoch))) {
             return Set.of(Fact.FIRST_SEQUENCE_SKIPPED);
         }
         Set<Fact> facts = EnumSet.noneOf(Fact.class);

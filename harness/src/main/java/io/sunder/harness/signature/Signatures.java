@@ -10,6 +10,7 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
 import io.sunder.histories.history.SunderException;
+import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
@@ -157,16 +158,20 @@ public final class Signatures {
         return opened.computeIfAbsent(
                 name,
                 unused -> new Signatures(
-                        ViolatedPartition.of(history, name, longestDump(name, run)),
+                        ViolatedPartition.of(history, name, longestDump(history, name, run)),
                         trace,
                         other -> open(history, trace, other, run, opened)));
     }
 
-    private static ReplicaDump longestDump(String name, Optional<Path> run) {
+    private static ReplicaDump longestDump(HistoryIndex history, String name, Optional<Path> run) {
+        if (history.wasDeletedOnRequest(history.partitionIds().id(name))) {
+            return NO_DUMP; // the dumps are those of a later topic
+        }
         ReplicaDump longest = NO_DUMP;
         try {
             Map<String, SortedMap<Integer, Path>> files = run.isPresent() ? ReplicaDump.files(run.get()) : Map.of();
-            for (Path file : files.getOrDefault(name, new TreeMap<>()).values()) {
+            for (Path file : files.getOrDefault(TopicIncarnations.kafkaName(name), new TreeMap<>())
+                    .values()) {
                 ReplicaDump dump = ReplicaDump.read(file);
                 longest = dump.end() - dump.start() > longest.end() - longest.start() ? dump : longest;
             }

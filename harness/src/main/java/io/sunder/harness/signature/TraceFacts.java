@@ -3,6 +3,7 @@ package io.sunder.harness.signature;
 import io.sunder.harness.signature.OvertakenCommits.OvertakenCommit;
 import io.sunder.harness.signature.SkippedFirstBatches.BatchSequence;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.FaultyStep.Mechanism;
@@ -49,7 +50,7 @@ final class TraceFacts {
             overtakenCommits = OvertakenCommits.in(trace);
         }
         return overtakenCommits.stream()
-                .anyMatch(commit -> commit.partition().equals(partition)
+                .anyMatch(commit -> commit.partition().equals(TopicIncarnations.kafkaName(partition))
                         && commit.offset() == violation.offset()
                         && commit.eventsBefore() <= violation.lastEvent());
     }

@@ -31,6 +31,7 @@ public final class TargetFileSyntax {
             "reassign",
             "add-partitions",
             "delete-records",
+            "recreate-topic",
             "config",
             "throttle-replication");
 

@@ -79,6 +79,7 @@ class FaultEffectsTest {
             delete-records: {partition: orders-1, keep: 10}           | {"record-deletion":[{"before":90,"partition":"orders-1"}]}
             delete-records: {topic: orders}                           | {"record-deletion":[{"before":100,"partition":"orders-0"},{"before":100,"partition":"orders-1"}]}
             shuffle-replicas: {topic: orders}                         | {"reassignment":["orders-0","orders-1"]}
+            recreate-topic: orders                                    | {"topic-deletion":["orders-0","orders-1","orders-2","orders-3"]}
             throttle-replication: {partition: orders-0, bytes-per-second: 9} | {}
             config: {topic: orders, set: {flush.ms: 5}}               | {}
             config: {brokers: 2, set: {num.io.threads: 5}}            | {}

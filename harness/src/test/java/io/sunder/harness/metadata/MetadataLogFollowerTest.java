@@ -54,10 +54,10 @@ class MetadataLogFollowerTest {
         Update update = poll();
         assertEquals(
                 List.of(
-                        new PartitionState(1, 0, List.of(1), List.of(2)),
-                        new PartitionState(1, 1, List.of(1), List.of(2)),
-                        new PartitionState(-1, 2, List.of(1), List.of(2)),
-                        new PartitionState(-1, 2, List.of(1), List.of())),
+                        new PartitionState(1, 0, List.of(1), List.of(2), ORDERS),
+                        new PartitionState(1, 1, List.of(1), List.of(2), ORDERS),
+                        new PartitionState(-1, 2, List.of(1), List.of(2), ORDERS),
+                        new PartitionState(-1, 2, List.of(1), List.of(), ORDERS)),
                 changes(update));
         assertTrue(update.upToDate());
         assertFalse(update.afterGap());
@@ -72,7 +72,7 @@ class MetadataLogFollowerTest {
         first.down = true;
         electSecond();
         second.commit(change().setLeader(2));
-        assertEquals(List.of(new PartitionState(2, 1, List.of(1, 2), List.of())), changes(poll()));
+        assertEquals(List.of(new PartitionState(2, 1, List.of(1, 2), List.of(), ORDERS)), changes(poll()));
     }
 
     @Test
@@ -109,7 +109,7 @@ class MetadataLogFollowerTest {
         assertTrue(update.afterGap());
         assertEquals(List.of(), changes(update));
         assertEquals(
-                List.of(new PartitionState(1, 2, List.of(1, 2), List.of())),
+                List.of(new PartitionState(1, 2, List.of(1, 2), List.of(), ORDERS)),
                 List.copyOf(update.states().values()));
         assertFalse(poll().afterGap());
     }

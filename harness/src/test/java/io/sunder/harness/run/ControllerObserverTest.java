@@ -8,26 +8,29 @@ import io.sunder.harness.metadata.PartitionState;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
 class ControllerObserverTest {
     private static final TopicPartition WATCHED = new TopicPartition("a", 0);
-    private static final PartitionState OLD = new PartitionState(1, 4, List.of(1), List.of(2));
-    private static final PartitionState NEW = new PartitionState(2, 5, List.of(2), List.of());
+    private static final Uuid ID = new Uuid(7, 7);
+    private static final PartitionState OLD = new PartitionState(1, 4, List.of(1), List.of(2), ID);
+    private static final PartitionState NEW = new PartitionState(2, 5, List.of(2), List.of(), ID);
     private static final Map<TopicPartition, PartitionState> STATES =
             Map.of(WATCHED, NEW, new TopicPartition("unwatched", 0), OLD);
 
     @Test
     void eachChangeIsAnEventWithoutAsOf() {
         assertEquals(
-                "[{a-0={leader=1, epoch=4, isr=[1], elr=[2]}}, {a-0={leader=2, epoch=5, isr=[2], elr=[]}}]",
+                "[{a-0={leader=1, epoch=4, isr=[1], elr=[2], topic-id=" + ID
+                        + "}}, {a-0={leader=2, epoch=5, isr=[2], elr=[], topic-id=" + ID + "}}]",
                 events(new Update(List.of(new Change(WATCHED, OLD), new Change(WATCHED, NEW)), STATES, false, true)));
     }
 
     @Test
     void anUnchangedStateIsRepeatedOnlyIfItIsProvenToBeTheLatest() {
         assertEquals(
-                "[{a-0={leader=2, epoch=5, isr=[2], elr=[], as-of=17}}]",
+                "[{a-0={leader=2, epoch=5, isr=[2], elr=[], topic-id=" + ID + ", as-of=17}}]",
                 events(new Update(List.of(), STATES, false, true)));
         assertEquals("[]", events(new Update(List.of(), STATES, false, false)));
     }
@@ -35,7 +38,7 @@ class ControllerObserverTest {
     @Test
     void aStateAfterAGapIsMarked() {
         assertEquals(
-                "[{a-0={leader=2, epoch=5, isr=[2], elr=[], gap=true}}]",
+                "[{a-0={leader=2, epoch=5, isr=[2], elr=[], topic-id=" + ID + ", gap=true}}]",
                 events(new Update(List.of(), STATES, true, true)));
     }
 

@@ -102,7 +102,8 @@ public final class HistoryCheck {
                 && IntStream.range(0, history.partitionCount())
                         .allMatch(partition -> history.finalRead(partition)
                                 .map(PartitionFinalRead::complete)
-                                .orElse(history.partition(partition).records().size() == 0));
+                                .orElse(history.partition(partition).records().size() == 0
+                                        || history.wasDeletedOnRequest(partition)));
     }
 
     /**

@@ -17,7 +17,9 @@ final class IncompleteReads {
             return Optional.empty(); // a deleted topic cannot be read, and is reported as a loss
         }
         Optional<PartitionFinalRead> finalRead = history.finalRead(partition);
-        if (finalRead.isEmpty() && history.partition(partition).records().size() > 0) {
+        if (finalRead.isEmpty()
+                && !history.wasDeletedOnRequest(partition)
+                && history.partition(partition).records().size() > 0) {
             return Optional.of("final read incomplete: " + name + " was not read");
         }
         return finalRead

@@ -2,6 +2,7 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.explain.MessageList.Role;
 import io.sunder.histories.explain.MessageList.Row;
+import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.trace.EntryText;
 import io.sunder.histories.trace.MessageDelivery;
 import io.sunder.histories.trace.MetadataChange;
@@ -44,7 +45,11 @@ final class MessageSelector {
             List<Long> evidence,
             List<Long> events,
             List<Long> offsets,
-            int context) {}
+            int context) {
+        public Focus {
+            partition = partition.map(TopicIncarnations::kafkaName);
+        }
+    }
 
     /** An entry about the partition. {@code position} counts those entries. */
     private static final class Candidate {

@@ -59,6 +59,8 @@ public final class FaultEffects {
         CLOCK_SKEW(true, "clock-skew"),
         /** These partitions are reassigned. A node that is removed from a partition deletes its log. */
         REASSIGNMENT(false, "reassign"),
+        /** The topic of these partitions is deleted. Unlike other effects, it applies to one {@linkplain TopicIncarnations incarnation}. */
+        TOPIC_DELETION(false),
         /** A leader election within the ISR is requested for these partitions. */
         ELECTION(false),
         /** A leader election is requested for these partitions, outside the ISR if necessary. */
@@ -216,7 +218,8 @@ public final class FaultEffects {
 
     /** Returns whether an effect applies to a partition or a link. */
     public boolean on(String name, Effect effect) {
-        return affected.getOrDefault(effect, List.of()).contains(name);
+        return affected.getOrDefault(effect, List.of())
+                .contains(effect == Effect.TOPIC_DELETION ? name : TopicIncarnations.kafkaName(name));
     }
 
     /** Returns whether a partition effect applies to anything other than links between two nodes. */

@@ -47,7 +47,13 @@ public record MetadataChange(
             List<Integer> elr,
             List<Integer> lastKnownElr,
             boolean recovering)
-            implements State {}
+            implements State {
+        /** Returns the same state under another name of the partition. */
+        public Partition named(String name) {
+            return new Partition(
+                    name, leader, leaderEpoch, partitionEpoch, replicas, isr, elr, lastKnownElr, recovering);
+        }
+    }
 
     /** The registration of a broker. A new broker epoch means that the broker registered again. */
     public record Broker(int broker, long brokerEpoch, Status status) implements State {}

@@ -386,12 +386,20 @@ public final class HistoryText {
         Map<String, List<String>> lists = new LinkedHashMap<>();
         for (String one : notation.isEmpty() ? new String[0] : notation.split(",", -1)) {
             String[] field = one.split("=", 2);
-            lists.computeIfAbsent(field[0], name -> new ArrayList<>())
-                    .add(field[1].matches("\\d+") ? field[1] : "\"" + field[1] + "\"");
+            lists.computeIfAbsent(field[0], name -> new ArrayList<>()).add(effectTarget(field[1]));
         }
         return lists.entrySet().stream()
                 .map(list -> "\"" + list.getKey() + "\":[" + String.join(",", list.getValue()) + "]")
                 .collect(Collectors.joining(",", ",\"effects\":{", "}"));
+    }
+
+    /** A target is a node id, a name, or the records of a partition below an offset: {@code a<5}. */
+    private static String effectTarget(String target) {
+        String[] parts = target.split("<", 2);
+        if (parts.length == 2) {
+            return "{\"partition\":\"%s\",\"before\":%s}".formatted(parts[0], parts[1]);
+        }
+        return target.matches("\\d+") ? target : "\"" + target + "\"";
     }
 
     private static String targetsAlone(String target) {

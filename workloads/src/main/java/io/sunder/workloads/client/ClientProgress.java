@@ -91,6 +91,12 @@ public final class ClientProgress {
         tracking = true;
     }
 
+    /** Forgets all clients, because they are about to be replaced. */
+    void clear() {
+        clients.clear();
+        groups.clear();
+    }
+
     /** Returns whether {@link #start} was called. */
     public boolean isTracking() {
         return tracking;

@@ -73,10 +73,13 @@ public record LeaderEndOffsets(List<BrokerEndpoint> brokers, IsolationLevel isol
             Map<String, Integer> epochs) {
         response.topics()
                 .forEach(topic -> topic.partitions().forEach(end -> {
-                    String name = new TopicPartition(topic.name(), end.partitionIndex()).toString();
+                    TopicPartition partition = new TopicPartition(topic.name(), end.partitionIndex());
+                    if (!records.partitions().contains(partition)) {
+                        return;
+                    }
+                    String name = records.name(partition);
                     if (end.errorCode() == Errors.NONE.code()
                             && end.offset() >= 0
-                            && records.names().contains(name)
                             && end.leaderEpoch() > epochs.getOrDefault(name, Integer.MIN_VALUE)) {
                         offsets.put(name, end.offset());
                         epochs.put(name, end.leaderEpoch());

@@ -68,7 +68,8 @@ public abstract class RecordedReader {
     /** Records a subscription to all topics, which {@code joining} performs. */
     final void subscribe(String group, boolean autoCommit, Runnable joining) {
         recorded(
-                (type, error) -> history.subscribe(type, process, group, records.topics(), autoCommit, error), joining);
+                (type, error) -> history.subscribe(type, process, group, records.topicNames(), autoCommit, error),
+                joining);
         reportTo(recording.progress().group(group, records.names()));
     }
 

@@ -92,6 +92,16 @@ public final class Recording {
         return progress;
     }
 
+    /** Forgets the clients, all of which must be closed, and the offsets that a deleted topic has acknowledged. */
+    public void forget(String deletedTopic) {
+        progress.clear();
+        for (int partition = 0; partition < records.count(); partition++) {
+            if (records.partition(partition).topic().equals(deletedTopic)) {
+                lastAcknowledged.set(partition, HistoryRecorder.UNKNOWN_OFFSET);
+            }
+        }
+    }
+
     /** Returns a new process number. */
     public int newProcess() {
         return nextProcess.getAndIncrement();

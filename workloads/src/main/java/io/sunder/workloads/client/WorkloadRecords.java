@@ -21,8 +21,8 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps the partitions and values of a history to Kafka records. Partitions are named {@code topic-partition} and
- * indexed from 0. Records may have keys such as {@code user-1}; as with the producer's partitioner, each key goes to
+ * Maps the partitions and values of a history to Kafka records. Partitions are named {@code topic-partition}, with the
+ * incarnation of a recreated topic, and indexed from 0. Records may have keys such as {@code user-1}; as with the producer's partitioner, each key goes to
  * one partition of a topic.
  *
  * <p>The payload repeats the value's eight big-endian bytes, so that mixed, torn or flipped bytes are not mistaken for
@@ -175,7 +175,10 @@ public final class WorkloadRecords {
 
     /** Returns the partition names in index order. */
     public List<String> names() {
-        return entries.stream().map(PartitionEntry::name).toList();
+        return entries.stream()
+                .map(PartitionEntry::name)
+                .map(current::historyName)
+                .toList();
     }
 
     /** Returns the partitions in index order. */
@@ -191,9 +194,14 @@ public final class WorkloadRecords {
                 .toList();
     }
 
+    /** Returns the names of the {@link #topics} in the history. */
+    List<String> topicNames() {
+        return names().stream().map(PartitionNames::topic).distinct().toList();
+    }
+
     /** Returns the name of the partition with an index. */
     public String name(int index) {
-        return entries.get(index).name();
+        return current.historyName(entries.get(index).name());
     }
 
     /** Returns the partition with an index. */
@@ -207,7 +215,7 @@ public final class WorkloadRecords {
         if (name == null) {
             throw new IllegalArgumentException(partition + " is not a partition of this workload: " + names());
         }
-        return name;
+        return current.historyName(name);
     }
 
     /** Returns the record key for a value sent to a partition, or null if records have no keys. */

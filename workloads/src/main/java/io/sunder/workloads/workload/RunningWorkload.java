@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -45,17 +46,20 @@ public final class RunningWorkload implements AutoCloseable {
     private static final Duration REPLICA_FETCH_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(1);
 
     private final Recording recording;
     private final RecordedClients clients;
     private final Clock clock;
-    private final List<SendingWorker> senders = new ArrayList<>();
-    private final List<ReaderWorker<?>> readers = new ArrayList<>();
-    private final List<ReplicaReader> replicaReaders = new ArrayList<>();
+    private final List<SendingWorker> senders = new CopyOnWriteArrayList<>();
+    private final List<ReaderWorker<?>> readers = new CopyOnWriteArrayList<>();
+    private final List<ReplicaReader> replicaReaders = new CopyOnWriteArrayList<>();
     private final List<Thread> sending = new CopyOnWriteArrayList<>();
     private final List<Thread> reading = new CopyOnWriteArrayList<>();
     private final LeaderEndOffsets leaderEndOffsets;
     private final Pacer pacer;
+    private final Workload.Context run;
+    private final List<BrokerAddress> brokers;
     private volatile Optional<FinalReader> finalReader = Optional.empty();
     private volatile boolean closing;
 
@@ -126,8 +130,8 @@ public final class RunningWorkload implements AutoCloseable {
         this.leaderEndOffsets = new LeaderEndOffsets(
                 cluster.brokers().stream().map(BrokerAddress::address).toList(), clients.isolation());
         this.pacer = new Pacer(settings.get(Workload.RATE), clock);
-        Workload workload = settings.kind();
-        Workload.Context run = new Workload.Context(
+        this.brokers = cluster.brokers();
+        this.run = new Workload.Context(
                 settings,
                 clients,
                 records,
@@ -137,6 +141,12 @@ public final class RunningWorkload implements AutoCloseable {
                 new AtomicLong(clock.random(seed, VALUE_STREAM).nextInt(FIRST_VALUE_BELOW)),
                 clock,
                 seed);
+        createWorkers();
+    }
+
+    private void createWorkers() {
+        WorkloadSettings settings = run.settings();
+        Workload workload = settings.kind();
         for (int i = 0; i < settings.get(Workload.PRODUCERS); i++) {
             senders.add(new LogWorkload.ProducerWorker(run, i));
         }
@@ -146,11 +156,12 @@ public final class RunningWorkload implements AutoCloseable {
         }
         for (int i = 0; i < settings.get(Workload.END_OFFSET_READERS); i++) {
             readers.add(new ReaderWorker<>(
-                    () -> clients.consumer("end-offsets", Optional.empty(), records.existing()),
+                    () -> clients.consumer(
+                            "end-offsets", Optional.empty(), run.records().existing()),
                     new LogWorkload.EndOffsetPolling(),
                     clock));
         }
-        for (BrokerAddress broker : cluster.brokers()) {
+        for (BrokerAddress broker : brokers) {
             replicaReaders.add(new ReplicaReader(
                     broker.id(),
                     new ReplicaConnection(broker.address(), broker.rack(), REPLICA_FETCH_TIMEOUT),
@@ -165,6 +176,26 @@ public final class RunningWorkload implements AutoCloseable {
         start(sending, "sender", senders);
         start(reading, "reader", readers);
         start(reading, "replica-reader", replicaReaders);
+    }
+
+    /**
+     * Closes all clients until {@link #reopenClients}. Sends in flight complete with an unknown outcome. Idempotent.
+     *
+     * @return whether all their threads have exited
+     */
+    public boolean closeClients() {
+        stopWorkers(RESTART_TIMEOUT);
+        return Stream.concat(sending.stream(), reading.stream()).noneMatch(Thread::isAlive);
+    }
+
+    /** Starts new clients, after {@link #closeClients} has returned true and a topic was created again. */
+    public synchronized void reopenClients(String recreatedTopic) {
+        if (!closing) {
+            Stream.of(senders, readers, replicaReaders, sending, reading).forEach(List::clear);
+            recording.forget(recreatedTopic);
+            createWorkers();
+            start();
+        }
     }
 
     private void start(List<Thread> group, String role, List<? extends Runnable> workers) {
@@ -281,8 +312,14 @@ public final class RunningWorkload implements AutoCloseable {
      * interrupts threads. Sends without a response complete with an unknown outcome. Idempotent.
      */
     void close(Duration timeout) {
-        closing = true;
+        synchronized (this) {
+            closing = true;
+        }
         finalReader.ifPresent(FinalReader::wakeup);
+        stopWorkers(timeout);
+    }
+
+    private void stopWorkers(Duration timeout) {
         readers.forEach(ReaderWorker::stop);
         replicaReaders.forEach(ReplicaReader::stop);
         long start = clock.nanoTime();

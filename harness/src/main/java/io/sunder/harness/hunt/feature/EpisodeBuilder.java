@@ -36,12 +36,15 @@ public final class EpisodeBuilder {
             "metadata.recovery.strategy", "none", "reconnect.backoff.max.ms", "100", "retry.backoff.max.ms", "100");
 
     private static final int RECORDS_PER_SECOND_AND_PARTITION = 10;
+    private static final int SECOND_TOPIC_PARTITIONS = 4;
 
     private final String topic;
     private final Map<String, String> topicConfig = new HashMap<>(Map.of("min.insync.replicas", "2"));
     private ClusterSettings cluster = new ClusterSettings(3, 1, NODE_PROPERTIES, Map.of());
     private WorkloadSettings workload = WorkloadSettings.of(Workload.all().get(0));
     private int partitions = FaultDraw.BROKER_ORDERS.size();
+
+    private boolean hasSecondTopic;
 
     EpisodeBuilder(String topic) {
         this.topic = topic;
@@ -60,6 +63,13 @@ public final class EpisodeBuilder {
         return new TopicSpec(topic, partitions, 3, replicas, topicConfig);
     }
 
+    /** Returns the topic, followed by the second one if there is one. Faults are aimed at the first. */
+    public List<TopicSpec> topics() {
+        TopicSpec first = topic();
+        TopicSpec second = new TopicSpec(topic + "-copy", partitions, 3, first.replicas(), topicConfig);
+        return hasSecondTopic ? List.of(first, second.withPartitions(SECOND_TOPIC_PARTITIONS)) : List.of(first);
+    }
+
     /** Returns the workload. */
     public WorkloadSettings workload() {
         return workload;
@@ -67,6 +77,12 @@ public final class EpisodeBuilder {
 
     String topicName() {
         return topic;
+    }
+
+    /** Adds a topic with the same settings. Transactions write their output to it, and other workloads use both alike. */
+    EpisodeBuilder addSecondTopic() {
+        hasSecondTopic = true;
+        return this;
     }
 
     EpisodeBuilder changeCluster(UnaryOperator<ClusterSettings> change) {

@@ -15,6 +15,7 @@ public final class Features {
                     WorkloadFeatures.ALL, // one line for each area
                     QuorumFeatures.ALL, //
                     TopicFeatures.ALL, //
+                    TopicChangeFeatures.ALL, //
                     ProducerFeatures.ALL, //
                     GroupFeatures.ALL, //
                     RecordFeatures.ALL, //

@@ -7,6 +7,7 @@ import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.rule.Visibility;
 import io.sunder.histories.history.Event;
+import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -64,14 +65,15 @@ public final class DirtyReads {
     }
 
     private void phantom(int row) {
+        Optional<Send> elsewhere = records.sent(row) ? Optional.empty() : sentElsewhere(records.value(row));
         String reason = records.sent(row)
                 ? "before its send was invoked (" + partition.at(records.invoked(row)) + ")"
-                : sentElsewhere(records.value(row))
-                        .map(sent -> "but it was sent to " + sent + ", so it is in the wrong partition")
+                : elsewhere
+                        .map(send -> "but it was sent to " + send.describe() + ", so it is in the wrong partition")
                         .orElse("but it was never sent");
         found.addAnomaly(
                 AnomalyKind.PHANTOM,
-                Ruling.FORBIDDEN,
+                elsewhere.map(send -> lateAttempt(row, send)).orElse(Ruling.FORBIDDEN),
                 () -> found.evidence(
                         records.offset(row),
                         row,
@@ -85,16 +87,37 @@ public final class DirtyReads {
                 + partition.name();
     }
 
-    /** Describes the send of a value to another partition, if there was one. */
-    private Optional<String> sentElsewhere(long value) {
+    /** The send of a value to another partition. */
+    private record Send(PartitionIndex partition, int row) {
+        String describe() {
+            return partition.name() + " (event " + partition.records().invoked(row) + ")";
+        }
+    }
+
+    /**
+     * Before version 13, a Produce request identifies its topic by name. An attempt that was delayed in the network can
+     * therefore reach the successor of a deleted topic. A record that has kept its old offset has survived the deletion
+     * instead.
+     */
+    private Ruling lateAttempt(int row, Send send) {
+        String name = send.partition.name();
+        Records old = send.partition.records();
+        return Ruling.permittedIf(
+                TopicIncarnations.kafkaName(name).equals(TopicIncarnations.kafkaName(partition.name()))
+                        && partition.history().faults().topicDeletionEvent(name) < records.firstRead(row)
+                        && !old.failed(send.row)
+                        && old.offset(send.row) != records.offset(row),
+                "recreate-topic: a delayed request may write to the new topic of that name");
+    }
+
+    private Optional<Send> sentElsewhere(long value) {
         for (int other = 0; other < partition.history().partitionCount(); other++) {
             PartitionIndex candidate = partition.history().partition(other);
             int row = other == partition.number()
                     ? Records.NONE
                     : candidate.records().rowOf(value);
             if (row != Records.NONE && candidate.records().sent(row)) {
-                return Optional.of(
-                        candidate.name() + " (event " + candidate.records().invoked(row) + ")");
+                return Optional.of(new Send(candidate, row));
             }
         }
         return Optional.empty();

@@ -143,6 +143,11 @@ public final class LostWrites {
             passedInOrder(row);
         } else if (end.isPresent()) {
             missing(row, end.get());
+        } else if (partition.history().wasDeletedOnRequest(partition.number())) {
+            found.addAnomaly(
+                    AnomalyKind.LEGAL_LOSS,
+                    Ruling.permitted("recreate-topic: the topic was deleted on request"),
+                    () -> evidence(row, ", but no consumer read it before its topic was deleted", Records.NONE));
         } else if (!ofDuplicates) {
             found.note(
                     AnomalyKind.UNSEEN,

@@ -297,6 +297,12 @@ public final class HistoryIndex implements HistoryVisitor {
         return finalReads.of(partition, index, transactions.any(), deletes);
     }
 
+    /** Returns whether a partition has no final read because a fault deleted its topic. */
+    public boolean wasDeletedOnRequest(int partition) {
+        return finalRead(partition).isEmpty()
+                && faults.topicDeletionEvent(byPartition.get(partition).name()) != EventIndex.NEVER;
+    }
+
     public ProgressTracker progress() {
         return progress;
     }

@@ -77,6 +77,11 @@ final class RunFacts {
                 dynamic, contract(partition).map(Contract::effectiveMinIsr).orElse(1));
     }
 
+    /** Returns whether a fault had begun to delete the topic of a partition by an event. */
+    boolean isDeletionRequested(String partition, long event) {
+        return history.faults().topicDeletionEvent(partition) <= event;
+    }
+
     /** Returns the scenario's limit on the unavailability of a partition, if it sets one. */
     OptionalLong maxUnavailableNanos() {
         OptionalLong limitMs = history.expectations().progress().unavailableMs();

@@ -2,6 +2,7 @@ package io.sunder.histories.check.invariant;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
+import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.trace.AlterPartitionApi;
 import io.sunder.histories.trace.EpochEndApi;
 import io.sunder.histories.trace.FetchApi;
@@ -16,6 +17,7 @@ import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceGap.Kind;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceMessage.Handling;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Pairs the requests and responses of a trace, and passes their parts to the monitors of the partitions. */
 final class TraceMonitor implements Consumer<TraceEntry> {
@@ -40,6 +43,11 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private final RunFacts run;
     private final long events;
     private final Map<String, PartitionMonitor> partitions = new HashMap<>();
+
+    /** The monitors of the partitions that faults have deleted, and the number of each recreated topic's incarnation. */
+    private final List<PartitionMonitor> deletedPartitions = new ArrayList<>();
+
+    private final Map<String, Integer> incarnations = new HashMap<>();
     private final Map<Long, TraceMessage> requests = new LinkedHashMap<>();
     private Optional<TraceGap> gap = Optional.empty();
     private boolean followersFetch;
@@ -55,7 +63,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
      * does: it has a KRaft metadata log, and its followers send Fetch requests.
      */
     List<BrokenInvariant> violations() {
-        return partitions.values().stream()
+        return Stream.concat(deletedPartitions.stream(), partitions.values().stream())
                 .flatMap(PartitionMonitor::violations)
                 .filter(unused -> followersFetch)
                 .sorted(Comparator.comparingLong(
@@ -114,21 +122,36 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private void onMetadata(MetadataChange change) {
         if (change.state() instanceof MetadataChange.Partition state) {
             boolean existed = change.initial() || state.partitionEpoch() > 0;
+            MetadataChange.Partition named = state.named(historyName(state.partition()));
             partitions.computeIfAbsent(
-                    state.partition(), name -> new PartitionMonitor(new TracedPartition(run, state, existed)));
-            active(state.partition()).ifPresent(partition -> partition.onLoggedState(change, state));
+                    state.partition(), name -> new PartitionMonitor(new TracedPartition(run, named, existed)));
+            active(state.partition()).ifPresent(partition -> partition.onLoggedState(change, named));
         } else if (change.state() instanceof MetadataChange.Broker broker) {
             run.onBroker(broker, change.sequence());
         } else if (change.state() instanceof MetadataChange.Config config) {
             run.onConfig(config);
         } else if (change.state() instanceof MetadataChange.DeletedTopic deleted) {
-            // Messages name topics, not topic ids, so those of a topic with the same name cannot be told apart.
-            partitions.forEach((name, partition) -> {
-                if (HeaderTopic.nameOf(name).equals(deleted.topic())) {
-                    partition.onDeleted();
-                }
-            });
+            onDeleted(deleted.topic(), change.eventsBefore());
         }
+    }
+
+    /**
+     * Ends the checks of a topic. The trace names a deleted topic by its id, but some requests of clients have only the
+     * name. A new topic of that name is therefore checked only if a fault creates it, which closes the old clients first.
+     */
+    private void onDeleted(String topic, long event) {
+        List<String> names = partitions.keySet().stream()
+                .filter(name -> HeaderTopic.nameOf(name).equals(topic))
+                .toList();
+        names.forEach(name -> partitions.get(name).onDeleted());
+        if (run.isDeletionRequested(historyName(topic + "-0"), event)) {
+            names.forEach(name -> deletedPartitions.add(partitions.remove(name)));
+            incarnations.put(topic, incarnations.getOrDefault(topic, 1) + 1);
+        }
+    }
+
+    private String historyName(String partition) {
+        return TopicIncarnations.partition(partition, incarnations.getOrDefault(HeaderTopic.nameOf(partition), 1));
     }
 
     private void onRequest(TraceMessage request) {

@@ -18,6 +18,9 @@ public final class CommittedOffsets {
      * @param detectedEvent index of the event that reveals the loss
      */
     public Ruling loss(long committedEvent, long detectedEvent) {
+        if (partition.history().faults().topicDeletionEvent(partition.index().name()) < detectedEvent) {
+            return Ruling.permitted("recreate-topic: the coordinator removes the offsets of a deleted topic");
+        }
         if (partition.timeline().mayHaveBeenRecreated(committedEvent, detectedEvent)) {
             return Ruling.permitted("the topic was deleted and recreated, so its old offsets are obsolete");
         }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -390,6 +391,15 @@ public final class Faults {
             }
         }
         return offset;
+    }
+
+    /** Returns the index of the first event from which a fault may have deleted a partition's topic, or {@link EventIndex#NEVER}. */
+    public long topicDeletionEvent(String partition) {
+        return Stream.concat(ended.stream(), active.values().stream())
+                .filter(fault -> fault.effects().on(partition, Effect.TOPIC_DELETION))
+                .mapToLong(RecordedFault::beginIndex)
+                .min()
+                .orElse(EventIndex.NEVER);
     }
 
     /** Returns all faults in order of injection. */

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,6 +148,27 @@ class InvariantCheckTest extends TracedRun {
         trace.fetch(2, 1, 0, 1, -1);
         assertLegal();
         assertEquals(List.of(), verdict().warnings());
+    }
+
+    @Test
+    void aTopicThatAFaultRecreatesIsCheckedUnderTheNameOfItsIncarnation() {
+        history = """
+        header
+        nemesis: recreate-topic f1 begin orders effects topic-deletion=orders-0
+                nemesis: recreate-topic f1 witness deleted
+                nemesis: recreate-topic f1 end orders
+        """;
+        commitTen(2, 3);
+        trace.at(1_000, 1).metadata(new MetadataChange.DeletedTopic("orders"));
+        trace.metadata(new MetadataChange.Partition(
+                "orders-0", 1, 0, 0, List.of(1, 2, 3), List.of(1, 2, 3), List.of(), List.of(), false));
+        trace.fetch(2, 1, 0, 0, -1);
+        assertLegal();
+
+        commitPrematurely();
+        assertEquals(
+                Set.of("orders~2-0"),
+                verdict().violations().get(0).byPartition().keySet());
     }
 
     @Test

@@ -1,0 +1,70 @@
+package io.sunder.harness.run;
+
+import io.sunder.histories.history.TopicIncarnations;
+import io.sunder.workloads.client.PartitionNames;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * Assigns the observers' reports to the {@linkplain TopicIncarnations incarnations} of the topics that faults recreate.
+ * The controller's reports have a topic id. All others have only a name, so they are dropped if they were requested
+ * while brokers could have had either topic. Thread-safe.
+ */
+final class ObservedIncarnations {
+    /** An event index and a time since the start of the run. */
+    record Moment(long event, long nanos) {}
+
+    private static final Moment NEVER = new Moment(Long.MAX_VALUE, Long.MAX_VALUE);
+
+    /** The ids of the deleted incarnations of each topic, in order. */
+    private final Map<String, List<String>> deletedIds = new HashMap<>();
+
+    /** For each topic that was created again, the moment by which every running broker had the new topic. */
+    private final Map<String, Moment> settled = new HashMap<>();
+
+    /** Records that a topic was deleted, and that another one of its name may exist from now on. Idempotent. */
+    synchronized void deleted(String topic, Uuid id) {
+        List<String> ids = deletedIds.computeIfAbsent(topic, name -> new ArrayList<>());
+        if (!ids.contains(id.toString())) {
+            ids.add(id.toString());
+            settled.put(topic, NEVER);
+        }
+    }
+
+    /** Records that no running broker has the deleted topic any more. */
+    synchronized void settled(String topic, Moment now) {
+        settled.put(topic, now);
+    }
+
+    /** Returns the value of an observer event with the names of the history. Its entries map fields to values. */
+    synchronized Map<String, ?> rename(Map<String, ?> reports) {
+        if (deletedIds.isEmpty()) {
+            return reports;
+        }
+        Map<String, Object> renamed = new LinkedHashMap<>();
+        reports.forEach((partition, report) -> incarnation(PartitionNames.topic(partition), (Map<?, ?>) report)
+                .ifPresent(number -> renamed.put(TopicIncarnations.partition(partition, number), report)));
+        return renamed;
+    }
+
+    private OptionalInt incarnation(String topic, Map<?, ?> report) {
+        List<String> ids = deletedIds.getOrDefault(topic, List.of());
+        if (report.get("topic-id") instanceof String id && ids.contains(id)) {
+            return OptionalInt.of(ids.indexOf(id) + 1);
+        }
+        boolean latest = ids.isEmpty() || report.containsKey("topic-id") || follows(report, settled.get(topic));
+        return latest ? OptionalInt.of(ids.size() + 1) : OptionalInt.empty();
+    }
+
+    private static boolean follows(Map<?, ?> report, Moment moment) {
+        if (report.get("as-of") instanceof Long event) {
+            return event > moment.event;
+        }
+        return report.get("at") instanceof Long nanos ? nanos > moment.nanos : !moment.equals(NEVER);
+    }
+}
