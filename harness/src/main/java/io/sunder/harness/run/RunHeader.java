@@ -17,6 +17,7 @@ import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.ProgressLimits;
 import io.sunder.histories.history.Provenance;
+import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import io.sunder.workloads.client.PartitionNames;
 import io.sunder.workloads.client.WorkloadRecords;
@@ -31,6 +32,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.internals.Topic;
 
 /** Builds the history header, which identifies the run and the contracts that its topics are checked against. */
 final class RunHeader {
@@ -126,7 +128,8 @@ final class RunHeader {
                     .reduce(Contract::orWeaker)
                     .orElseThrow()
                     .withEligibleLeaderReplicas(settings.eligibleLeaderReplicas())
-                    .withOrderedSends(settings.orderedSends());
+                    .withOrderedSends(settings.orderedSends())
+                    .withResetsToEarliest(resetsToEarliest(scenario, settings));
         } catch (ConfigException e) {
             throw new RunException("the scenario's client properties: " + e.getMessage(), e);
         }
@@ -148,6 +151,15 @@ final class RunHeader {
             }
         }
         return configurations;
+    }
+
+    /** The members of other groups, whose operations the history may also have, can start anywhere. */
+    private static boolean resetsToEarliest(Scenario scenario, EffectiveSettings settings) {
+        List<String> coordinators = scenario.workload().kind().coordinatorTopics();
+        return coordinators.contains(Topic.GROUP_METADATA_TOPIC_NAME)
+                && !coordinators.contains(Topic.SHARE_GROUP_STATE_TOPIC_NAME)
+                && !settings.externalClients()
+                && ClientDefaults.resetsToEarliest(scenario.workload().get(Workload.CONSUMER));
     }
 
     /** Returns the topic's replication factor, and the others that faults may give a partition. */

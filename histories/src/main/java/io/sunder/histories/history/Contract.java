@@ -30,6 +30,7 @@ import java.util.Optional;
  *     unknown, any prefix of the log may be deleted
  * @param orderedSends whether a producer writes overlapping sends in the order of their invocation, as Kafka's does
  * @param lifetimes the times before which the log cleaner removes nothing, and producer ids and offsets do not expire
+ * @param resetsToEarliest whether a member of a consumer group starts at the log start offset if the group has no offset
  */
 public record Contract(
         Acks acks,
@@ -46,7 +47,8 @@ public record Contract(
         boolean eligibleLeaderReplicas,
         Optional<RetentionLimits> retentionLimits,
         boolean orderedSends,
-        Lifetimes lifetimes) {
+        Lifetimes lifetimes,
+        boolean resetsToEarliest) {
 
     public Contract {
         if (minInsyncReplicas < 1 || replicationFactor < 1) {
@@ -90,7 +92,8 @@ public record Contract(
                 eligibleLeaderReplicas,
                 Optional.empty(),
                 true,
-                Lifetimes.DEFAULT);
+                Lifetimes.DEFAULT,
+                false);
     }
 
     /**
@@ -129,6 +132,10 @@ public record Contract(
         return ContractJson.read(ContractJson.write(value, ContractJson.write(this)), this);
     }
 
+    public Contract withResetsToEarliest(boolean value) {
+        return ContractJson.read(ContractJson.write(this).put(ContractJson.RESETS_TO_EARLIEST, value), this);
+    }
+
     public Contract withEligibleLeaderReplicas(boolean value) {
         return ContractJson.read(ContractJson.write(this).put("eligible-leader-replicas", value), this);
     }
@@ -157,7 +164,8 @@ public record Contract(
                 eligibleLeaderReplicas,
                 weakerLimits(other),
                 orderedSends,
-                lifetimes.orWeaker(other.lifetimes));
+                lifetimes.orWeaker(other.lifetimes),
+                resetsToEarliest);
     }
 
     private Optional<RetentionLimits> weakerLimits(Contract other) {

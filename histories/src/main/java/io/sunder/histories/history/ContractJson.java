@@ -22,6 +22,7 @@ public final class ContractJson {
     public static final String TOPICS = "topics";
 
     static final String ORDERED_SENDS = "ordered-sends";
+    static final String RESETS_TO_EARLIEST = "resets-to-earliest";
 
     private static final String RETENTION_MS = "retention-ms";
     private static final String RETENTION_BYTES = "retention-bytes";
@@ -40,7 +41,7 @@ public final class ContractJson {
      * "unclean-leader-election":false,"min-insync-replicas":2,"replication-factor":3,"cleanup-policy":"delete",
      * "retention":"unlimited","assignment":"assign","follower-reads":false,"retries":true,
      * "eligible-leader-replicas":true}}. Known retention settings add {@code retention-ms}, {@code retention-bytes} and
-     * {@code max-record-bytes}. {@code ordered-sends} is present only if it is false. A compacted topic has
+     * {@code max-record-bytes}. {@code ordered-sends} is present only if it is false, and {@code resets-to-earliest} if it is true. A compacted topic has
      * {@code delete-retention-ms} and {@code min-compaction-lag-ms}. The other {@link Lifetimes} are present if they
      * differ from Kafka's defaults.
      */
@@ -59,6 +60,9 @@ public final class ContractJson {
         node.put("retries", contract.retries());
         node.put("eligible-leader-replicas", contract.eligibleLeaderReplicas());
         contract.retentionLimits().ifPresent(limits -> write(limits, node));
+        if (contract.resetsToEarliest()) {
+            node.put(RESETS_TO_EARLIEST, true);
+        }
         if (!contract.orderedSends()) {
             node.put(ORDERED_SENDS, false);
         }
@@ -112,7 +116,8 @@ public final class ContractJson {
                 flag(node, "eligible-leader-replicas", defaults.eligibleLeaderReplicas()),
                 retentionLimits(node, defaults.retentionLimits()),
                 flag(node, ORDERED_SENDS, defaults.orderedSends()),
-                lifetimes(node, defaults.lifetimes()));
+                lifetimes(node, defaults.lifetimes()),
+                flag(node, RESETS_TO_EARLIEST, defaults.resetsToEarliest()));
     }
 
     private static Lifetimes lifetimes(JsonNode node, Lifetimes defaults) {
@@ -199,7 +204,7 @@ public final class ContractJson {
     }
 
     private static void parseField(String field, String value, ObjectNode node) {
-        ObjectNode known = write(Contract.strictest()).put(ORDERED_SENDS, true);
+        ObjectNode known = write(Contract.strictest()).put(ORDERED_SENDS, true).put(RESETS_TO_EARLIEST, true);
         write(NO_LIMITS, known);
         write(Lifetimes.DEFAULT, known);
         if (!known.has(field)) {

@@ -85,6 +85,27 @@ class RecreatedTopicTest extends HistoryCases {
     }
 
     @Test
+    void theGroupMustNotResumeAtItsOldOffset() {
+        String history = """
+        header assignment=subscribe resets-to-earliest=%s
+        1: send t-0 10 @ 0
+        2: subscribe t
+        2: rebalanced t-0=0
+        2: read t-0 0=10
+        2: commits t-0=1
+        """ + RECREATION + """
+        3: send t~2-0 20 @ 0
+        3: send t~2-0 21 @ 1
+        4: subscribe t~2
+        4: rebalanced t~2-0=%d
+        4: read t~2-0 %s
+        """ + finalRead(2, "0=20 1=21");
+        expect("invalid group-skip/violation*1", history.formatted(true, 1, "1=21"));
+        expect("valid", history.formatted(true, 0, "0=20 1=21"));
+        expect("valid", history.formatted(false, 1, "1=21"));
+    }
+
+    @Test
     void anIncarnationHasTheNameOfItsTopicInKafka() {
         assertEquals("my-topic~3-12", TopicIncarnations.partition("my-topic-12", 3));
         assertEquals("my-topic-12", TopicIncarnations.kafkaName("my-topic~3-12"));

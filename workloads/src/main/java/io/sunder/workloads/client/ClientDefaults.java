@@ -143,6 +143,12 @@ public final class ClientDefaults {
         return Collections.unmodifiableMap(merged);
     }
 
+    /** Returns whether members with these overrides start at the log start offset if their group has no offset. */
+    public static boolean resetsToEarliest(Map<String, String> overrides) {
+        String key = ConsumerConfig.AUTO_OFFSET_RESET_CONFIG;
+        return overrides.getOrDefault(key, MEMBER.get(key)).trim().equalsIgnoreCase("earliest");
+    }
+
     /** Returns whether the client library commits the offsets of members with these overrides. */
     public static boolean autoCommits(Map<String, String> overrides) {
         return Boolean.parseBoolean(overrides

@@ -136,7 +136,8 @@ public final class EffectiveContract {
                 true,
                 topic.retention(),
                 true,
-                Lifetimes.DEFAULT);
+                Lifetimes.DEFAULT,
+                false);
     }
 
     /** Returns whether a producer with these properties is effectively idempotent. */

@@ -8,9 +8,11 @@ import io.sunder.histories.check.index.GroupProgress.Commits;
 import io.sunder.histories.check.index.GroupProgress.Move;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.verdict.AnomalyKind;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 
 /**
@@ -71,6 +73,8 @@ public final class GroupOrder {
                 skipped(move, move.from());
             } else if (move.committed().isPresent() && move.to() > move.highestCommit()) {
                 skipped(move, move.highestCommit());
+            } else if (move.highestCommit() != Records.NONE && move.to() > move.highestCommit()) {
+                startedLate(move);
             }
         }
     }
@@ -202,6 +206,38 @@ public final class GroupOrder {
                     false,
                     "as if nothing had been committed and auto.offset.reset were latest");
         }
+    }
+
+    /** Checks a member that started beyond every commit of its group, although it resets to the earliest offset. */
+    private void startedLate(Move move) {
+        long from = move.highestCommit();
+        IntFunction<Ruling> rule = row -> partition.skip(
+                row,
+                () -> partition.losses().ofPosition(from, EventIndex.NONE, move.event()),
+                move.to(),
+                Gaps.Kind.BETWEEN_POLLS,
+                move.event());
+        partition
+                .strictest(
+                        from,
+                        move.to(),
+                        row -> isCandidate(row, false)
+                                && !found.reportedRecords().skipped(progress, records.offset(row)),
+                        rule)
+                .ifPresent(skipped -> {
+                    int row = skipped.row();
+                    if (skipped.ruling().isForbidden()) {
+                        found.reportedRecords().addSkipped(progress, from, move.to());
+                    }
+                    String text = describeMember(move) + " started " + partition.name() + " at offset " + move.to()
+                            + " (" + partition.at(move.event())
+                            + "), which the group had not committed, and skipped value " + partition.value(row)
+                            + " at offset " + records.offset(row) + ", which no member received";
+                    found.addAnomaly(
+                            AnomalyKind.GROUP_SKIP,
+                            skipped.ruling(),
+                            () -> found.evidence(records.offset(row), row, text, records.firstRead(row), move.event()));
+                });
     }
 
     private void reportSkip(AnomalyKind kind, Move move, long from, boolean received, String detail) {

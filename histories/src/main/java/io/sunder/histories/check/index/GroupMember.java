@@ -150,11 +150,11 @@ final class GroupMember {
         Optional<Commits.Floor> committed = toBeginning && !hasPosition
                 ? Optional.empty()
                 : progress.commits().floorSince(position.offsetFetchAfter);
-        long highest = committed.isPresent() ? progress.commits().highest() : Records.NONE;
+        boolean bounded = committed.isPresent() || (group.resetsToEarliest && !hasPosition);
+        long highest = bounded ? Math.max(0, progress.commits().highest()) : Records.NONE;
         boolean again = !fromRebalance && to <= position.last;
         boolean below = committed.isPresent() && to < committed.get().offset();
-        boolean beyond =
-                committed.isPresent() && to > highest && !progress.received().covers(highest, to);
+        boolean beyond = bounded && to > highest && !progress.received().covers(highest, to);
         boolean skipped = hasPosition
                 && to > position.next
                 && (group.rebalancesRecorded || !progress.received().covers(position.next, to));

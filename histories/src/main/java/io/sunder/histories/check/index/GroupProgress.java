@@ -39,7 +39,8 @@ public final class GroupProgress {
      * @param again whether the member had already read the record
      * @param offsetFetchAfter index of the event after which the member fetched the committed offset
      * @param committed the offset that the group had certainly committed by then
-     * @param highestCommit the highest offset that the group may have committed, or {@link Records#NONE}
+     * @param highestCommit the highest offset that the group may have committed; without any, 0 if the member must then
+     *     start at the beginning, and otherwise {@link Records#NONE}
      */
     public record Move(
             long process,

@@ -6,6 +6,7 @@ import io.sunder.histories.check.index.GroupProgress.Consumption;
 import io.sunder.histories.check.index.GroupProgress.HighFetch;
 import io.sunder.histories.check.index.GroupProgress.LowFetch;
 import io.sunder.histories.check.timeline.Faults;
+import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
@@ -35,6 +36,7 @@ public final class Groups {
 
     private final Faults faults;
     private Assignment assignment = Assignment.ASSIGN;
+    private boolean resetsToEarliest;
 
     /** Creates an empty tracker; {@code partitions} returns the index of a partition by its id. */
     Groups(IntFunction<PartitionIndex> partitions, Faults faults) {
@@ -42,9 +44,10 @@ public final class Groups {
         this.faults = faults;
     }
 
-    /** Sets the assignment mode of consumers whose assignment is not recorded. */
-    void contract(Assignment found) {
-        assignment = found;
+    /** Sets the assignment mode of consumers whose assignment is not recorded, and the reset policy of members. */
+    void contract(Contract found) {
+        assignment = found.assignment();
+        resetsToEarliest = found.resetsToEarliest();
     }
 
     /** Returns whether the history may contain groups. */
@@ -93,6 +96,7 @@ public final class Groups {
     }
 
     private GroupMember member(Event event, ObservedGroup group, boolean subscribed, long since) {
+        group.resetsToEarliest = resetsToEarliest;
         return new GroupMember(event.process(), group, subscribed, event.seekToBeginning(), since, faults);
     }
 

@@ -108,7 +108,7 @@ public final class HistoryIndex implements HistoryVisitor {
         cluster.onHeader(found);
         sends.header(found);
         reads.header(found);
-        groups.contract(found.judgedBy().assignment());
+        groups.contract(found.judgedBy());
     }
 
     @Override

@@ -15,6 +15,9 @@ public final class ObservedGroup {
     /** Whether a member's client library commits by itself. The history then lacks these commits. */
     boolean autoCommits;
 
+    /** Whether a member starts at the log start offset if the group has no committed offset. */
+    boolean resetsToEarliest;
+
     ObservedGroup(String name) {
         this.name = name;
     }
