@@ -78,7 +78,9 @@ public record AddPartitionsFault(String topic, int count, boolean relative) impl
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return AdminInjection.areTopicsLocked(context) ? Optional.empty() : Optional.of(new GrowthInjection(context));
+        return !context.topics().isReadyToGrow() || AdminInjection.areTopicsLocked(context)
+                ? Optional.empty()
+                : Optional.of(new GrowthInjection(context));
     }
 
     private final class GrowthInjection extends AdminInjection {
@@ -110,6 +112,7 @@ public record AddPartitionsFault(String topic, int count, boolean relative) impl
         @Override
         public void heal() {
             pending.ifPresent(target -> {
+                topics.prepareToGrow();
                 administrator.growTo(topic, target);
                 topics.grown(topic, target);
                 proof = Optional.of("the topic " + topic + " grew from " + before + " to " + target + " partitions");

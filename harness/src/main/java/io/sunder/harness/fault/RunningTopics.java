@@ -11,6 +11,12 @@ public interface RunningTopics {
     /** Returns the number of partitions of a topic that the clients are prepared for. */
     int maxPartitions(String topic);
 
+    /** Returns whether the clients are ready for more partitions. A share group must have started all existing ones. */
+    boolean isReadyToGrow();
+
+    /** Prepares the clients for more partitions, or throws {@link AdminException}. Can be repeated. */
+    void prepareToGrow();
+
     /** Lets the clients use the first {@code count} partitions of a topic. */
     void grown(String topic, int count);
 

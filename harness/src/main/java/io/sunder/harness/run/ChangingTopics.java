@@ -4,20 +4,31 @@ import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.RunningTopics;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.CurrentPartitions;
 import io.sunder.workloads.client.PartitionNames;
+import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.internals.Topic;
 
 /** Passes the changes that faults make to the run's topics on to its clients and observers. */
 final class ChangingTopics implements RunningTopics {
     private final List<String> planned;
     private final CurrentPartitions current;
     private final List<TopicSpec> specs;
+    private final Optional<ShareGroupStart> shareGroup;
     private volatile Optional<TopicRecreation.Run> run = Optional.empty();
 
-    ChangingTopics(Scenario scenario) {
+    ChangingTopics(Scenario scenario, ClusterAdmin admin) {
+        WorkloadSettings workload = scenario.workload();
+        boolean shares = workload.kind().coordinatorTopics().contains(Topic.SHARE_GROUP_STATE_TOPIC_NAME)
+                && workload.get(Workload.CONSUMERS) > 0;
+        this.shareGroup = shares
+                ? Optional.of(new ShareGroupStart(admin, ClientDefaults.group(workload.get(Workload.CONSUMER))))
+                : Optional.empty();
         this.specs = scenario.topics();
         this.planned = scenario.plannedPartitions();
         List<String> absent = new ArrayList<>(planned);
@@ -57,6 +68,16 @@ final class ChangingTopics implements RunningTopics {
     }
 
     @Override
+    public boolean isReadyToGrow() {
+        return shareGroup.map(group -> group.isStored(partitions())).orElse(true);
+    }
+
+    @Override
+    public void prepareToGrow() {
+        shareGroup.ifPresent(group -> group.reset("latest"));
+    }
+
+    @Override
     public void grown(String topic, int count) {
         current.added(planned(topic).subList(0, count));
     }
@@ -76,6 +97,7 @@ final class ChangingTopics implements RunningTopics {
                 run.orElseThrow(
                         () -> new FaultException("the run has clients of its own, which Sunder cannot replace")),
                 current,
-                spec.withPartitions(partitions(topic).size()));
+                spec.withPartitions(partitions(topic).size()),
+                shareGroup);
     }
 }

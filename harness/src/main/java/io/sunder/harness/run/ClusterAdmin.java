@@ -5,6 +5,7 @@ import io.sunder.harness.fault.KafkaAdministrator;
 import io.sunder.harness.yaml.Suggestion;
 import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.workloads.client.CurrentPartitions;
+import io.sunder.workloads.client.PartitionNames;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -27,6 +28,7 @@ import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.KafkaFuture;
@@ -90,6 +92,21 @@ final class ClusterAdmin implements AutoCloseable {
                     admin.incrementalAlterConfigs(Map.of(resource, operations)).all();
             await("group " + group + " cannot be configured", result);
         }
+    }
+
+    /** Returns the start offsets that a share group has stored, or none if its coordinator does not respond promptly. */
+    Map<String, Long> shareStartOffsets(String group, List<String> partitions) {
+        var spec = new ListShareGroupOffsetsSpec()
+                .topicPartitions(partitions.stream().map(PartitionNames::parse).toList());
+        Map<String, Long> offsets = new HashMap<>();
+        KafkaAdministrator.tryGet(
+                        admin.listShareGroupOffsets(Map.of(group, spec)).partitionsToOffsetInfo(group))
+                .ifPresent(response -> response.forEach((partition, found) -> {
+                    if (found != null && found.startOffset() >= 0) {
+                        offsets.put(partition.toString(), found.startOffset());
+                    }
+                }));
+        return offsets;
     }
 
     /** Returns the first broker's configuration with synonyms, or nothing if it does not respond promptly. */

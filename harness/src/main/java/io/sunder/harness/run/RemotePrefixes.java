@@ -3,6 +3,7 @@ package io.sunder.harness.run;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.client.CurrentPartitions;
 import io.sunder.workloads.client.PartitionNames;
 import java.time.Duration;
 import java.util.HashMap;
@@ -46,7 +47,7 @@ final class RemotePrefixes {
     }
 
     /** Waits, for at most the recovery limit, until each tiered topic has a remote prefix. Then records all prefixes. */
-    void record(RunJournal journal) throws InterruptedException {
+    void record(RunJournal journal, CurrentPartitions current) throws InterruptedException {
         if (topics.isEmpty()) {
             return;
         }
@@ -60,7 +61,8 @@ final class RemotePrefixes {
             prefixes = poll();
         }
         Map<String, Long> localStartOffsets = new TreeMap<>();
-        prefixes.forEach((partition, prefix) -> localStartOffsets.put(partition, prefix.localStartOffset()));
+        prefixes.forEach((partition, prefix) ->
+                localStartOffsets.put(current.historyName(partition), prefix.localStartOffset()));
         journal.recorder().observeLocalStartOffsets(localStartOffsets);
     }
 

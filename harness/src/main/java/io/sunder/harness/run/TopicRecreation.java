@@ -36,19 +36,17 @@ final class TopicRecreation implements RunningTopics.Recreation {
     /** The parts of a run that a recreation affects. */
     record Run(TestBed bed, RunTopics topics, RunJournal journal, Observer observer, RunningWorkload workload) {}
 
-    private interface Request<T> {
-        T send() throws InterruptedException;
-    }
-
     private final Run run;
     private final CurrentPartitions current;
     private final TopicSpec topic;
+    private final Optional<ShareGroupStart> shareGroup;
     private final Uuid oldId;
     private boolean deleted;
     private Optional<Uuid> newId = Optional.empty();
 
     /** Throws {@link FaultException} if the cluster has no topic ids. */
-    TopicRecreation(Run run, CurrentPartitions current, TopicSpec topic) {
+    TopicRecreation(Run run, CurrentPartitions current, TopicSpec topic, Optional<ShareGroupStart> shareGroup) {
+        this.shareGroup = shareGroup;
         this.run = run;
         this.current = current;
         this.topic = topic;
@@ -60,7 +58,7 @@ final class TopicRecreation implements RunningTopics.Recreation {
 
     @Override
     public Uuid delete() {
-        deleted = deleted || admin(() -> run.topics.delete(topic.name()));
+        deleted = deleted || AdminRequest.send(() -> run.topics.delete(topic.name()));
         if (!deleted) {
             throw new AdminException("the topic " + topic.name() + " no longer has the id " + oldId);
         }
@@ -73,8 +71,9 @@ final class TopicRecreation implements RunningTopics.Recreation {
         if (!deadline.await(run.workload::closeClients, POLL_INTERVAL, "closing the clients")) {
             throw new FaultException("the clients of the deleted topic " + topic.name() + " cannot be closed");
         }
+        shareGroup.ifPresent(group -> group.reset("earliest"));
         run.journal.incarnations().deleted(topic.name(), oldId);
-        Uuid id = newId.orElseGet(() -> admin(() -> run.topics.createAgain(topic, oldId)));
+        Uuid id = newId.orElseGet(() -> AdminRequest.send(() -> run.topics.createAgain(topic, oldId)));
         newId = Optional.of(id);
         run.bed.mesh().registerTopicIds(Map.of(topic.name(), id.toString()));
         for (int broker : run.bed.brokers().numbers()) {
@@ -114,17 +113,6 @@ final class TopicRecreation implements RunningTopics.Recreation {
             return !errors.contains(Errors.UNKNOWN_TOPIC_ID) && !errors.contains(Errors.INCONSISTENT_TOPIC_ID);
         } catch (IOException e) {
             return false;
-        }
-    }
-
-    private static <T> T admin(Request<T> request) {
-        try {
-            return request.send();
-        } catch (RunException e) {
-            throw new AdminException(String.valueOf(e.getMessage()), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AdminException("interrupted while recreating a topic", e);
         }
     }
 }

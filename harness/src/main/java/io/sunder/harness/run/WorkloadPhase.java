@@ -54,7 +54,7 @@ final class WorkloadPhase {
         this.controllers = controllers;
         this.journal = journal;
         this.listener = listener;
-        this.topics = new ChangingTopics(scenario);
+        this.topics = new ChangingTopics(scenario, admin);
         this.roles = new ObservedRoles(bed.cluster(), scenario, observer, controllers, admin, topics::partitions);
         this.schedule = new ScheduleFile(run.settings(), roles::replicas);
         this.time = new ScheduleClock(journal::elapsed, run.clock());
@@ -107,7 +107,8 @@ final class WorkloadPhase {
                 saveSchedule(nemesis, length);
             }
             listener.healed();
-            new RemotePrefixes(run, listener.workloadScenario(scenario), bed.brokers(), observer).record(journal);
+            new RemotePrefixes(run, listener.workloadScenario(scenario), bed.brokers(), observer)
+                    .record(journal, topics.current());
             metadata.finish();
             if (end.readAll() && !run.stop().isRequested()) {
                 admin.coordinators(journal.recorder(), workload.newProcess(), topics.current())

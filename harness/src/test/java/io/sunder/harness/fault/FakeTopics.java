@@ -55,4 +55,14 @@ final class FakeTopics implements RunningTopics {
             }
         };
     }
+
+    @Override
+    public boolean isReadyToGrow() {
+        return true;
+    }
+
+    @Override
+    public void prepareToGrow() {
+        steps.add("prepare");
+    }
 }

@@ -55,6 +55,7 @@ class TopicFaultsTest {
         fault.heal();
         assertEquals(3, administrator.partitionCount);
         assertEquals(3, fixture.topics.count);
+        assertEquals(List.of("prepare", "prepare"), fixture.topics.steps);
         assertEquals(Optional.of("the topic orders grew from 2 to 3 partitions"), fault.witness());
         assertTrue(isReady("recreate-topic: orders"));
     }
