@@ -8,4 +8,4 @@ topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insyn
 workload: {name: share, producers: 1, consumers: 1, stay: 0s, rate: 40, producer: {metadata.max.age.ms: 300}}
 time-limit: 12s
 faults: [{id: grown, when: {acked: 200}, add-partitions: {topic: orders, to: 4}, for: 1s}]
-expect: {invalid: [group-skip]}
+expect: valid

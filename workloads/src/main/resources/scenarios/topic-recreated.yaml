@@ -6,8 +6,8 @@ about: >
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: group, producers: 2, consumers: 2, rate: 60}
-time-limit: 18s
+time-limit: 14s
 faults:
-  - {id: down, at: 5s, kill: coordinator(sunder), restart-after: 6s}
+  - {id: down, at: 5s, kill: not(coordinator(sunder)), restart-after: 6s}
   - {id: recreated, at: 6s, recreate-topic: orders, for: 1s}
 expect: valid

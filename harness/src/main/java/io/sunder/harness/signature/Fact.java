@@ -50,6 +50,9 @@ public enum Fact {
     REPLACED_BY_DELAYED_COMMIT(
             "a delayed request committed that offset again, after its client had committed a higher one"),
 
+    OFFSET_OF_DELETED_TOPIC(
+            "the coordinator returned an offset that the group had committed for a deleted topic of that name"),
+    OFFSET_FETCHED_BY_NAME("that OffsetFetch request had no topic id"),
     AFTER_ELECTION(true, "the leader changed"),
     AFTER_UNCLEAN_ELECTION(true, "a replica outside the ISR was elected"),
     AFTER_TRUNCATION(true, "a replica truncated the offset"),

@@ -27,7 +27,8 @@ final class GroupFacts {
             case LOST_COMMIT ->
                 trace.hasOvertakenCommit(name, violation)
                         ? Optional.of(Set.of(Fact.REPLACED_BY_DELAYED_COMMIT))
-                        : Optional.empty();
+                        : trace.ofObsoleteOffset(name, violation);
+            case GROUP_SKIP, NONMONOTONIC_POLL, LOST_PROCESSING -> trace.ofObsoleteOffset(name, violation);
             default -> Optional.empty();
         };
     }

@@ -1,5 +1,6 @@
 package io.sunder.harness.signature;
 
+import io.sunder.harness.signature.ObsoleteOffsets.ObsoleteOffset;
 import io.sunder.harness.signature.OvertakenCommits.OvertakenCommit;
 import io.sunder.harness.signature.SkippedFirstBatches.BatchSequence;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -27,6 +28,7 @@ final class TraceFacts {
     private final TraceFile trace;
     private @Nullable Set<BatchSequence> skippedFirstBatches;
     private @Nullable List<OvertakenCommit> overtakenCommits;
+    private @Nullable List<ObsoleteOffset> obsoleteOffsets;
 
     TraceFacts(List<Findings> invariants, Optional<Path> run) {
         this.invariants = invariants;
@@ -58,6 +60,21 @@ final class TraceFacts {
     /** Returns whether a node truncated a range of its metadata log in which a voter set was then committed. */
     boolean truncatedVoters(HistoryIndex history) {
         return TruncatedVoters.exist(trace, history);
+    }
+
+    /** Returns the facts of a response that sent a member to or beyond the offset of a violation, if that offset was obsolete. */
+    Optional<Set<Fact>> ofObsoleteOffset(String partition, Violation violation) {
+        if (obsoleteOffsets == null) {
+            obsoleteOffsets = ObsoleteOffsets.in(trace);
+        }
+        return obsoleteOffsets.stream()
+                .filter(fetch -> fetch.partition().equals(partition)
+                        && violation.offset() <= fetch.offset()
+                        && fetch.eventsBefore() <= violation.lastEvent())
+                .findFirst()
+                .map(fetch -> fetch.byName()
+                        ? Set.of(Fact.OFFSET_OF_DELETED_TOPIC, Fact.OFFSET_FETCHED_BY_NAME)
+                        : Set.of(Fact.OFFSET_OF_DELETED_TOPIC));
     }
 
     /** Returns the facts of a broken invariant, if the trace shows its mechanism. */

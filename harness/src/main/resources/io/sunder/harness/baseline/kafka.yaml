@@ -85,6 +85,12 @@ findings:
     anomalies: [lost-commit]
     facts: [replaced-by-delayed-commit]
 
+  - ticket: KAFKA-19154
+    about: A group gets the offset of a deleted topic for its successor. The fix in 4.2 does not cover clients that fetch offsets by topic name.
+    versions: {kafka: ..4.4.0}
+    anomalies: [group-skip, nonmonotonic-poll, lost-commit, lost-processing]
+    facts: [offset-of-deleted-topic, offset-fetched-by-name]
+
   - ticket: KAFKA-17754
     about: With transaction version 1, a delayed EndTxn request ends the producer's next transaction.
     versions: {kafka: ..4.4.0}

@@ -7,7 +7,9 @@ import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.trace.GroupApi;
+import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.MessageDelivery;
+import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceMessage;
@@ -110,5 +112,50 @@ class GroupFactsTest {
                 .containsExactly("lost-commit new");
         assertThat(ticketsOfLostCommit(held, new MessageDelivery(1, 1, 0, 0, true), commit(2, 2, Handling.FORWARDED)))
                 .containsExactly("lost-commit new");
+    }
+
+    private static TraceMessage ofGroup(long sequence, int version, MessageBody body) {
+        return new TraceMessage(
+                sequence,
+                sequence,
+                0,
+                TraceMessage.CLIENT,
+                "1",
+                1,
+                "member",
+                version,
+                -1,
+                50,
+                Handling.FORWARDED,
+                0,
+                body);
+    }
+
+    /** The group committed an offset before the recreation, and then starts the new topic at offset 1. */
+    private List<String> ticketsOfSkip(long oldOffset, int fetchVersion) throws IOException {
+        var commit = List.of(new GroupApi.Offset("t-0", oldOffset, 0));
+        var created = new MetadataChange.Partition("t-0", 1, 0, 0, List.of(1), List.of(1), List.of(), List.of(), false);
+        var fetched = List.of(new GroupApi.Result("t-0", MessageBody.NO_ERROR, "g", 1));
+        try (TraceWriter trace = new TraceWriter(Files.newOutputStream(run.resolve(TraceFile.NAME)))) {
+            trace.write(ofGroup(0, 9, new GroupApi.Request("OffsetCommit", "g", "m", 1, "", -1, -1, commit)));
+            trace.write(new MetadataChange(1, 1, 0, 1, false, new MetadataChange.DeletedTopic("t")));
+            trace.write(new MetadataChange(2, 2, 0, 2, false, created));
+            trace.write(ofGroup(3, fetchVersion, new GroupApi.Response("OffsetFetch", MessageBody.NO_ERROR, fetched)));
+        }
+        return tickets("""
+        1: send t~2-0 5 @ 0
+        1: send t~2-0 6 @ 1
+        8: read t~2-0 0=5 1=6
+        2: subscribe t~2
+        2: rebalanced t~2-0=0
+        2: read t~2-0 1=6
+        """, false);
+    }
+
+    @Test
+    void aSkipIsKnownOnlyIfAnOffsetOfTheDeletedTopicWasFetchedByName() throws IOException {
+        assertThat(ticketsOfSkip(1, 9)).containsExactly("group-skip KAFKA-19154");
+        assertThat(ticketsOfSkip(1, 10)).containsExactly("group-skip new");
+        assertThat(ticketsOfSkip(7, 9)).containsExactly("group-skip new");
     }
 }

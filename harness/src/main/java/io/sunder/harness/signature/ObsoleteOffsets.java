@@ -1,0 +1,82 @@
+package io.sunder.harness.signature;
+
+import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.TopicIncarnations;
+import io.sunder.histories.trace.GroupApi;
+import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.TraceEntry;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceMessage;
+import io.sunder.workloads.client.PartitionNames;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Finds the OffsetFetch responses that returned, for a recreated topic, an offset that was committed for its predecessor. */
+final class ObsoleteOffsets {
+    private static final int FIRST_VERSION_WITH_TOPIC_IDS = 10;
+
+    /**
+     * Such a response.
+     *
+     * @param partition the name of the partition in the history
+     * @param byName whether the request had no topic id, so that the coordinator could not tell the topics apart
+     */
+    record ObsoleteOffset(String partition, long offset, long eventsBefore, boolean byName) {}
+
+    private final Map<String, Integer> deletions = new HashMap<>();
+
+    /** The offsets that clients have requested to commit since each partition was created, and before. */
+    private final Map<String, Set<Long>> current = new HashMap<>();
+
+    private final Map<String, Set<Long>> earlier = new HashMap<>();
+    private final List<ObsoleteOffset> found = new ArrayList<>();
+
+    private ObsoleteOffsets() {}
+
+    /** Reads a trace. A damaged one proves nothing. */
+    static List<ObsoleteOffset> in(TraceFile trace) {
+        ObsoleteOffsets search = new ObsoleteOffsets();
+        try {
+            trace.read(search::accept);
+        } catch (HistoryException damaged) {
+            return List.of();
+        }
+        return search.found;
+    }
+
+    private void accept(TraceEntry entry) {
+        if (entry instanceof MetadataChange change && change.state() instanceof MetadataChange.DeletedTopic deleted) {
+            deletions.merge(deleted.topic(), 1, Integer::sum);
+        } else if (entry instanceof MetadataChange change
+                && change.state() instanceof MetadataChange.Partition state
+                && state.partitionEpoch() == 0) {
+            offsets(earlier, state.partition()).addAll(offsets(current, state.partition()));
+            current.remove(state.partition());
+        } else if (entry instanceof TraceMessage message && message.body() instanceof GroupApi.Request request) {
+            request.partitions()
+                    .forEach(commit -> offsets(current, commit.partition()).add(commit.offset()));
+        } else if (entry instanceof TraceMessage message && message.body() instanceof GroupApi.Response response) {
+            response.partitions().forEach(result -> fetched(message, result.partition(), result.offset()));
+        }
+    }
+
+    private void fetched(TraceMessage response, String partition, long offset) {
+        if (offsets(earlier, partition).contains(offset)
+                && !offsets(current, partition).contains(offset)) {
+            int incarnation = 1 + deletions.getOrDefault(PartitionNames.topic(partition), 0);
+            found.add(new ObsoleteOffset(
+                    TopicIncarnations.partition(partition, incarnation),
+                    offset,
+                    response.eventsBefore(),
+                    response.version() < FIRST_VERSION_WITH_TOPIC_IDS));
+        }
+    }
+
+    private static Set<Long> offsets(Map<String, Set<Long>> byPartition, String partition) {
+        return byPartition.computeIfAbsent(partition, name -> new HashSet<>());
+    }
+}
