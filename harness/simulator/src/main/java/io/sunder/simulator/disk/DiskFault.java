@@ -11,7 +11,9 @@ public abstract sealed class DiskFault {
     public enum Operation {
         WRITE,
         /** An {@code fsync} of a file or a directory, or an {@code msync}. */
-        FSYNC
+        FSYNC,
+        /** An {@code ftruncate}, which shortens or extends a file. */
+        RESIZE
     }
 
     /**
@@ -86,7 +88,11 @@ public abstract sealed class DiskFault {
 
         @Override
         long apply(Access access) {
-            long nanos = access.operation() == Operation.WRITE ? writeNanos : fsyncNanos;
+            long nanos = switch (access.operation()) {
+                case WRITE -> writeNanos;
+                case FSYNC -> fsyncNanos;
+                case RESIZE -> 0;
+            };
             if (nanos > 0) {
                 affected(access);
             }

@@ -295,7 +295,11 @@ public final class SimulatedDisk implements MountedFiles {
         }
 
         @Override
-        public void resize(long length) {
+        public void resize(long length) throws IOException {
+            if (!faults.isEmpty()) {
+                // A file grows sparsely, which needs no space.
+                delay(delayNanos(Operation.RESIZE, false));
+            }
             state.resize(length);
             state.setModifiedMillis(nowMillis());
         }

@@ -292,6 +292,16 @@ class SimulatedDiskTest {
     }
 
     @InSimulation(seeds = 1)
+    void aFailedResizeLeavesTheLength(@TempDir Path root) throws Exception {
+        mount(root).attach(DiskFault.ioError(Operation.RESIZE, 2, name -> true));
+        try (RandomAccessFile file = new RandomAccessFile(root.resolve("file").toFile(), "rw")) {
+            file.setLength(9);
+            assertThatThrownBy(() -> file.setLength(3)).hasMessage("Input/output error");
+            assertThat(file.length()).isEqualTo(9);
+        }
+    }
+
+    @InSimulation(seeds = 1)
     void aFailedFsyncMakesNothingDurable(@TempDir Path root) throws Exception {
         SimulatedDisk disk = mount(root);
         try (RandomAccessFile file = new RandomAccessFile(root.resolve("file").toFile(), "rw")) {
