@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.target.ClusterException;
+import io.sunder.harness.target.LogDirs;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.harness.target.Target;
@@ -55,6 +56,11 @@ public abstract class BrokerCluster implements AutoCloseable {
 
     public Target target() {
         return spec.target();
+    }
+
+    /** Returns the log directories of each broker. */
+    public LogDirs logDirs() {
+        return LogDirs.of(spec.properties());
     }
 
     /** Returns the nodes that share a process with this node, including itself. The first represents the process. */

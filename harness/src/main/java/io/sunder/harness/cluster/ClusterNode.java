@@ -80,6 +80,7 @@ public abstract class ClusterNode {
     private final List<Target> targets;
     private final Optional<? extends NodeDisk> disk;
     private final boolean adjustableClock;
+    private final FailedLogDirs failedLogDirs;
     private final IncarnationEvents events = new IncarnationEvents(this::exit);
     private volatile Target target;
     private volatile int startCount;
@@ -95,6 +96,7 @@ public abstract class ClusterNode {
         this.targets = spec.targets();
         this.target = spec.target();
         this.disk = disk;
+        this.failedLogDirs = new FailedLogDirs(spec.propertiesOf(node));
         this.adjustableClock = spec.faultSupport().adjustableClocks();
     }
 
@@ -146,6 +148,11 @@ public abstract class ClusterNode {
 
     /** Modifies the data of the stopped node. */
     protected abstract <T> T change(DataChange<T> change) throws IOException;
+
+    /** Makes a log directory of the running node inaccessible; see {@link FailedLogDirs}. */
+    protected void blockLogDir(String name) throws IOException {
+        change(data -> FailedLogDirs.block(data, name));
+    }
 
     /** Sets the node's clock; see {@link NodeClock#setting}. */
     protected abstract void setClock(Duration skew);
@@ -287,7 +294,10 @@ public abstract class ClusterNode {
         }
         ExitCause cause = machineProblem()
                 .or(() -> NodeExit.causeOf(status, target.jvm().isPresent()))
-                .orElse(ExitCause.SELF);
+                .orElse(
+                        status.equals(OptionalInt.of(0)) && failedLogDirs.haveTimedOut()
+                                ? ExitCause.LOG_DIR_FAILURE_TIMEOUT
+                                : ExitCause.SELF);
         awaitLog();
         // A process that is terminated from outside logs nothing about it.
         Optional<String> exception = cause == ExitCause.SIGNAL ? Optional.empty() : files().lastError(logSizeAtStart);
@@ -339,6 +349,31 @@ public abstract class ClusterNode {
     public final synchronized <T> T changeData(DataChange<T> change) throws IOException {
         requireStopped("have its data modified");
         return change(change);
+    }
+
+    /**
+     * Makes one of a broker's log directories inaccessible until {@link #repairLogDir}, also across restarts.
+     *
+     * @throws ClusterException if the broker is not running, or the directory has failed or is the last one that works
+     * @throws IOException if the directory may be partly changed, and must be repaired
+     */
+    public final synchronized void failLogDir(String name) throws IOException {
+        if (state() != NodeState.RUNNING) {
+            throw new ClusterException("a log directory of " + node + " cannot fail: it is not running");
+        }
+        failedLogDirs.add(name);
+        blockLogDir(name);
+    }
+
+    /**
+     * Kills the broker, because only a restart brings a log directory back online, and repairs the directory.
+     *
+     * @param empty whether the directory loses its contents, like a disk that is replaced
+     */
+    public final synchronized void repairLogDir(String name, boolean empty) throws IOException {
+        kill();
+        changeData(data -> FailedLogDirs.unblock(data, name, empty));
+        failedLogDirs.remove(name);
     }
 
     private void requireStopped(String description) {

@@ -1,6 +1,7 @@
 package io.sunder.harness.cluster;
 
 import io.sunder.harness.target.ApacheKafka;
+import io.sunder.harness.target.LogDirs;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.target.Topology;
@@ -76,7 +77,6 @@ public record ClusterSpec(
             "controller.quorum.voters",
             "controller.quorum.bootstrap.servers",
             "log.dir",
-            "log.dirs",
             "metadata.log.dir");
 
     /** Separates a property name from the id of the only node that it applies to. */
@@ -92,11 +92,14 @@ public record ClusterSpec(
             requireNode(key, brokers, controllers);
             if (name(key).equals(Topology.ROLES_PROPERTY)) {
                 requireCombinedNodes(key, properties, target, brokers, controllers);
+            } else if (name(key).equals(LogDirs.PROPERTY) && !key.equals(LogDirs.PROPERTY)) {
+                throw new IllegalArgumentException("the property " + LogDirs.PROPERTY + " cannot be set for one node");
             } else if (isReserved(key)) {
                 throw new IllegalArgumentException("the property " + key
                         + " cannot be set: the harness uses it to route every connection through the link mesh");
             }
         }
+        LogDirs.of(properties);
         for (Target additional : faultSupport.additionalTargets()) {
             if (!additional.family().equals(target.family())) {
                 throw new IllegalArgumentException("a node of " + target + " cannot switch to " + additional

@@ -8,9 +8,11 @@ import com.github.dockerjava.api.exception.InternalServerErrorException;
 import com.github.dockerjava.api.exception.NotModifiedException;
 import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.cluster.ConnectionTable;
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
 import io.sunder.harness.cluster.DirectoryTree;
+import io.sunder.harness.cluster.FailedLogDirs;
 import io.sunder.harness.cluster.NodeClock;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.RemoteStore;
@@ -220,6 +222,21 @@ final class NodeContainer extends ClusterNode {
             replace(target(), Optional.of(data));
             return outcome;
         });
+    }
+
+    @Override
+    protected void blockLogDir(String name) throws IOException {
+        CommandOutput output;
+        try {
+            output = daemon.run(
+                    id, "fail a log directory of " + node(), FailedLogDirs.blockCommand(ContainerSetup.DATA, name));
+        } catch (ClusterException e) {
+            // The command may have run, so the directory must be repaired.
+            throw new IOException(e.getMessage(), e);
+        }
+        if (output.status() != 0) {
+            throw new IOException(output.text());
+        }
     }
 
     private <T> T withCopy(DataChange<T> work) throws IOException {

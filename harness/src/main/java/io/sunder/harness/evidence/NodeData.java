@@ -15,6 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -52,7 +53,7 @@ public final class NodeData {
     public static void condense(Path run, List<Findings> findings, boolean keep) throws IOException {
         for (Path node : list(run.resolve("nodes"))) {
             long remainingBytes = keep ? Long.MAX_VALUE : MAX_KEPT_BYTES;
-            for (Path partition : byPriority(list(new NodeFiles(node).data()), findings)) {
+            for (Path partition : byPriority(replicas(node), findings)) {
                 // Leave directories that are not in Kafka's log format unchanged.
                 if (list(partition).stream()
                         .anyMatch(file -> file.getFileName().toString().matches("\\d{20}\\.\\w*(log|index).*"))) {
@@ -87,7 +88,7 @@ public final class NodeData {
     public static void dumpViolated(Path from, Path run, List<Findings> findings) throws IOException {
         Set<String> violated = violated(findings);
         for (Path node : list(from.resolve("nodes"))) {
-            for (Path partition : list(new NodeFiles(node).data())) {
+            for (Path partition : replicas(node)) {
                 if (violated.contains(partition.getFileName().toString())) {
                     long bytes = list(partition).stream()
                             .filter(file -> file.toString().endsWith(".log"))
@@ -97,6 +98,15 @@ public final class NodeData {
                 }
             }
         }
+    }
+
+    /** Returns the entries of a node's data directory, with each nested log directory replaced by its entries. */
+    private static List<Path> replicas(Path node) throws IOException {
+        List<Path> entries = new ArrayList<>();
+        for (Path entry : list(new NodeFiles(node).data())) {
+            entries.addAll(Files.exists(entry.resolve("meta.properties")) ? list(entry) : List.of(entry));
+        }
+        return entries;
     }
 
     private static void dump(Path run, Path node, Path partition, boolean complete, List<Findings> findings)
@@ -145,7 +155,8 @@ public final class NodeData {
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 if (file.getFileName()
                         .toString()
-                        .matches("(server|\\d{20}(-.{22})?)\\.log|leader-epoch-checkpoint|partition\\.metadata")) {
+                        .matches(
+                                "(server|\\d{20}(-.{22})?)\\.log|leader-epoch-checkpoint|partition\\.metadata|meta\\.properties")) {
                     Path copy = run.resolve(from.relativize(file));
                     Files.createDirectories(copy.getParent());
                     try {

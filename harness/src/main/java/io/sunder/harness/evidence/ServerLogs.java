@@ -176,6 +176,7 @@ public final class ServerLogs {
         long ms = skewed && (loggedMs < lastPollMs || loggedMs > nowMs) ? nowMs : loggedMs;
         String text = line.substring(stamp.end());
         boolean kept = reportReplicaEvent(node, line, ms)
+                || reportPromotion(node, rawLine, ms)
                 || patterns.important().stream()
                         .anyMatch(pattern -> pattern.matcher(line).find())
                 || (seenWarnings.size() < MAX_WARNINGS
@@ -209,6 +210,26 @@ public final class ServerLogs {
             return true;
         }
         return false;
+    }
+
+    /** Reports the promotion of a future log that is shorter than the current one. The offsets end a long line. */
+    private boolean reportPromotion(Node node, String rawLine, long ms) {
+        Matcher promotion = LogPatterns.PROMOTION.matcher(rawLine);
+        if (!promotion.find()) {
+            return false;
+        }
+        long to = Long.parseLong(promotion.group("to"));
+        long from = Long.parseLong(promotion.group("from"));
+        if (to < from) {
+            Map<String, Object> event = new LinkedHashMap<>();
+            event.put("replica", node.id());
+            event.put("at", TimeUnit.MILLISECONDS.toNanos(ms));
+            event.put("truncated-to", to);
+            event.put("leo", from);
+            event.put("future-log", true);
+            events.accept(promotion.group("partition"), event);
+        }
+        return true;
     }
 
     /** Returns the saved lines in time order, or none if the file is absent. Skips an incomplete last line. */

@@ -74,6 +74,17 @@ public interface Administrator {
     /** Returns the size of a partition's log on these brokers, omitting brokers that do not respond within a second. */
     ReplicaSizes sizes(String partition, List<Integer> brokers);
 
+    /** Returns the log directories of a broker, sorted by path. Waits at most a second for the broker. */
+    List<LogDirState> logDirs(int broker);
+
+    /**
+     * Starts to move replicas of a broker between its log directories. The current directory cancels a move.
+     *
+     * @param paths the path of the destination by partition
+     * @return the partitions for which the broker accepted the request in time
+     */
+    Set<String> moveReplicas(int broker, Map<String, String> paths);
+
     /**
      * Irreversibly raises the cluster's metadata version to the latest that all nodes support.
      *

@@ -11,18 +11,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The log directory of a stopped broker. Methods throw {@link IOException} if a file cannot be changed. */
+/** The data directory of a stopped broker, which is its only log directory or contains several. Methods throw {@link IOException} if a file cannot be changed. */
 public final class DataDirectory {
-    private static final String RECOVERY_POINTS = "recovery-point-offset-checkpoint";
-    private static final String START_OFFSETS = "log-start-offset-checkpoint";
-    private static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
+    static final String RECOVERY_POINTS = "recovery-point-offset-checkpoint";
+    static final String START_OFFSETS = "log-start-offset-checkpoint";
+    static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
     private static final String META_PROPERTIES = "meta.properties";
     private static final String METADATA = "__cluster_metadata-0";
-    private static final Pattern PARTITION = Pattern.compile("[a-zA-Z0-9._-]+-\\d+");
-    private static final Pattern SEGMENT = Pattern.compile("[^/]+/\\d{20}\\.log(\\.cleaned|\\.swap)?");
+    private static final Pattern PARTITION = Pattern.compile("[a-zA-Z0-9._-]+-\\d+(\\.\\p{XDigit}+-future)?");
+    private static final Pattern CHECKPOINT_ENTRY = Pattern.compile("(\\S+) (\\d+) (-?\\d{1,18})");
+    private static final Pattern SEGMENT = Pattern.compile("([^/]+/){1,2}\\d{20}\\.log(\\.cleaned|\\.swap)?");
 
     private final Path path;
 
@@ -39,8 +41,10 @@ public final class DataDirectory {
      */
     public List<Loss> wipe() throws IOException {
         List<Loss> losses = new ArrayList<>();
-        for (Path partition : partitions()) {
-            losses.add(new Loss(name(partition), 0, 0, logBytes(partition)));
+        for (Path logDir : logDirs()) {
+            for (Path partition : partitions(logDir)) {
+                losses.add(new Loss(name(partition), 0, 0, logBytes(partition)));
+            }
         }
         if (losses.stream().allMatch(loss -> loss.bytes() == 0) && !Files.exists(path.resolve(META_PROPERTIES))) {
             try (Stream<Path> files = Files.walk(path)) {
@@ -66,15 +70,17 @@ public final class DataDirectory {
      * @return the loss of each partition that lost data
      */
     public List<Loss> loseUnflushed() throws IOException {
-        Files.deleteIfExists(path.resolve(CLEAN_SHUTDOWN));
-        Map<String, Long> recoveryPoints = offsets(path.resolve(RECOVERY_POINTS));
-        Map<String, Long> startOffsets = offsets(path.resolve(START_OFFSETS));
         List<Loss> losses = new ArrayList<>();
-        for (Path partition : partitions()) {
-            String partitionName = name(partition);
-            long kept = Math.max(
-                    recoveryPoints.getOrDefault(partitionName, 0L), startOffsets.getOrDefault(partitionName, 0L));
-            new UnflushedTail(partition, kept).cut().ifPresent(losses::add);
+        for (Path logDir : logDirs()) {
+            Files.deleteIfExists(logDir.resolve(CLEAN_SHUTDOWN));
+            Map<String, Long> recoveryPoints = offsets(logDir.resolve(RECOVERY_POINTS));
+            Map<String, Long> startOffsets = offsets(logDir.resolve(START_OFFSETS));
+            for (Path partition : partitions(logDir)) {
+                String partitionName = new LogSegments(partition).name();
+                long kept = Math.max(
+                        recoveryPoints.getOrDefault(partitionName, 0L), startOffsets.getOrDefault(partitionName, 0L));
+                new UnflushedTail(partition, kept).cut().ifPresent(losses::add);
+            }
         }
         return losses;
     }
@@ -89,18 +95,28 @@ public final class DataDirectory {
     public Optional<Corruption> corrupt(
             String partitionName, CorruptFault.How how, CorruptFault.Where where, RandomGenerator random)
             throws IOException {
-        Files.deleteIfExists(path.resolve(CLEAN_SHUTDOWN));
-        Path partition = path.resolve(partitionName);
-        if (!Files.isDirectory(partition)) {
-            return Optional.empty();
+        for (Path logDir : logDirs()) {
+            Files.deleteIfExists(logDir.resolve(CLEAN_SHUTDOWN));
+            Path partition = logDir.resolve(partitionName);
+            if (Files.isDirectory(partition)) {
+                long recoveryPoint = offsets(logDir.resolve(RECOVERY_POINTS)).getOrDefault(partitionName, 0L);
+                return new CorruptedLog(partition, recoveryPoint, random).corrupt(how, where);
+            }
         }
-        long recoveryPoint = offsets(path.resolve(RECOVERY_POINTS)).getOrDefault(partitionName, 0L);
-        return new CorruptedLog(partition, recoveryPoint, random).corrupt(how, where);
+        return Optional.empty();
     }
 
-    /** Returns the partition directories sorted by name, without those that are marked for deletion. */
-    private List<Path> partitions() throws IOException {
-        return list(path).stream()
+    /** Returns the subdirectories that are formatted as log directories, or else the data directory itself. */
+    List<Path> logDirs() throws IOException {
+        List<Path> nested = list(path).stream()
+                .filter(entry -> Files.exists(entry.resolve(META_PROPERTIES)))
+                .toList();
+        return nested.isEmpty() ? List.of(path) : nested;
+    }
+
+    /** Returns the directories of current and future replicas sorted by name, without those marked for deletion. */
+    static List<Path> partitions(Path logDir) throws IOException {
+        return list(logDir).stream()
                 .filter(Files::isDirectory)
                 .filter(entry -> PARTITION.matcher(name(entry)).matches())
                 .filter(entry -> !name(entry).equals(METADATA))
@@ -115,7 +131,7 @@ public final class DataDirectory {
         return bytes;
     }
 
-    /** Returns whether a path relative to a log directory is a segment of a topic, also one that is being cleaned. */
+    /** Returns whether a path relative to the data directory is a segment of a topic, also one that is being cleaned. */
     static boolean holdsRecords(String file) {
         return !file.startsWith(METADATA + "/") && SEGMENT.matcher(file).matches();
     }
@@ -132,30 +148,26 @@ public final class DataDirectory {
 
     /**
      * Reads an offset checkpoint file: a version, a count, then {@code topic partition offset} lines. The file is
-     * missing or empty until the broker's first checkpoint.
+     * missing or empty until the broker's first checkpoint. Like the broker, this method ignores a torn file.
      *
      * @return the offsets by {@code topic-number}
-     * @throws IOException if the file is malformed
+     * @throws IOException if the file has an unknown version
      */
-    private static Map<String, Long> offsets(Path file) throws IOException {
+    static Map<String, Long> offsets(Path file) throws IOException {
         List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
-        if (lines.isEmpty()) {
-            return Map.of();
-        }
-        if (lines.size() < 2 || !lines.get(0).equals("0")) {
+        if (!lines.isEmpty() && lines.get(0).matches("[1-9]\\d*")) {
             throw new IOException(file + " is not a checkpoint of version 0");
+        }
+        if (lines.size() < 2 || !lines.get(1).equals(Integer.toString(lines.size() - 2))) {
+            return Map.of();
         }
         Map<String, Long> offsets = new HashMap<>();
         for (String line : lines.subList(2, lines.size())) {
-            String[] fields = line.split(" ", -1);
-            if (fields.length != 3) {
-                throw new IOException(file + ": '" + line + "' is not of the form 'topic partition offset'");
+            Matcher entry = CHECKPOINT_ENTRY.matcher(line);
+            if (!entry.matches()) {
+                return Map.of();
             }
-            try {
-                offsets.put(fields[0] + "-" + fields[1], Long.parseLong(fields[2]));
-            } catch (NumberFormatException e) {
-                throw new IOException(file + ": '" + line + "' does not end with an offset", e);
-            }
+            offsets.put(entry.group(1) + "-" + entry.group(2), Long.parseLong(entry.group(3)));
         }
         return offsets;
     }

@@ -2,6 +2,7 @@ package io.sunder.harness.fault;
 
 import static io.sunder.harness.yaml.KeySyntax.key;
 
+import io.sunder.harness.target.LogDirs;
 import io.sunder.harness.yaml.MappingSyntax;
 import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
@@ -18,17 +19,17 @@ import java.util.random.RandomGenerator;
 import org.apache.commons.io.FilenameUtils;
 
 /**
- * Makes a chosen write or fsync of nodes fail. The heal restarts the nodes that have exited because of that. The witness
+ * Makes a chosen write, fsync or resize of nodes fail. The heal restarts the nodes that have exited because of that. The witness
  * names the file.
  *
  * @param nth the position of the operation among those of its kind on the files, counted from 1 at the injection
- * @param files a pattern with {@code *} and {@code ?} for the path relative to the data directory
+ * @param files a pattern with {@code *} and {@code ?} for the path relative to the data directory or to a log directory
  */
 public record DiskErrorFault(Selector nodes, Operation operation, int nth, String files, ErrorCode error)
         implements NodeFault {
     static final FaultKind KIND = FaultKind.of(
                     "disk-error",
-                    "fails a chosen write or fsync, or fills the disk at it: nodes, operation, nth, files, error",
+                    "fails a chosen write, fsync or resize, or fills the disk at it: nodes, operation, nth, files, error",
                     "{nodes: 2, operation: write, nth: 3, files: '*.log', error: no-space}",
                     MappingSyntax.withShorthand(
                             key("nodes", NameSyntax.NODES, "The nodes whose disks fail.")
@@ -103,7 +104,9 @@ public record DiskErrorFault(Selector nodes, Operation operation, int nth, Strin
 
         @Override
         DiskFault newFault() {
-            Predicate<String> matching = file -> FilenameUtils.wildcardMatch(file, files);
+            LogDirs logDirs = cluster.logDirs();
+            Predicate<String> matching = file -> FilenameUtils.wildcardMatch(file, files)
+                    || FilenameUtils.wildcardMatch(logDirs.withinLogDir(file), files);
             return switch (error) {
                 case IO -> DiskFault.ioError(operation, nth, matching);
                 case NO_SPACE -> DiskFault.fullFrom(operation, nth, matching);

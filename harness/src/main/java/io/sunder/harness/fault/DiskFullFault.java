@@ -84,7 +84,10 @@ public record DiskFullFault(Selector nodes, int megabytes) implements NodeFault 
         private final Map<Integer, NodeLog> logs = new LinkedHashMap<>();
 
         DiskFullInjection(FaultContext context, Selector nodes) {
-            super(context, nodes, List.of(Effect.SHUTDOWN, Effect.EXIT));
+            super(
+                    context,
+                    nodes,
+                    List.of(context.cluster().logDirs().areSeveral() ? Effect.CRASH : Effect.SHUTDOWN, Effect.EXIT));
         }
 
         @Override

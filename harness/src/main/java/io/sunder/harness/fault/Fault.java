@@ -2,6 +2,8 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.link.LinkEffect;
+import io.sunder.harness.target.LogDirs;
+import io.sunder.harness.target.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,6 +84,11 @@ public interface Fault {
     /** Returns whether the fault changes the voters of the controller quorum, which only Apache Kafka supports. */
     default boolean changesVoters() {
         return false;
+    }
+
+    /** Returns what the brokers' storage lacks for this fault, to complete the sentence "the fault needs ...". */
+    default Optional<String> missingStorage(Target target, LogDirs logDirs) {
+        return Optional.empty();
     }
 
     /** Returns the name under which a target declares support for this fault. */

@@ -18,6 +18,7 @@ public final class FaultKinds {
                     List.of(KillFault.KIND, StopFault.KIND, CorruptFault.KIND, RollingFault.RESTART),
                     List.of(DiskFullFault.KIND, ClockSkewFault.KIND, RollingFault.UPGRADE),
                     DataLossFault.KINDS,
+                    List.of(TearFilesFault.KIND, FailLogDirFault.KIND, MoveReplicasFault.KIND),
                     List.of(ElectFault.KIND, ShuffleLeadersFault.KIND),
                     List.of(ReassignFault.KIND, ThrottleReplicationFault.KIND, ConfigFault.KIND),
                     List.of(RemoveVoterFault.KIND, ShuffleVotersFault.KIND),

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterPartitionReassignmentsOptions;
+import org.apache.kafka.clients.admin.AlterReplicaLogDirsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
@@ -29,6 +31,7 @@ import org.apache.kafka.clients.admin.ElectLeadersOptions;
 import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.ListPartitionReassignmentsOptions;
+import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -39,6 +42,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 
@@ -272,6 +276,48 @@ public final class KafkaAdministrator implements Administrator {
                                 .filter(replica -> replica != null && !replica.isFuture())
                                 .forEach(replica -> bytes.merge(brokerNumber(broker), replica.size(), Long::sum))));
         return new ReplicaSizes(nanoTime.getAsLong(), bytes);
+    }
+
+    @Override
+    public List<LogDirState> logDirs(int broker) {
+        int id = nativeIds.get(broker - 1);
+        var options = new DescribeLogDirsOptions().timeoutMs((int) LOG_DIRS_TIMEOUT.toMillis());
+        Map<String, LogDirDescription> directories = await(
+                "the log directories of broker-" + broker + " cannot be described",
+                admin.describeLogDirs(List.of(id), options).descriptions().get(id),
+                SHORT_TIMEOUT);
+        List<LogDirState> states = new ArrayList<>();
+        new TreeMap<>(directories)
+                .forEach((path, directory) -> states.add(new LogDirState(
+                        path, directory.error() == null, replicasIn(directory, false), replicasIn(directory, true))));
+        return states;
+    }
+
+    private static List<String> replicasIn(LogDirDescription directory, boolean future) {
+        return directory.replicaInfos().entrySet().stream()
+                .filter(replica -> replica.getValue().isFuture() == future)
+                .map(replica -> replica.getKey().toString())
+                .sorted()
+                .toList();
+    }
+
+    @Override
+    public Set<String> moveReplicas(int broker, Map<String, String> paths) {
+        Map<TopicPartitionReplica, String> moves = new LinkedHashMap<>();
+        paths.forEach((name, path) -> {
+            TopicPartition partition = PartitionNames.parse(name);
+            moves.put(
+                    new TopicPartitionReplica(partition.topic(), partition.partition(), nativeIds.get(broker - 1)),
+                    path);
+        });
+        var options = new AlterReplicaLogDirsOptions().timeoutMs((int) LOG_DIRS_TIMEOUT.toMillis());
+        Set<String> accepted = new TreeSet<>();
+        admin.alterReplicaLogDirs(moves, options)
+                .values()
+                .forEach((replica, result) -> tryGet(
+                                result.thenApply(done -> replica.topic() + "-" + replica.partition()))
+                        .ifPresent(accepted::add));
+        return accepted;
     }
 
     /** Returns the result of a request, or empty if it fails or takes more than two seconds. */

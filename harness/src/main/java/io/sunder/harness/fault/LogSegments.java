@@ -23,7 +23,7 @@ record LogSegments(Path partition) {
 
     /** Returns the partition's name, {@code topic-number}. */
     String name() {
-        return DataDirectory.name(partition);
+        return DataDirectory.name(partition).replaceFirst("\\.\\p{XDigit}+-future$", "");
     }
 
     Path file(long base, String suffix) {

@@ -109,8 +109,15 @@ abstract class NodeInjection implements Injection {
         return Optional.of(targets().stream().map(name -> name + statement).collect(Collectors.joining("; ")));
     }
 
-    /** Waits for a node to exit after a disk error. It may also continue; both are acceptable. */
+    /**
+     * Waits for a node to exit after a disk error. It may also continue; both are acceptable. A broker with several log
+     * directories is killed instead, because it would continue with one of them offline.
+     */
     void awaitExit(int id) {
+        if (cluster.logDirs().areSeveral() && cluster.node(id).node().isBroker()) {
+            cluster.node(id).kill();
+            return;
+        }
         try {
             var unused = Deadline.after(EXIT_TIMEOUT)
                     .await(() -> cluster.state(id) != NodeState.RUNNING, Duration.ofMillis(50));

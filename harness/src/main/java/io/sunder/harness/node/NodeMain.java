@@ -1,7 +1,9 @@
 package io.sunder.harness.node;
 
 import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
@@ -12,13 +14,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The main class of a node: formats the data directory if necessary, then runs the server. Using one JVM for both saves
  * a third of a small cluster's startup time.
  *
- * <p>Arguments: the server's main class, its properties file, the {@code log.dirs} directory, and the arguments of
+ * <p>Arguments: the server's main class, its properties file, the data directory, and the arguments of
  * {@code kafka-storage format} except {@code --config} (none if the server formats the directory itself). Kafka's own
  * tool does the formatting, so features and ELR are set as in a production cluster.
  */
@@ -46,21 +52,36 @@ public final class NodeMain {
         }
         String properties = args[1];
         List<String> format = Arrays.asList(args).subList(3, args.length);
-        if (!format.isEmpty() && !new File(args[2], "meta.properties").exists()) {
+        if (!format.isEmpty() && needsFormatting(args[2], properties)) {
+            Set<Path> existing = files(Path.of(args[2]));
             int code = format(properties, format);
             if (code != 0) {
                 System.err.println("Formatting " + args[2] + " failed with code " + code);
                 Runtime.getRuntime().halt(FORMAT_FAILED);
             }
-            sync(Path.of(args[2]));
+            syncNewFiles(Path.of(args[2]), existing);
         }
         invoke(args[0], "main", new Class<?>[] {String[].class}, (Object) new String[] {properties});
     }
 
+    /** A log directory is formatted again after its disk was replaced. One that has failed is not a directory. */
+    private static boolean needsFormatting(String data, String propertiesFile) throws IOException {
+        Properties properties = new Properties();
+        try (InputStream in = new FileInputStream(propertiesFile)) {
+            properties.load(in);
+        }
+        for (String directory : (data + "," + properties.getProperty("log.dirs", data)).split(",", -1)) {
+            if (!new File(directory).isFile() && !new File(directory, "meta.properties").exists()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Kafka's tool does not fsync all files. An operator runs it long before the node, so they are on the disk. */
-    private static void sync(Path directory) throws IOException {
-        try (Stream<Path> paths = Files.walk(directory)) {
-            for (Path file : paths.filter(Files::isRegularFile).sorted().toList()) {
+    private static void syncNewFiles(Path directory, Set<Path> existing) throws IOException {
+        for (Path file : files(directory)) {
+            if (!existing.contains(file)) {
                 try (FileChannel channel = FileChannel.open(file)) {
                     channel.force(true);
                 }
@@ -68,8 +89,14 @@ public final class NodeMain {
         }
     }
 
+    private static Set<Path> files(Path directory) throws IOException {
+        try (Stream<Path> paths = Files.walk(directory)) {
+            return paths.filter(Files::isRegularFile).collect(Collectors.toCollection(TreeSet::new));
+        }
+    }
+
     private static int format(String properties, List<String> formatArguments) throws ReflectiveOperationException {
-        List<String> command = new ArrayList<>(List.of("format", "--config", properties));
+        List<String> command = new ArrayList<>(List.of("format", "--ignore-formatted", "--config", properties));
         command.addAll(formatArguments);
         Object code = invoke(
                 "kafka.tools.StorageTool",

@@ -6,6 +6,7 @@ import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.harness.target.KafkaConfiguration;
 import io.sunder.harness.target.KafkaDefinitions;
+import io.sunder.harness.target.LogDirs;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.history.Provenance.ChangedSetting;
 import io.sunder.workloads.workload.Workload;
@@ -54,8 +55,9 @@ final class ChangedSettings {
         } else {
             values.putAll(reported);
             values.keySet()
-                    .removeIf(name ->
-                            ClusterSpec.isReserved(name) || !defaults.names().contains(name));
+                    .removeIf(name -> ClusterSpec.isReserved(name)
+                            || name.equals(LogDirs.PROPERTY)
+                            || !defaults.names().contains(name));
         }
         if (cluster.target().existingCluster().isEmpty()) {
             values.putAll(cluster.properties());

@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.target.LogDirs;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -43,6 +44,9 @@ final class InertSettings {
             return false;
         }
         String setting = name.split("@", 2)[0];
+        if (setting.equals(LogDirs.PROPERTY)) {
+            return allMatch(LogDirs.NAME, value);
+        }
         if (LOCATOR.matcher(setting).matches()) {
             return value.isEmpty() || allMatch(KAFKA_STRATEGY, value);
         }

@@ -12,10 +12,12 @@ import io.sunder.harness.fault.DeleteRecordsFault;
 import io.sunder.harness.fault.DiskErrorFault;
 import io.sunder.harness.fault.DiskFullFault;
 import io.sunder.harness.fault.ElectFault;
+import io.sunder.harness.fault.FailLogDirFault;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.KillFault;
 import io.sunder.harness.fault.LinkFault;
 import io.sunder.harness.fault.MajorityRingFault;
+import io.sunder.harness.fault.MoveReplicasFault;
 import io.sunder.harness.fault.NetworkPartitionFault;
 import io.sunder.harness.fault.PauseFault;
 import io.sunder.harness.fault.PowerLossFault;
@@ -28,6 +30,7 @@ import io.sunder.harness.fault.ShuffleReplicasFault;
 import io.sunder.harness.fault.SlowDiskFault;
 import io.sunder.harness.fault.StallThreadsFault;
 import io.sunder.harness.fault.StopFault;
+import io.sunder.harness.fault.TearFilesFault;
 import io.sunder.harness.fault.ThrottleReplicationFault;
 import io.sunder.harness.run.Privilege.Kind;
 import io.sunder.harness.scenario.Scenario;
@@ -61,9 +64,11 @@ public final class Privileges {
             DiskFullFault.class,
             ElectFault.class,
             ElectFault.ByType.class,
+            FailLogDirFault.class,
             KillFault.class,
             LinkFault.class,
             MajorityRingFault.class,
+            MoveReplicasFault.class,
             NetworkPartitionFault.class,
             PauseFault.class,
             PowerLossFault.class,
@@ -75,6 +80,7 @@ public final class Privileges {
             SlowDiskFault.class,
             StallThreadsFault.class,
             StopFault.class,
+            TearFilesFault.class,
             ThrottleReplicationFault.class);
 
     private static final Set<Class<? extends LinkEngine>> STANDARD_ENGINES =

@@ -10,6 +10,7 @@ import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.BootstrapTarget;
+import io.sunder.harness.target.LogDirs;
 import io.sunder.harness.target.Node.Role;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.target.TargetFile;
@@ -250,7 +251,9 @@ public final class TargetFit {
 
     private List<String> unsupportedProperties() {
         return scenario.cluster().properties().keySet().stream()
-                .filter(name -> !target.supportsProperty(name.replaceFirst("@\\d+$", "")))
+                .filter(name -> name.equals(LogDirs.PROPERTY)
+                        ? !target.supportsLogDirs()
+                        : !target.supportsProperty(name.replaceFirst("@\\d+$", "")))
                 .sorted()
                 .toList();
     }
@@ -265,6 +268,11 @@ public final class TargetFit {
         }
         if (fault.changesVoters() && !(target instanceof ApacheKafka)) {
             return Optional.of("the dynamic quorum of Apache Kafka");
+        }
+        Optional<String> storage =
+                fault.missingStorage(target, LogDirs.of(scenario.cluster().properties()));
+        if (storage.isPresent()) {
+            return storage;
         }
         if (fault.linkEffect().isPresent()) {
             if (target.existingCluster().isPresent()

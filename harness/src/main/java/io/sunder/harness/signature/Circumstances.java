@@ -12,16 +12,18 @@ import java.util.Set;
 
 /** Derives what happened to the cluster between the first and the last event that prove a violation. */
 final class Circumstances {
-    private static final Map<Effect, Fact> BY_EFFECT = Map.of(
-            Effect.CRASH, Fact.AFTER_CRASH,
-            Effect.SHUTDOWN, Fact.AFTER_SHUTDOWN,
-            Effect.PAUSE, Fact.AFTER_PAUSE,
-            Effect.SLOWDOWN, Fact.AFTER_PAUSE,
-            Effect.PARTITION, Fact.AFTER_NETWORK_FAULT,
-            Effect.DATA_LOSS, Fact.AFTER_DATA_LOSS,
-            Effect.CORRUPTION, Fact.AFTER_DATA_LOSS,
-            Effect.CLOCK_SKEW, Fact.AFTER_CLOCK_SKEW,
-            Effect.REASSIGNMENT, Fact.AFTER_REASSIGNMENT);
+    private static final Map<Effect, Fact> BY_EFFECT = Map.ofEntries(
+            Map.entry(Effect.CRASH, Fact.AFTER_CRASH),
+            Map.entry(Effect.SHUTDOWN, Fact.AFTER_SHUTDOWN),
+            Map.entry(Effect.PAUSE, Fact.AFTER_PAUSE),
+            Map.entry(Effect.SLOWDOWN, Fact.AFTER_PAUSE),
+            Map.entry(Effect.PARTITION, Fact.AFTER_NETWORK_FAULT),
+            Map.entry(Effect.DATA_LOSS, Fact.AFTER_DATA_LOSS),
+            Map.entry(Effect.CORRUPTION, Fact.AFTER_DATA_LOSS),
+            Map.entry(Effect.LOG_DIR_FAILURE, Fact.AFTER_LOG_DIR_FAILURE),
+            Map.entry(Effect.LOG_DIR_MOVE, Fact.AFTER_LOG_DIR_MOVE),
+            Map.entry(Effect.CLOCK_SKEW, Fact.AFTER_CLOCK_SKEW),
+            Map.entry(Effect.REASSIGNMENT, Fact.AFTER_REASSIGNMENT));
 
     private Circumstances() {}
 

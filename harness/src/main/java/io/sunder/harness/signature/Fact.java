@@ -34,6 +34,8 @@ public enum Fact {
             "a follower truncated the offset to the start of an earlier epoch of its leader, although the current epoch"
                     + " started beyond it"),
     ACKNOWLEDGED_AS_FOLLOWER("a deposed coordinator acknowledged an offset commit after it had become a follower"),
+    REPLACED_BY_SHORTER_FUTURE_LOG(
+            "a restarted broker replaced its log with the future log of an unfinished move, which lacked the offset"),
     END_OFFSET_BELOW_EPOCH_START("a new leader returned an end offset below the start of its epoch"),
     HIGH_WATERMARK_CAUGHT_UP("every request after that response found the high watermark advanced"),
     HIGH_WATERMARK_STILL_BEHIND("a request after that response found the high watermark still behind"),
@@ -61,6 +63,8 @@ public enum Fact {
     AFTER_PAUSE(true, "a node was paused"),
     AFTER_NETWORK_FAULT(true, "messages were lost, held or delayed"),
     AFTER_DATA_LOSS(true, "a node lost data, or its data was corrupted"),
+    AFTER_LOG_DIR_FAILURE(true, "a log directory failed"),
+    AFTER_LOG_DIR_MOVE(true, "replicas were moved between log directories"),
     AFTER_CLOCK_SKEW(true, "a node's clock was wrong"),
     AFTER_REASSIGNMENT(true, "a partition was reassigned"),
     SINGLE_VOTER(true, "a node exited in a cluster with one controller");

@@ -1,7 +1,9 @@
 package io.sunder.harness.signature;
 
 import io.sunder.histories.check.index.EndOffsets;
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.verdict.Findings.AnomalyExample;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -73,11 +75,30 @@ final class ReplicationFacts {
             facts.add(Fact.LEADER_MISSED_EPOCH);
         }
         if (partition
+                .truncations(Math.min(seenEvent, violation.firstEvent()), violation.lastEvent())
+                .anyMatch(cut -> isLostWithFutureLog(cut, offset))) {
+            facts.add(Fact.REPLACED_BY_SHORTER_FUTURE_LOG);
+        }
+        if (partition
                 .truncations(violation.firstEvent(), violation.lastEvent())
                 .anyMatch(cut -> isStale(cut, offset) || followsStaleLeader(cut, offset))) {
             facts.add(Fact.TRUNCATED_TO_EARLIER_EPOCH);
         }
         return facts;
+    }
+
+    /** Returns the facts of a broken invariant, if a broker had lost its offset by promoting a future log. */
+    static Optional<Set<Fact>> ofInvariant(HistoryIndex history, AnomalyExample example) {
+        long nanos = history.times().latestNanos(example.events().get(0));
+        return history.cluster().replicas().of(example.partition()).stream()
+                .filter(cut -> cut.time() <= nanos
+                        && isLostWithFutureLog(cut, example.offset().orElse(-1)))
+                .findFirst()
+                .map(cut -> Set.of(Fact.REPLACED_BY_SHORTER_FUTURE_LOG));
+    }
+
+    private static boolean isLostWithFutureLog(ReplicaReport truncation, long offset) {
+        return truncation.byFutureLog() && truncation.truncatedTo() <= offset && offset < truncation.logEnd();
     }
 
     /** A replica that was elected after a stale truncation makes its followers truncate the same offsets. */

@@ -102,6 +102,7 @@ public final class Signatures {
         for (Findings found : invariants) {
             for (AnomalyExample example : found.examples()) {
                 Set<Fact> facts = TraceFacts.ofInvariant(example)
+                        .or(() -> ReplicationFacts.ofInvariant(checked.history(), example))
                         .orElseGet(() -> Circumstances.ofFaults(
                                 checked.history(), 0, example.events().get(0) + 1));
                 add(groups, new Signature(found.kind(), facts), 1, example.partition());

@@ -1,6 +1,7 @@
 package io.sunder.harness.simulation;
 
 import io.sunder.simulator.hooks.Hook;
+import io.sunder.simulator.kernel.SimulatedThread;
 import io.sunder.simulator.kernel.StaticFields;
 import java.io.File;
 import java.io.IOException;
@@ -10,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What the simulator must know about Kafka and Netty: the static state that processes must not share. */
+/** What the simulator must know about Kafka and Netty, mainly the static state that processes must not share. */
 public final class LibraryHooks {
     /**
      * The static variables and counters that are restored before each simulation. Netty's other counters number static
@@ -22,6 +23,8 @@ public final class LibraryHooks {
 
     /** The numbers of the native libraries that this JVM has unpacked. A plain counter would be restored. */
     private static final BitSet UNPACKED_LIBRARIES = new BitSet();
+
+    private static final long LOCAL_FETCH_NANOS = 5_000_000;
 
     private LibraryHooks() {}
 
@@ -65,6 +68,21 @@ public final class LibraryHooks {
     })
     public static Object perProcess(Object shared) {
         return StaticFields.perProcess(shared);
+    }
+
+    /**
+     * Gives a duration to each fetch of the thread that moves replicas between log directories. That thread fetches
+     * without a pause until the controller has accepted the move, which would take most of a simulation's CPU time.
+     */
+    @Hook(
+            value = {
+                "org/apache/kafka/server/storage/log/FetchIsolation.LOG_END",
+                "org/apache/kafka/storage/internals/log/FetchIsolation.LOG_END"
+            },
+            in = "kafka/server/LocalLeaderEndPoint")
+    public static Object localFetch(Object isolation) {
+        SimulatedThread.current().delay(LOCAL_FETCH_NANOS);
+        return isolation;
     }
 
     /** Signal handlers would belong to the whole JVM, and a simulated process has no JMX clients to report to. */

@@ -3,6 +3,7 @@ package io.sunder.harness.simulation;
 import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.cluster.FailedLogDirs;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.NodeJar;
 import io.sunder.harness.cluster.RemoteStore;
@@ -153,6 +154,12 @@ final class SimulatedNode extends ClusterNode {
     @Override
     protected <T> T change(DataChange<T> change) throws IOException {
         return machine.change(() -> change.apply(files().data()));
+    }
+
+    /** Unlike {@link #change}, this leaves unsynced writes as they are. */
+    @Override
+    protected void blockLogDir(String name) throws IOException {
+        FailedLogDirs.block(files().data(), name);
     }
 
     @Override

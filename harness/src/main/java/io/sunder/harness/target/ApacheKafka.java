@@ -70,6 +70,16 @@ public sealed interface ApacheKafka extends JvmTarget {
     }
 
     @Override
+    default boolean supportsLogDirs() {
+        return true;
+    }
+
+    @Override
+    default boolean rebuildsKafkaFiles() {
+        return true;
+    }
+
+    @Override
     default MetadataDecoder metadataDecoder() {
         return new KafkaMetadataDecoder();
     }

@@ -64,6 +64,8 @@ public final class KafkaConfiguration {
     static Map<String, String> files(NodeLayout layout, Map<String, String> overrides) {
         Map<String, String> properties = properties(layout);
         properties.putAll(overrides);
+        properties.putAll(
+                LogDirs.of(layout.node().isBroker() ? overrides : Map.of()).properties(layout.data()));
         return Map.of(
                 PROPERTIES, text(properties), LOGGING, LOG4J_CONFIGURATION, RELOAD4J_LOGGING, RELOAD4J_CONFIGURATION);
     }

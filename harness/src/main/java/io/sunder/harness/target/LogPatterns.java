@@ -39,6 +39,11 @@ public record LogPatterns(
             "Couldn't find leader endpoint",
             "\\] FATAL ");
 
+    /** At startup, Kafka replaces a log with its future log. The groups are those of a truncation. */
+    public static final Pattern PROMOTION = Pattern.compile(
+            "Attempting to recover abandoned future log for"
+                    + " (?<partition>\\S+) at .*?logEndOffset=(?<to>\\d{1,18})\\) and removing .*logEndOffset=(?<from>\\d{1,18})");
+
     /** The patterns for Apache Kafka 3.9 to 4.4. The built-in broker logs the same messages. */
     public static final LogPatterns KAFKA = new LogPatterns(
             Pattern.compile("^\\[(\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z)\\] "),

@@ -112,6 +112,16 @@ public interface Target {
         return true;
     }
 
+    /** Returns whether a broker can have several {@link LogDirs}. */
+    default boolean supportsLogDirs() {
+        return false;
+    }
+
+    /** Returns whether brokers keep Kafka's indexes, snapshots and checkpoints, and rebuild those that are damaged. */
+    default boolean rebuildsKafkaFiles() {
+        return false;
+    }
+
     /** Returns the version that nodes log at startup, if it is known in advance. */
     default Optional<String> expectedVersion() {
         return Optional.empty();

@@ -67,6 +67,21 @@ findings:
     anomalies: [no-progress]
     facts: [voters-in-truncated-range]
 
+  - ticket: kafka-stale-future-log
+    about: A restarted broker replaces its log with the future log of an unfinished move, although that is shorter.
+    versions: {kafka: ..4.4.0}
+    anomalies: [lost-write, vanished-read, inconsistent-offsets, torn-txn, poll-skip, nonmonotonic-poll, end-offset-regression,
+                stale-end-offset, high-watermark-regression, committed-truncation, replica-divergence, incomplete-isr-member,
+                unsafe-truncation, incomplete-leader]
+    facts: [replaced-by-shorter-future-log]
+
+  - ticket: kafka-duplicate-log-dirs
+    about: A broker that is interrupted between the two renames at the end of a move exits at every start.
+    versions: {kafka: ..4.4.0}
+    anomalies: [node-exit]
+    facts: [after-log-dir-move, after-crash]
+    error: Duplicate log directories for
+
   - ticket: kafka-reorder-without-retries
     about: A re-elected leader appends a produce request that was sent to it in an earlier epoch.
     versions: {kafka: ..4.4.0}

@@ -55,6 +55,17 @@ class ServerLogsTest {
     }
 
     @Test
+    void onlyAShorterFutureLogTruncates() throws IOException {
+        String line =
+                "[2026-12-25T05:00:01.000Z] INFO Attempting to recover abandoned future log for orders-0 at Log(dir=/"
+                        + "d".repeat(400)
+                        + ", logEndOffset=%d) and removing Log(dir=/a, logEndOffset=9) (LogManager)\n";
+        print(line.replace("%d", "9") + line.replace("%d", "4"));
+        logs("2026-12-25T05:00:00Z", false).poll(Duration.ofSeconds(3));
+        assertEquals(List.of("orders-0 {replica=3, at=1000000000, truncated-to=4, leo=9, future-log=true}"), rows);
+    }
+
+    @Test
     void timestampsOfASkewedNodeAreReplaced() throws IOException {
         print(LOG);
         logs("2026-12-25T04:00:00Z", true).poll(Duration.ofSeconds(3));

@@ -1,17 +1,20 @@
 package io.sunder.harness.fault;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.fault.DataDirectory.Loss;
+import io.sunder.harness.fault.TearFilesFault.FileType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
@@ -188,9 +191,63 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aCheckpointOfAnotherFormIsAnError() throws IOException {
+    void eachLogDirectoryHasItsOwnRecoveryPointsAlsoForFutureReplicas() throws IOException {
+        segment("disk-1/t-0", 0, 2, 2);
+        segment("disk-2/t-0.0123abcd-future", 0, 1, 3);
+        checkpoint("disk-1/recovery-point-offset-checkpoint", "t 0 2");
+        checkpoint("disk-2/recovery-point-offset-checkpoint", "t 0 1");
+        Files.createFile(data.resolve("disk-1/meta.properties"));
+        Files.createFile(data.resolve("disk-2/meta.properties"));
+
+        new DataDirectory(data).loseUnflushed();
+
+        assertEquals(List.of(0L, 1L), offsets("disk-1/t-0", 0));
+        assertEquals(List.of(0L), offsets("disk-2/t-0.0123abcd-future", 0));
+        assertTrue(DataDirectory.holdsRecords("disk-1/t-0/" + file(0, ".log")));
+    }
+
+    @Test
+    void aTornCheckpointHasNoRecoveryPoints() throws IOException {
         segment("t-0", 0, 4);
-        recoveryPoints("t 0");
+        recoveryPoints("t 0 4", "t 1");
+
+        new DataDirectory(data).loseUnflushed();
+
+        assertEquals(List.of(), offsets("t-0", 0));
+    }
+
+    @Test
+    void tearingSparesRecordsAndTheIndexesThatRecoveryTrusts() throws IOException {
+        segment("t-0", 0, 4);
+        segment("t-0", 4, 4);
+        segment("t-0", 8, 1);
+        recoveryPoints("t 0 4");
+
+        List<String> damage = new TornFiles(data, new SplittableRandom(1)).tear(FileType.INDEXES);
+
+        assertThat(damage)
+                .map(text -> text.substring("t-0/".length(), text.indexOf(' ')))
+                .containsExactly(file(4, ".index"), file(4, ".timeindex"), file(8, ".index"), file(8, ".timeindex"));
+        assertEquals(List.of(4L, 5L, 6L, 7L), offsets("t-0", 4));
+    }
+
+    @Test
+    void leaderEpochsAreDeletedOnlyTogetherWithWhatWouldSkipTheirRecovery() throws IOException {
+        segment("t-0", 0, 4);
+        recoveryPoints("t 0 4");
+        checkpoint("t-0/leader-epoch-checkpoint", "0 0");
+        Files.createFile(data.resolve(".kafka_cleanshutdown"));
+
+        new TornFiles(data, new SplittableRandom(1)).tear(FileType.LEADER_EPOCHS);
+
+        assertEquals(List.of("t-0"), names("."));
+        assertFalse(names("t-0").contains("leader-epoch-checkpoint"));
+    }
+
+    @Test
+    void aCheckpointOfAnotherVersionIsAnError() throws IOException {
+        segment("t-0", 0, 4);
+        Files.writeString(data.resolve("recovery-point-offset-checkpoint"), "1\n0\n");
 
         assertThrows(IOException.class, () -> new DataDirectory(data).loseUnflushed());
         assertEquals(4, offsets("t-0", 0).size());

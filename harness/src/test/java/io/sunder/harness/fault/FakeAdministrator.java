@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
 
 /** One partition and its settings in memory. If {@code trouble} is set, changes are applied and then throw it. */
@@ -27,6 +29,9 @@ public class FakeAdministrator implements Administrator {
 
     Optional<RuntimeException> trouble = Optional.empty();
     ReplicaSizes sizes = new ReplicaSizes(0, Map.of());
+
+    volatile List<LogDirState> logDirs = List.of();
+    final BlockingQueue<Map<String, String>> logDirMoves = new LinkedBlockingQueue<>();
 
     private void fail() {
         trouble.ifPresent(problem -> {
@@ -114,6 +119,17 @@ public class FakeAdministrator implements Administrator {
     @Override
     public ReplicaSizes sizes(String key, List<Integer> brokers) {
         return sizes;
+    }
+
+    @Override
+    public List<LogDirState> logDirs(int broker) {
+        return logDirs;
+    }
+
+    @Override
+    public Set<String> moveReplicas(int broker, Map<String, String> paths) {
+        logDirMoves.add(paths);
+        return trouble.isPresent() ? Set.of() : paths.keySet();
     }
 
     @Override

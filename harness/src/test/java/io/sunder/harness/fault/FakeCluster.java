@@ -10,6 +10,7 @@ import io.sunder.harness.cluster.MeshCheck;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.SimulatedMachine;
 import io.sunder.harness.link.LinkEndpoint;
+import io.sunder.harness.target.LogDirs;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeRecipe;
 import io.sunder.harness.target.Target;
@@ -54,6 +55,9 @@ public final class FakeCluster extends BrokerCluster {
     /** Runs after a node is killed or paused. */
     Runnable afterSignal = () -> {};
 
+    /** The properties of the nodes. They must be set before a node is first used. */
+    Map<String, String> properties = Map.of();
+
     /** Whether clocks ignore skew. */
     boolean clocksStick;
 
@@ -79,6 +83,11 @@ public final class FakeCluster extends BrokerCluster {
     @Override
     public Target target() {
         return target;
+    }
+
+    @Override
+    public LogDirs logDirs() {
+        return LogDirs.of(properties);
     }
 
     @Override
@@ -157,7 +166,11 @@ public final class FakeCluster extends BrokerCluster {
         private Duration skew = Duration.ZERO;
 
         FakeNode(int id) {
-            super(new Node(id, Node.Role.of(id)), new NodeFiles(Path.of("nowhere")), SPEC, Optional.of(new FakeDisk()));
+            super(
+                    new Node(id, Node.Role.of(id)),
+                    new NodeFiles(Path.of("nowhere")),
+                    SPEC.withProperties(properties),
+                    Optional.of(new FakeDisk()));
             this.id = id;
         }
 

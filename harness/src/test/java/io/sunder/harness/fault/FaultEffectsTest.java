@@ -59,6 +59,10 @@ class FaultEffectsTest {
             wipe: 2                                                   | {"crash":[2],"data-loss":[2]}
             lose-unflushed: [1, 2]                                    | {"crash":[1,2],"data-loss":[1,2]}
             corrupt: {node: 2, partition: orders-0}                   | {"crash":[2],"corruption":[2]}
+            tear-files: 2                                             | {"crash":[2]}
+            fail-log-dir: leader(orders-0)                            | {"log-dir-failure":[1],"crash":[1]}
+            fail-log-dir: {nodes: 2, log-dir: a, replace: true}       | {"log-dir-failure":[2],"crash":[2],"data-loss":[2]}
+            move-replicas: [1, 2]                                     | {"log-dir-move":[1,2]}
             disk-full: {nodes: 2, megabytes: 32}                      | {"shutdown":[2],"exit":[2]}
             power-loss: [1, 2]                                        | {"crash":[1,2],"data-loss":[1]}
             disk-error: {nodes: 2, operation: write}                  | {"crash":[2],"exit":[2]}

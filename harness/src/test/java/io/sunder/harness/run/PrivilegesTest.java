@@ -50,6 +50,7 @@ class PrivilegesTest {
             SETTING | properties: {broker.rack: '${file:/evil:a}'}
             SETTING | properties: {a.future.setting: org.evil.Plugin}
             SETTING | properties: {remote.storage: ../evil}
+            SETTING | properties: {log.dirs: 'a,../evil'}
             SETTING | properties: {kafka.csv.metrics.dir: evil}
             SETTING | properties: {"log.dirs\\fevil": 1}
             SETTING | workload: {producer: {sasl.kerberos.kinit.cmd: evil}}

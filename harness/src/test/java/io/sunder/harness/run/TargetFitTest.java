@@ -25,6 +25,10 @@ class TargetFitTest {
             redpanda      | faults: [{at: 1s, kill: 101}]          | needs the node 101
             kafka         | faults: [{at: 1s, cut: 1>s3}]          | needs the node service(s3)
             kfake         | properties: {num.io.threads: 1}        | the target does not support the property num.io.threads
+            target-broker | properties: {log.dirs: 'a,b'}          | the target does not support the property log.dirs
+            target-broker | faults: [{at: 1s, tear-files: 1}]      | needs the log files of Apache Kafka
+            kafka         | faults: [{at: 1s, move-replicas: 1}]   | needs several log directories
+            kafka         | faults: [{at: 1s, fail-log-dir: {nodes: 1, log-dir: a}}] | needs several log directories
             tansu         | brokers: 3                             | the target supports at most 1
             kafka         | topics: [{name: t, existing: true}]       | require an existing cluster
             bootstrap:b:1 | faults: [{at: 1s, kill: 1}]            | needs a cluster started by Sunder

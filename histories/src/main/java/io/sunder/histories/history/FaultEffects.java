@@ -55,6 +55,10 @@ public final class FaultEffects {
         DATA_LOSS(true, "lose-unflushed", "wipe"),
         /** Data on the disks of these nodes is corrupted, and the nodes may restart with it. */
         CORRUPTION(true, "corrupt"),
+        /** One of several log directories of these brokers is inaccessible. They must serve their other replicas. */
+        LOG_DIR_FAILURE(true),
+        /** These brokers move replicas between their log directories. That excuses nothing. */
+        LOG_DIR_MOVE(true),
         /** The clocks of these nodes are wrong, so they may misjudge the age of a record. */
         CLOCK_SKEW(true, "clock-skew"),
         /** These partitions are reassigned. A node that is removed from a partition deletes its log. */

@@ -61,6 +61,16 @@ class ClusterHealthTest {
     }
 
     @Test
+    void aFailedLogDirectoryExplainsAnExitOnlyIfTheBrokerCouldNotReportIt() {
+        String failed = "nemesis: fail-log-dir f begin 2 effects log-dir-failure=2,crash=2\n";
+        String cut = "nemesis: cut g begin 2>101\n";
+        String timeout = "node: 2 exited log-dir-failure-timeout";
+        assertEquals("node-exit allowed", judge(STARTED + failed + cut + timeout));
+        assertEquals("node-exit violation", judge(STARTED + failed + cut + "node: 2 exited self"));
+        assertEquals("node-exited", judge(STARTED + cut + "nemesis: cut g end 2>101\n" + failed + timeout));
+    }
+
+    @Test
     void aReplicaThatStallsBesideAServedPeerIsAViolation() {
         assertEquals("no-progress violation", judge(STALLED));
         assertEquals("no-progress violation", judge("nemesis: wipe f begin 3\nnemesis: wipe f end 3\n" + STALLED));

@@ -39,7 +39,8 @@ final class NodeExits {
                     .toList();
             Optional<String> clause = earlier.stream()
                     .filter(RecordedFault::tookEffect)
-                    .flatMap(fault -> explanation(exit, fault).stream().map(text -> "fault " + fault.describe() + text))
+                    .flatMap(fault ->
+                            explanation(exit, fault, earlier).stream().map(text -> "fault " + fault.describe() + text))
                     .findFirst();
             // A node may take longer to exit than the fault lasts, and the fault may have had an effect without a
             // witness.
@@ -62,7 +63,7 @@ final class NodeExits {
     }
 
     /** Returns how a fault that began before an exit explains it. */
-    private Optional<String> explanation(Exit exit, RecordedFault fault) {
+    private Optional<String> explanation(Exit exit, RecordedFault fault, List<RecordedFault> earlier) {
         if (fault.effects().on(exit.node(), Effect.EXIT) && !endedBefore(fault, exit.exitedEvent())) {
             return Optional.of(" may make the node exit");
         }
@@ -80,6 +81,14 @@ final class NodeExits {
                         || controllers.stream()
                                 .anyMatch(id -> controllers.stream()
                                         .anyMatch(other -> fault.effects().on(id + ">" + other, Effect.PARTITION)));
+        if (exit.cause() == ExitCause.LOG_DIR_FAILURE_TIMEOUT
+                && withoutController
+                && earlier.stream()
+                        .anyMatch(failure -> failure.effects().on(exit.node(), Effect.LOG_DIR_FAILURE)
+                                && !endedBefore(failure, exit.exitedEvent())
+                                && !endedBefore(fault, failure.beginIndex()))) {
+            return Optional.of(" kept the broker from reporting a failed log directory to a controller");
+        }
         return exit.cause() == ExitCause.REGISTRATION_TIMEOUT
                         && withoutController
                         && !endedBefore(fault, exit.startedEvent())

@@ -38,6 +38,7 @@ public final class ReplicaTimeline {
      *
      * @param role {@code leader} or {@code follower} for a role change, otherwise empty
      * @param logEnd the log end offset; for a truncation, the offset before it
+     * @param byFutureLog whether the truncation is the replacement of the log with a shorter future log
      */
     public record ReplicaReport(
             long event,
@@ -48,7 +49,8 @@ public final class ReplicaTimeline {
             long logEnd,
             long highWatermark,
             long truncatedTo,
-            long asOfEvent) {
+            long asOfEvent,
+            boolean byFutureLog) {
         /** Returns whether the observer polled this log end offset, after all events below {@code asOfEvent}. */
         public boolean isPolled() {
             return role.isEmpty() && truncatedTo == ABSENT && logEnd != ABSENT;
@@ -91,7 +93,8 @@ public final class ReplicaTimeline {
                                 longField(entry, "leo"),
                                 longField(entry, "hw"),
                                 longField(entry, "truncated-to"),
-                                Math.min(event.index(), entry.path("as-of").asLong(defaultAsOf))));
+                                Math.min(event.index(), entry.path("as-of").asLong(defaultAsOf)),
+                                entry.path("future-log").asBoolean(false)));
             }
         }
     }

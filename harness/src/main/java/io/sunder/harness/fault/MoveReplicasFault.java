@@ -1,0 +1,218 @@
+package io.sunder.harness.fault;
+
+import static io.sunder.harness.yaml.KeySyntax.key;
+
+import io.sunder.harness.cluster.ClusterNode.NodeState;
+import io.sunder.harness.target.LogDirs;
+import io.sunder.harness.target.Target;
+import io.sunder.harness.yaml.MappingSyntax;
+import io.sunder.harness.yaml.ScalarSyntax;
+import io.sunder.harness.yaml.YamlMapping;
+import io.sunder.harness.yaml.YamlValue.Entries;
+import io.sunder.histories.history.FaultEffects.Effect;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/**
+ * Moves replicas between the log directories of their brokers (KIP-113), in rounds until the heal. Moves that have
+ * begun continue after the heal. The witness counts the moves that brokers have begun and completed.
+ *
+ * @param partition the only partition to move; if empty, each round draws a few of each broker's replicas
+ * @param every the time between two rounds
+ */
+public record MoveReplicasFault(Selector nodes, Optional<String> partition, Duration every) implements NodeFault {
+    private static final int MAX_MOVES_PER_ROUND = 3;
+
+    /** The probability that a round cancels a move in progress, if it draws that replica. */
+    private static final double CANCEL_PROBABILITY = 0.25;
+
+    static final FaultKind KIND = FaultKind.of(
+                    "move-replicas",
+                    "keeps moving replicas between the log directories of their brokers: nodes, partition, every",
+                    "{nodes: leader(orders-0), partition: orders-0, every: 2s}",
+                    MappingSyntax.withShorthand(
+                            key("nodes", NameSyntax.NODES, "The brokers.")
+                                    .required()
+                                    .withSynonyms("node"),
+                            key(
+                                    "partition",
+                                    NameSyntax.OBSERVED_PARTITION,
+                                    "The partition to move. By default, each round draws three."),
+                            key("every", ScalarSyntax.DURATION, "The time between two rounds.")
+                                    .orElse("1s")),
+                    MoveReplicasFault::read)
+            .withSynonyms("alter-log-dirs", "move-log-dir")
+            .excludedFromRandom("it needs several log directories");
+
+    private static Fault read(Entries entries, ClusterNames names) {
+        if (entries.duration("every").isZero()) {
+            throw entries.required("every").error("a time above 0s was expected");
+        }
+        return new MoveReplicasFault(
+                names.brokers(entries.required("nodes"), "have several log directories"),
+                entries.find("partition").map(names::observedPartition),
+                entries.duration("every"));
+    }
+
+    @Override
+    public FaultKind kind() {
+        return KIND;
+    }
+
+    @Override
+    public Object yaml() {
+        Map<String, Object> yaml = YamlMapping.of("nodes", nodes.yaml());
+        partition.ifPresent(name -> yaml.put("partition", name));
+        yaml.putAll(YamlMapping.of("every", every));
+        return yaml;
+    }
+
+    @Override
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
+        return new MoveReplicasFault(replacement.apply(nodes), partition, every);
+    }
+
+    @Override
+    public Optional<Selector> unreachableNodes() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Set<ApiKeys> apis() {
+        return Set.of(ApiKeys.ALTER_REPLICA_LOG_DIRS, ApiKeys.DESCRIBE_LOG_DIRS);
+    }
+
+    @Override
+    public Optional<String> missingStorage(Target target, LogDirs logDirs) {
+        return logDirs.areSeveral() ? Optional.empty() : Optional.of(FailLogDirFault.SEVERAL_LOG_DIRS);
+    }
+
+    @Override
+    public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
+        return Optional.of(new MoveInjection(context, random));
+    }
+
+    private final class MoveInjection extends NodeInjection {
+        private final Administrator administrator;
+        private final RandomGenerator random;
+        private final Thread thread = new Thread(this::moveUntilHealed, "move-replicas");
+        private final CountDownLatch healed = new CountDownLatch(1);
+        private final AtomicInteger begun = new AtomicInteger();
+        private final AtomicInteger completed = new AtomicInteger();
+        private volatile Optional<String> problem = Optional.empty();
+
+        /** For each broker, the destination of each partition whose move has begun. Only the thread uses it. */
+        private final Map<Integer, Map<String, String>> moving = new HashMap<>();
+
+        MoveInjection(FaultContext context, RandomGenerator random) {
+            super(context, nodes, List.of(Effect.LOG_DIR_MOVE));
+            this.administrator = context.administrator();
+            this.random = random;
+            thread.setDaemon(true);
+        }
+
+        @Override
+        public void start() {
+            thread.start();
+        }
+
+        private void moveUntilHealed() {
+            try {
+                do {
+                    ids.stream()
+                            .filter(id -> cluster.state(id) == NodeState.RUNNING)
+                            .forEach(this::moveOn);
+                } while (!healed.await(every.toNanos(), TimeUnit.NANOSECONDS));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (RuntimeException e) {
+                problem = Optional.of("was aborted: " + e);
+            }
+        }
+
+        private void moveOn(int broker) {
+            List<LogDirState> online;
+            try {
+                online = administrator.logDirs(broker).stream()
+                        .filter(LogDirState::online)
+                        .toList();
+            } catch (AdminException unreachable) {
+                return;
+            }
+            Map<String, String> current = new TreeMap<>();
+            online.forEach(directory -> directory.replicas().forEach(name -> current.put(name, directory.path())));
+            Map<String, String> pending = moving.computeIfAbsent(broker, id -> new HashMap<>());
+            current.forEach((name, path) -> completed.addAndGet(pending.remove(name, path) ? 1 : 0));
+
+            Map<String, String> round = drawRound(current, online);
+            for (String accepted : round.isEmpty() ? Set.<String>of() : administrator.moveReplicas(broker, round)) {
+                if (round.get(accepted).equals(current.get(accepted))) {
+                    pending.remove(accepted);
+                } else {
+                    pending.put(accepted, round.get(accepted));
+                    begun.incrementAndGet();
+                }
+            }
+        }
+
+        /** Returns destinations by partition, given the current directories. */
+        private Map<String, String> drawRound(Map<String, String> current, List<LogDirState> online) {
+            List<String> candidates = current.keySet().stream()
+                    .filter(name -> partition.map(name::equals).orElse(true))
+                    .toList();
+            Map<String, String> round = new TreeMap<>();
+            for (String name : FaultContext.shuffled(candidates, random).stream()
+                    .limit(MAX_MOVES_PER_ROUND)
+                    .toList()) {
+                List<String> others = online.stream()
+                        .map(LogDirState::path)
+                        .filter(path -> !path.equals(current.get(name)))
+                        .toList();
+                if (online.stream()
+                        .anyMatch(directory -> directory.futureReplicas().contains(name))) {
+                    if (random.nextDouble() < CANCEL_PROBABILITY) {
+                        round.put(name, current.get(name));
+                    }
+                } else if (!others.isEmpty()) {
+                    round.put(name, others.get(random.nextInt(others.size())));
+                }
+            }
+            return round;
+        }
+
+        @Override
+        public Optional<String> witness() {
+            return begun.get() == 0
+                    ? Optional.empty()
+                    : Optional.of("moves between log directories: " + begun + " begun, " + completed
+                            + " seen to be complete");
+        }
+
+        @Override
+        public Optional<String> problem() {
+            return problem;
+        }
+
+        /** Waits for the current round, which is bounded by request timeouts. */
+        @Override
+        public void heal() {
+            healed.countDown();
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}
