@@ -4,10 +4,12 @@ import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.fault.CorruptFault;
 import io.sunder.harness.fault.DataLossFault;
 import io.sunder.harness.fault.DiskErrorFault;
+import io.sunder.harness.fault.FailLogDirFault;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.KillFault;
 import io.sunder.harness.fault.PowerLossFault;
 import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.TearFilesFault;
 import io.sunder.harness.hunt.EpisodePlan.PlannedFault;
 import io.sunder.harness.hunt.feature.EpisodeBuilder;
 import io.sunder.harness.hunt.feature.FeatureSampler;
@@ -287,11 +289,14 @@ final class EpisodeGenerator {
     private static boolean losesData(Fault fault) {
         return fault instanceof DataLossFault
                 || fault instanceof CorruptFault
+                || (fault instanceof FailLogDirFault failure && failure.replace())
                 || (fault instanceof PowerLossFault loss && !loss.nodes().isController());
     }
 
     private static boolean crashesBroker(Fault fault) {
         return losesData(fault)
+                || fault instanceof FailLogDirFault
+                || fault instanceof TearFilesFault
                 || (fault instanceof KillFault kill && !kill.nodes().isController())
                 || (fault instanceof DiskErrorFault error && !error.nodes().isController());
     }

@@ -171,6 +171,7 @@ public final class FaultTemplates {
                     GENERAL, // one line for each area
                     ClientTemplates.ALL,
                     TopicChangeTemplates.ALL, //
+                    DiskTemplates.ALL,
                     QuorumTemplates.ALL)
             .flatMap(List::stream)
             .toList();

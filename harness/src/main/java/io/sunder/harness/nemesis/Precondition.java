@@ -23,6 +23,12 @@ public enum Precondition {
     DELETED_RECORDS,
     /** Faults may delete the topic and create it again. */
     RECREATED_TOPIC,
+    /** Each broker has the log directories {@link DiskTemplates#LOG_DIR_NAMES}. */
+    LOG_DIRS,
+    /** The brokers roll segments and write checkpoints several times per second. */
+    CHECKPOINTS,
+    /** Like {@link #CHECKPOINTS}, and on simulated disks, whose single operations can fail. */
+    IO_ERRORS,
     /** The clients use no coordinator. */
     PLAIN,
 

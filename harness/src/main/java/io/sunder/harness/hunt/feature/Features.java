@@ -14,6 +14,7 @@ public final class Features {
     public static final List<Feature> ALL = Stream.of(
                     WorkloadFeatures.ALL, // one line for each area
                     QuorumFeatures.ALL, //
+                    DiskFeatures.ALL, //
                     TopicFeatures.ALL, //
                     TopicChangeFeatures.ALL, //
                     ProducerFeatures.ALL, //
