@@ -8,6 +8,7 @@ import static io.sunder.harness.nemesis.Precondition.GROWING_TOPIC;
 import static io.sunder.harness.nemesis.Precondition.RECREATED_TOPIC;
 import static io.sunder.harness.nemesis.Precondition.SPARE_BROKER;
 
+import io.sunder.harness.target.BuiltInBroker;
 import java.util.List;
 
 /** The features that let faults change the topic of an episode, and a second topic. */
@@ -41,7 +42,8 @@ final class TopicChangeFeatures {
                             15,
                             (episode, draws) -> episode.topicConfig("file.delete.delay.ms", draws.oneOf(100, 60_000)))
                     .providing(RECREATED_TOPIC)
-                    .onlyOn(target -> target.supportsFault("recreate-topic")));
+                    // The built-in broker has KAFKA-19154 too, and no baseline.
+                    .onlyOn(target -> target.supportsFault("recreate-topic") && !(target instanceof BuiltInBroker)));
 
     private TopicChangeFeatures() {}
 
