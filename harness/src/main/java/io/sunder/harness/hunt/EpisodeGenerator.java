@@ -1,6 +1,7 @@
 package io.sunder.harness.hunt;
 
 import io.sunder.harness.campaign.WorkShard;
+import io.sunder.harness.fault.BranchFault;
 import io.sunder.harness.fault.CorruptFault;
 import io.sunder.harness.fault.DataLossFault;
 import io.sunder.harness.fault.DiskErrorFault;
@@ -10,12 +11,15 @@ import io.sunder.harness.fault.KillFault;
 import io.sunder.harness.fault.PowerLossFault;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.TearFilesFault;
+import io.sunder.harness.hunt.EpisodePlan.Branch;
 import io.sunder.harness.hunt.EpisodePlan.PlannedFault;
 import io.sunder.harness.hunt.feature.EpisodeBuilder;
 import io.sunder.harness.hunt.feature.FeatureSampler;
 import io.sunder.harness.hunt.feature.FeatureSet;
 import io.sunder.harness.nemesis.Anchor;
 import io.sunder.harness.nemesis.Condition;
+import io.sunder.harness.nemesis.EventTemplates;
+import io.sunder.harness.nemesis.FaultChain;
 import io.sunder.harness.nemesis.FaultDraw;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.FaultTemplate;
@@ -123,10 +127,14 @@ final class EpisodeGenerator {
                 .findFirst();
     }
 
-    private Fault fault(PlannedFault fault, FeatureSet features, String topic) {
-        FaultDraw draw = new FaultDraw(
-                topic, sampler.properties(features), Clock.system().random(fault.seed(), 0));
-        return template(fault, features).orElseThrow().generator().apply(draw);
+    private FaultChain chain(PlannedFault fault, FeatureSet features, String topic) {
+        Set<Precondition> properties = sampler.properties(features);
+        FaultDraw draw = new FaultDraw(topic, properties, Clock.system().random(fault.seed(), 0));
+        FaultTemplate template = template(fault, features).orElseThrow();
+        FaultChain chain = template.chain().apply(draw);
+        return properties.contains(Precondition.EVENT_TRIGGERS) && template.backgroundPercent() == 0
+                ? EventTemplates.maybeAtEvent(chain, draw, properties)
+                : chain;
     }
 
     /** On processes, consecutive episodes have the same cluster features, so that they can share a cluster. */
@@ -240,6 +248,35 @@ final class EpisodeGenerator {
         return safePlan(features, faults.isEmpty() ? other.faults() : faults, draws);
     }
 
+    /** Returns whether later episodes may branch from one with this plan. */
+    boolean allowsBranches(EpisodePlan plan) {
+        return sampler.properties(plan.features()).contains(Precondition.BRANCHING);
+    }
+
+    /**
+     * Returns a plan that repeats a simulated episode up to a time, and then has other choices and up to two more faults.
+     *
+     * @param parentSeed the seed of that episode's scenario
+     * @param atMs the time after the start of the workload; later than the parent's own branches
+     */
+    EpisodePlan branch(EpisodePlan parent, long parentSeed, int atMs, RandomDraws draws) {
+        RandomGenerator random = draws.generator();
+        List<PlannedFault> added = new ArrayList<>();
+        for (int count = draws.oneOf(1, 2); count > 0; count--) {
+            String template = draws.weighted(templates(parent.features()), FaultTemplate::huntWeight)
+                    .name();
+            int startMs = added.isEmpty() ? 0 : random.nextInt(300);
+            PlannedFault fault = new PlannedFault(startMs, random.nextInt(300, 1_500), template, random.nextLong());
+            if (Stream.concat(parent.allFaults().stream(), added.stream())
+                    .noneMatch(other -> conflict(fault, other, parent.features()))) {
+                added.add(fault);
+            }
+        }
+        List<Branch> branches = new ArrayList<>(parent.branches());
+        branches.add(new Branch(parentSeed, atMs, random.nextInt(Integer.MAX_VALUE), added));
+        return new EpisodePlan(parent.features(), parent.faults(), branches);
+    }
+
     private boolean isUsableInsteadOf(FeatureSet drawn, FeatureSet features) {
         return sampler.accepts(features)
                 && isComplete(features)
@@ -274,16 +311,24 @@ final class EpisodeGenerator {
      * last leader even if that leader lost data (KIP-966). Every hunt would report that.
      */
     private boolean conflict(PlannedFault a, PlannedFault b, FeatureSet features) {
-        // On combined nodes, a fault on a controller also hits a broker.
+        List<Fault> ofB = faults(b, features);
+        return (a.startMs() == b.startMs() && a.template().equals(b.template()))
+                || faults(a, features).stream()
+                        .anyMatch(one -> ofB.stream().anyMatch(other -> conflict(List.of(one, other))));
+    }
+
+    /** On combined nodes, a fault on a controller also hits a broker. */
+    private List<Fault> faults(PlannedFault planned, FeatureSet features) {
         boolean combined = sampler.properties(features).contains(Precondition.COMBINED);
         Selector anyBroker = new Selector.ByClusterRole(Selector.ClusterRole.ANY);
-        List<Fault> both = Stream.of(a, b)
-                .map(planned -> fault(planned, features, DEFAULT_TOPIC))
+        return chain(planned, features, DEFAULT_TOPIC).faults().stream()
                 .map(fault -> fault.mapSelectors(nodes -> combined && nodes.isController() ? anyBroker : nodes))
                 .toList();
-        return (a.startMs() == b.startMs() && a.template().equals(b.template()))
-                || (both.stream().allMatch(EpisodeGenerator::crashesBroker)
-                        && both.stream().anyMatch(EpisodeGenerator::losesData));
+    }
+
+    private static boolean conflict(List<Fault> both) {
+        return both.stream().allMatch(EpisodeGenerator::crashesBroker)
+                && both.stream().anyMatch(EpisodeGenerator::losesData);
     }
 
     private static boolean losesData(Fault fault) {
@@ -308,12 +353,14 @@ final class EpisodeGenerator {
      * @throws ScenarioException if the target supports none of the faults
      */
     Scenario scenario(EpisodePlan plan, String topic, long seed) {
-        List<FaultSpec> faults = new ArrayList<>();
-        for (PlannedFault planned : plan.faults()) {
-            Anchor start = new Anchor.On(new Condition.Acked(12), Duration.ofMillis(planned.startMs()), LIMITS.time());
-            Duration duration = Duration.ofMillis(planned.durationMs());
-            faults.add(new FaultSpec(
-                    "f" + (faults.size() + 1), start, duration, fault(planned, plan.features(), topic), true));
+        List<FaultSpec> faults = schedule(plan.faults(), plan.features(), topic, "f", Duration.ZERO);
+        for (int i = 0; i < plan.branches().size(); i++) {
+            Branch branch = plan.branches().get(i);
+            String id = "b" + (i + 1);
+            Duration at = Duration.ofMillis(branch.atMs());
+            faults.add(
+                    new FaultSpec(id, new Anchor.At(at), Duration.ofMillis(1), new BranchFault(branch.seed()), true));
+            faults.addAll(schedule(branch.faults(), plan.features(), topic, id + "-f", at));
         }
         EpisodeBuilder episode = sampler.apply(plan.features(), topic);
         Scenario scenario = new Scenario(
@@ -331,5 +378,18 @@ final class EpisodeGenerator {
                 Optional.empty(),
                 ExpectedVerdict.VALID);
         return new TargetFit(scenario).adapted(change -> {});
+    }
+
+    private List<FaultSpec> schedule(
+            List<PlannedFault> faults, FeatureSet features, String topic, String idPrefix, Duration notBefore) {
+        List<FaultSpec> specs = new ArrayList<>();
+        for (int i = 0; i < faults.size(); i++) {
+            PlannedFault planned = faults.get(i);
+            Duration delay = Duration.ofMillis(planned.startMs());
+            Anchor.On start = new Anchor.On(new Condition.Acked(12), notBefore, delay, LIMITS.time());
+            var slot = new FaultChain.Slot(idPrefix + (i + 1), start, Duration.ofMillis(planned.durationMs()));
+            specs.addAll(chain(planned, features, topic).schedule(slot));
+        }
+        return specs;
     }
 }

@@ -75,6 +75,7 @@ public final class Hunt implements AutoCloseable {
     private final CampaignDirectory directory;
     private final ShardFile shardFile;
     private final Corpus corpus;
+    private final Branches branches;
     private final Optional<Coverage> coverage;
     private final TimeBudget budget;
     private final double earlierSeconds;
@@ -102,6 +103,7 @@ public final class Hunt implements AutoCloseable {
             throws IOException {
         this.settings = settings;
         this.generator = generator;
+        this.branches = new Branches(generator);
         this.directory = directory;
         this.runs = runs;
         this.console = console;
@@ -254,7 +256,13 @@ public final class Hunt implements AutoCloseable {
     /** Plans depend on the episode's number, so shards draw different plans. */
     EpisodePlan plan(int episode) {
         RandomDraws draws = new RandomDraws(Clock.system().random(settings.seed(), episode));
-        return settings.guided() ? corpus.next(generator, episode, draws) : generator.draw(episode, draws);
+        return branches.next(draws)
+                .orElseGet(() ->
+                        settings.guided() ? corpus.next(generator, episode, draws) : generator.draw(episode, draws));
+    }
+
+    Branches branches() {
+        return branches;
     }
 
     synchronized void learn(EpisodePlan plan, CheckedHistory checked, Path coverageDirectory) {

@@ -6,6 +6,7 @@ import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.run.FailedStartException;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
+import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.run.Seal;
 import io.sunder.harness.scenario.Scenario;
@@ -92,7 +93,8 @@ final class Hunter implements TrialSource {
             int number = hunt.nextEpisode();
             try {
                 EpisodePlan plan = hunt.plan(number);
-                episodes.add(new Episode(plan, trial(onNewTopic(plan, number))));
+                RunSettings run = trial(onNewTopic(plan, plan.seed(number))).settings();
+                episodes.add(new Episode(plan, new Trial(new TrialKey(Hunt.NAME, number), run)));
                 return episodes.getLast();
             } catch (ScenarioException e) {
                 skipUnsupported(e);
@@ -124,6 +126,11 @@ final class Hunter implements TrialSource {
             try {
                 CheckedHistory checked = cluster.execute(trial.settings(), directory, this::prepareNext);
                 hunt.learn(episodes.element().plan, checked, cluster.coverageDirectory());
+                hunt.branches()
+                        .learn(
+                                episodes.element().plan,
+                                trial.settings().scenario().seed(),
+                                checked);
                 diagnosis = Optional.of(diagnose(trial, directory, checked));
             } catch (FailedStartException e) {
                 ScenarioRun.Result run = ScenarioRun.Result.of(directory, HistoryCheck.examine(directory.history()));
@@ -222,7 +229,7 @@ final class Hunter implements TrialSource {
                 .findFirst()
                 .map(group -> group.signature().anomaly());
         Scenario original = generator.scenario(
-                plan, EpisodeGenerator.DEFAULT_TOPIC, finding.key().seed());
+                plan, EpisodeGenerator.DEFAULT_TOPIC, plan.seed(finding.key().seed()));
         Scenario smallest = original;
         String summary;
         try {
@@ -268,8 +275,12 @@ final class Hunter implements TrialSource {
             return Optional.empty();
         }
         Scenario full = onNewTopic(plan, candidate.seed());
-        List<FaultSpec> faults = new ArrayList<>(full.faults());
-        faults.removeIf(fault -> candidate.faults().stream().map(FaultSpec::id).noneMatch(fault.id()::equals));
+        // A fault that followed a removed one has another anchor in the candidate.
+        List<FaultSpec> faults = candidate.faults().stream()
+                .flatMap(kept -> full.faults().stream()
+                        .filter(fault -> fault.id().equals(kept.id()))
+                        .map(fault -> fault.withAnchor(kept.anchor())))
+                .toList();
         Optional<TrialResult> result = runner.sample(trial(full.withFaults(faults)), (trial, created) -> {
             RunDirectory directory = startRun(created);
             CheckedHistory checked = cluster.execute(trial.settings(), directory, Optional::empty);

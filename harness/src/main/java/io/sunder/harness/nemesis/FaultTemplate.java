@@ -2,6 +2,8 @@ package io.sunder.harness.nemesis;
 
 import io.sunder.harness.fault.Fault;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -15,7 +17,7 @@ import java.util.function.Function;
  * @param backgroundPercent the percentage of a hunt's episodes that have it from start to end
  * @param needs the property that an episode must have
  * @param excludes the properties that an episode must not have
- * @param generator draws one fault, and depends on nothing but its argument
+ * @param chain draws the faults, and depends on nothing but its argument
  */
 public record FaultTemplate(
         String name,
@@ -24,19 +26,24 @@ public record FaultTemplate(
         int backgroundPercent,
         Precondition needs,
         Set<Precondition> excludes,
-        Function<FaultDraw, Fault> generator) {
+        Function<FaultDraw, FaultChain> chain) {
     public FaultTemplate {
         excludes = Set.copyOf(excludes);
     }
 
     /** Returns a template for the short faults of a hunt. */
     public static FaultTemplate hunt(String name, double weight, Precondition needs, Function<FaultDraw, Fault> fault) {
-        return new FaultTemplate(name, Optional.empty(), weight, 0, needs, Set.of(), fault);
+        return new FaultTemplate(name, Optional.empty(), weight, 0, needs, Set.of(), fault.andThen(FaultChain::of));
+    }
+
+    /** Returns a template for short faults of a hunt that wait for protocol events. */
+    static FaultTemplate chain(String name, double weight, Precondition needs, Function<FaultDraw, FaultChain> chain) {
+        return new FaultTemplate(name, Optional.empty(), weight, 0, needs, Set.of(Precondition.OPAQUE_METADATA), chain);
     }
 
     /** Returns a template for a fault that lasts for a whole episode of a hunt. */
     static FaultTemplate background(String name, int percent, Precondition needs, Function<FaultDraw, Fault> fault) {
-        return new FaultTemplate(name, Optional.empty(), 0, percent, needs, Set.of(), fault);
+        return new FaultTemplate(name, Optional.empty(), 0, percent, needs, Set.of(), fault.andThen(FaultChain::of));
     }
 
     /** Returns a template for a random nemesis. */
@@ -46,13 +53,20 @@ public record FaultTemplate(
 
     /** Returns a template for hunts and for a random nemesis. */
     static FaultTemplate both(String name, double weight, NemesisKind kind, Function<FaultDraw, Fault> fault) {
-        return new FaultTemplate(name, Optional.of(kind), weight, 0, Precondition.ANY, Set.of(), fault);
+        return new FaultTemplate(
+                name, Optional.of(kind), weight, 0, Precondition.ANY, Set.of(), fault.andThen(FaultChain::of));
     }
 
     /** Returns a copy that hunts do not draw in episodes with any of these properties. */
     FaultTemplate excluding(Precondition... properties) {
-        return new FaultTemplate(
-                name, nemesisKind, huntWeight, backgroundPercent, needs, Set.of(properties), generator);
+        Set<Precondition> all = new HashSet<>(excludes);
+        all.addAll(List.of(properties));
+        return new FaultTemplate(name, nemesisKind, huntWeight, backgroundPercent, needs, all, chain);
+    }
+
+    /** Returns the generator of the first fault. Only the templates of {@link #chain} have further ones. */
+    public Function<FaultDraw, Fault> generator() {
+        return chain.andThen(drawn -> drawn.faults().get(0));
     }
 
     /** Returns whether a hunt can draw the template in an episode with these properties. */

@@ -172,18 +172,23 @@ public final class FaultTemplates {
                     ClientTemplates.ALL,
                     TopicChangeTemplates.ALL, //
                     DiskTemplates.ALL,
+                    EventTemplates.ALL, //
                     QuorumTemplates.ALL)
             .flatMap(List::stream)
             .toList();
 
-    /** The additional templates of a simulation. */
-    public static final List<FaultTemplate> SIMULATED = List.of(
+    private static final List<FaultTemplate> OF_MACHINES = List.of(
             background("busy-machine", 25, ANY, d -> new PreemptFault(BROKERS, d.oneOf(2, 5), Duration.ofMillis(20))),
             both("power-loss", 3, NemesisKind.POWER_LOSS, d -> new PowerLossFault(anyNode(d))),
             both("slow-disk", 3, NemesisKind.STORAGE, FaultTemplates::slowDisk),
             both("disk-error", 2, NemesisKind.STORAGE, FaultTemplates::diskError),
             both("preempt", 4, NemesisKind.THREADS, FaultTemplates::preemption),
             both("stall-threads", 4, NemesisKind.THREADS, FaultTemplates::stalledThreads));
+
+    /** The additional templates of a simulation. */
+    public static final List<FaultTemplate> SIMULATED = Stream.concat(
+                    OF_MACHINES.stream(), ThreadTemplates.SIMULATED.stream())
+            .toList();
 
     private FaultTemplates() {}
 

@@ -29,6 +29,15 @@ public enum Precondition {
     CHECKPOINTS,
     /** Like {@link #CHECKPOINTS}, and on simulated disks, whose single operations can fail. */
     IO_ERRORS,
+    /** Sunder cannot read the target's metadata log, so no fault can wait for an election or a change of an ISR. */
+    OPAQUE_METADATA,
+
+    /** Faults of any template may wait for a protocol event. */
+    EVENT_TRIGGERS,
+
+    /** Later episodes may replay this one up to a rare state, and continue with other choices. */
+    BRANCHING,
+
     /** The clients use no coordinator. */
     PLAIN,
 

@@ -61,7 +61,7 @@ class EpisodeGeneratorTest {
         return generator(runtime, FeatureChoice.RANDOM, faults);
     }
 
-    private static EpisodeGenerator generator(RuntimeKind runtime, FeatureChoice features, String... faults) {
+    static EpisodeGenerator generator(RuntimeKind runtime, FeatureChoice features, String... faults) {
         return new EpisodeGenerator(new HuntSettings(
                 "kafka",
                 List.of(),
@@ -86,15 +86,13 @@ class EpisodeGeneratorTest {
         EpisodeGenerator generator = generator(runtime);
         // These are drawn only if the user gives them.
         Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew", "run"));
-        if (runtime == RuntimeKind.SIMULATION) {
-            kinds.add("branch");
-        }
         EpisodePlan plan = generator.draw(1, draws);
         for (int i = 0; i < 750; i++) {
             plan = generator.mutate(generator.draw(1 + 40 * i, draws), plan, 1 + 40 * i, draws);
-            Scenario scenario = generator.scenario(plan, "t", i);
+            boolean branches = i % 5 == 0 && generator.allowsBranches(plan);
+            Scenario scenario = generator.scenario(branches ? generator.branch(plan, i, 900, draws) : plan, "t", i);
             assertEquals(scenario, ScenarioFile.parse("episode", ScenarioWriter.text(scenario)));
-            assertThat(scenario.faults()).hasSizeBetween(1, EpisodeGenerator.MAX_FAULTS);
+            assertThat(plan.faults()).hasSizeBetween(1, EpisodeGenerator.MAX_FAULTS);
             List<String> crashes = scenario.faults().stream()
                     .map(FaultSpec::fault)
                     .filter(fault -> fault.name().matches("wipe|corrupt|lose-unflushed|power-loss|kill")

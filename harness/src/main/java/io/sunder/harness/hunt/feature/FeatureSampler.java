@@ -25,7 +25,10 @@ public final class FeatureSampler {
                 .filter(feature -> !choice.excluded().contains(feature.name()))
                 .toList();
         required = choice.required();
-        ofRuntime = simulated ? Set.of(Precondition.ANY, Precondition.SIMULATION) : Set.of(Precondition.ANY);
+        ofRuntime = simulated ? EnumSet.of(Precondition.ANY, Precondition.SIMULATION) : EnumSet.of(Precondition.ANY);
+        if (target.jvm().isEmpty()) {
+            ofRuntime.add(Precondition.OPAQUE_METADATA);
+        }
     }
 
     /**

@@ -15,6 +15,7 @@ public final class Features {
                     WorkloadFeatures.ALL, // one line for each area
                     QuorumFeatures.ALL, //
                     DiskFeatures.ALL, //
+                    ScheduleFeatures.ALL, //
                     TopicFeatures.ALL, //
                     TopicChangeFeatures.ALL, //
                     ProducerFeatures.ALL, //

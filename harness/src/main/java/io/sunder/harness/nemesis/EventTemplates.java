@@ -1,0 +1,177 @@
+package io.sunder.harness.nemesis;
+
+import static io.sunder.harness.nemesis.Precondition.ANY;
+import static io.sunder.harness.nemesis.Precondition.GROUPS;
+import static io.sunder.harness.nemesis.Precondition.PLAIN;
+import static io.sunder.harness.nemesis.Precondition.TXNS;
+import static io.sunder.histories.trace.ProtocolEvent.Role.BROKER;
+import static io.sunder.histories.trace.ProtocolEvent.Role.LEADER;
+import static io.sunder.histories.trace.ProtocolEvent.Role.RECEIVER;
+import static io.sunder.histories.trace.ProtocolEvent.Role.SENDER;
+
+import io.sunder.harness.fault.DataLossFault;
+import io.sunder.harness.fault.ElectFault;
+import io.sunder.harness.fault.EventSelector;
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.KillFault;
+import io.sunder.harness.fault.LinkFault;
+import io.sunder.harness.fault.NetworkPartitionFault;
+import io.sunder.harness.fault.PauseFault;
+import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.StopFault;
+import io.sunder.harness.link.Direction;
+import io.sunder.harness.link.FrameEffect;
+import io.sunder.harness.link.FrameEffect.FrameFilter;
+import io.sunder.harness.link.Stall;
+import io.sunder.histories.trace.ProtocolEvent.Kind;
+import io.sunder.histories.trace.ProtocolEvent.Role;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The faults of a hunt that wait for protocol events. A step of the protocol takes milliseconds, so a fault at a random
+ * time seldom meets one. No event names a partition of the episode's topic, whose name changes in a rerun.
+ */
+public final class EventTemplates {
+    private static final Selector BROKERS = Selector.of(List.of(1, 2, 3));
+    private static final String OFFSETS = "__consumer_offsets-0";
+    private static final String TXN_STATE = "__transaction_state-0";
+
+    static final List<FaultTemplate> ALL = List.of(
+            FaultTemplate.chain("late-truncation", 20, PLAIN, EventTemplates::lateTruncation),
+            FaultTemplate.chain("late-isr-expansion", 5, ANY, EventTemplates::lateIsrExpansion)
+                    .excluding(Precondition.COMBINED),
+            FaultTemplate.chain("second-failure", 6, ANY, EventTemplates::secondFailure),
+            FaultTemplate.chain("failure-at-restart", 3, ANY, EventTemplates::failureAtRestart),
+            FaultTemplate.chain("group-failover", 25, GROUPS, d -> failover(d, "OffsetCommit", OFFSETS)),
+            FaultTemplate.chain(
+                    "txn-failover",
+                    25,
+                    TXNS,
+                    d -> d.happens(0.5) ? failover(d, "EndTxn", TXN_STATE) : failover(d, "TxnOffsetCommit", OFFSETS)));
+
+    private EventTemplates() {}
+
+    /** Makes every second plain fault wait for an event in which its main target takes part. */
+    public static FaultChain maybeAtEvent(FaultChain chain, FaultDraw d, Set<Precondition> episode) {
+        if (!chain.isPlain() || d.happens(0.5)) {
+            return chain;
+        }
+        int broker = id(d.broker);
+        List<EventFilter> events = new ArrayList<>(List.of(
+                EventFilter.of(Kind.ELECTION).with(LEADER, broker),
+                EventFilter.of(Kind.ELECTION).with(BROKER, broker),
+                EventFilter.of(Kind.TRUNCATION).with(d.oneOf(LEADER, BROKER), broker),
+                EventFilter.request("AlterPartition").with(SENDER, broker),
+                EventFilter.of(d.oneOf(Kind.ISR_SHRINK, Kind.ISR_EXPAND)).with(d.oneOf(LEADER, BROKER), broker),
+                EventFilter.of(d.oneOf(Kind.FENCING, Kind.UNFENCING)),
+                EventFilter.response("Produce", d.oneOf("NONE", "NOT_LEADER_OR_FOLLOWER"))
+                        .with(SENDER, broker)));
+        if (episode.contains(GROUPS)) {
+            events.add(EventFilter.request("OffsetCommit"));
+        }
+        if (episode.contains(TXNS)) {
+            events.addAll(List.of(EventFilter.request("EndTxn"), EventFilter.request("WriteTxnMarkers")));
+        }
+        return chain.at(d.elementOf(events));
+    }
+
+    /**
+     * Delays the instruction to truncate, so that the elections in the background overtake it. Writes mostly wait too,
+     * because a follower discards the response if its log has grown meanwhile.
+     */
+    private static FaultChain lateTruncation(FaultDraw d) {
+        int millis = d.oneOf(500, 700, 900);
+        FaultChain held = FaultChain.of(hold("Fetch", Direction.RESPONSE, event(BROKER), event(LEADER)))
+                .at(EventFilter.of(Kind.TRUNCATION))
+                .lasting(millis);
+        return d.happens(0.2)
+                ? held
+                : held.and(LinkFault.fromClients(holdAll("Produce"), Direction.REQUEST, BROKERS))
+                        .lasting(millis);
+    }
+
+    /** Lets a follower fall out of the ISR, and fail again while the request that adds it is on its way. */
+    private static FaultChain lateIsrExpansion(FaultDraw d) {
+        EventFilter expansion = EventFilter.of(Kind.ISR_EXPAND_REQUEST).with(BROKER, id(d.follower));
+        Direction direction = d.oneOf(Direction.REQUEST, Direction.RESPONSE);
+        Fault wipe = new DataLossFault(DataLossFault.Scope.EVERYTHING, d.follower);
+        return FaultChain.of(hold("Fetch", Direction.RESPONSE, d.follower, BROKERS))
+                .lasting(1_600)
+                .and(hold("AlterPartition", direction, event(LEADER), d.controller))
+                .at(expansion)
+                .lasting(d.oneOf(500, 1_500))
+                .and(d.oneOf(wipe, failure(d, d.follower)))
+                .at(expansion)
+                .lasting(d.oneOf(100, 1_000));
+    }
+
+    /** Fails a broker, and then its successor: at its election, or at its first change of an ISR. */
+    private static FaultChain secondFailure(FaultDraw d) {
+        FaultChain both = FaultChain.of(failure(d, d.broker))
+                .lasting(d.oneOf(1_100, 1_500))
+                .and(failure(d, event(LEADER)))
+                .lasting(d.oneOf(300, 1_200));
+        return both.at(EventFilter.of(d.oneOf(Kind.ELECTION, Kind.TRUNCATION, Kind.ISR_EXPAND_REQUEST)));
+    }
+
+    /** Restarts a broker, and fails another at one of the steps by which the first returns. */
+    private static FaultChain failureAtRestart(FaultDraw d) {
+        Kind step = d.oneOf(Kind.REGISTRATION, Kind.UNFENCING, Kind.ISR_EXPAND);
+        return FaultChain.of(d.<Fault>oneOf(new KillFault(d.follower), new StopFault(d.follower)))
+                .lasting(1_000)
+                .and(failure(d, d.leader))
+                .at(EventFilter.of(step).with(BROKER, id(d.follower)))
+                .lasting(d.oneOf(300, 1_200));
+    }
+
+    /**
+     * Deposes a coordinator while it waits for the replication of a request's record. Later requests of that API are
+     * held until after the election, so that their clients move on to the successor.
+     */
+    private static FaultChain failover(FaultDraw d, String api, String partition) {
+        Selector successor = new Selector.ByPartitionRole(Selector.PartitionRole.ISR_FOLLOWER, partition);
+        return FaultChain.of(hold("Fetch", Direction.RESPONSE, d.oneOf(BROKERS, BROKERS, d.follower), event(RECEIVER)))
+                .at(EventFilter.request(api))
+                .lasting(d.oneOf(200, 600))
+                .and(new ElectFault(partition, successor))
+                .lasting(100)
+                .and(LinkFault.fromClients(holdAll(api), Direction.REQUEST, event(RECEIVER)))
+                .at(EventFilter.request(api))
+                .lasting(150);
+    }
+
+    /** Adds a slow thread to {@link #failover}, mostly on the deposed coordinator. */
+    static FaultChain failoverRace(FaultDraw d, String api) {
+        String partition = api.equals("EndTxn") ? TXN_STATE : OFFSETS;
+        return failover(d, api, partition)
+                .and(ThreadTemplates.slowInCoordinator(d, event(d.oneOf(BROKER, BROKER, BROKER, LEADER))))
+                .at(EventFilter.of(Kind.ELECTION).on(partition))
+                .lasting(1_200);
+    }
+
+    private static Fault failure(FaultDraw d, Selector broker) {
+        return d.oneOf(
+                new KillFault(broker),
+                new PauseFault(broker),
+                NetworkPartitionFault.isolate(broker, new Stall(), false));
+    }
+
+    private static Fault hold(String api, Direction direction, Selector from, Selector to) {
+        return LinkFault.between(holdAll(api), direction, from, to);
+    }
+
+    private static FrameEffect holdAll(String api) {
+        return new FrameEffect(FrameEffect.Action.HOLD, new FrameFilter(api, 1, 0, "", ""), Duration.ZERO);
+    }
+
+    private static Selector event(Role role) {
+        return new EventSelector(role);
+    }
+
+    private static int id(Selector broker) {
+        return broker.ids().get(0);
+    }
+}
