@@ -18,9 +18,9 @@ public final class Features {
                     ScheduleFeatures.ALL, //
                     TopicFeatures.ALL, //
                     TopicChangeFeatures.ALL, //
+                    RecordFeatures.ALL, //
                     ProducerFeatures.ALL, //
                     GroupFeatures.ALL, //
-                    RecordFeatures.ALL, //
                     ConsumerFeatures.ALL)
             .flatMap(List::stream)
             .sorted(Comparator.comparing(Feature::scope))
