@@ -31,7 +31,7 @@ public final class DiskTemplates {
     private static final Selector BROKERS = Selector.of(List.of(1, 2, 3));
 
     static final List<FaultTemplate> ALL = List.of(
-            background("moving-replicas", 50, LOG_DIRS, d -> move(BROKERS, d.oneOf(300, 800))),
+            background("moving-between-log-dirs", 50, LOG_DIRS, d -> move(BROKERS, d.oneOf(300, 800))),
             // A throttled future log exists long enough to meet elections, truncations and crashes.
             background(
                     "slow-moves", 20, LOG_DIRS, d -> ConfigFault.ofBrokers(Optional.empty(), Map.of(THROTTLE, "200"))),
