@@ -75,7 +75,7 @@ final class HuntTrial {
                 FeatureChoice.RANDOM,
                 wallLimit(),
                 jobs,
-                seed,
+                huntSeed(defect, seed),
                 guided,
                 Baseline.kafka(),
                 true,
@@ -83,6 +83,11 @@ final class HuntTrial {
                 Optional.empty(),
                 Optional.empty(),
                 RunSettings.RuntimeKind.SIMULATION);
+    }
+
+    /** Gives each defect its own episodes. Otherwise one lucky or expensive episode would decide every row. */
+    private static long huntSeed(String defect, long seed) {
+        return seed + Integer.toUnsignedLong(defect.hashCode());
     }
 
     /** Ends a hunt whose simulations hang, and therefore use no CPU time. */
