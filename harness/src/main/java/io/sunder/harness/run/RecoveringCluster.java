@@ -9,6 +9,7 @@ import io.sunder.harness.run.RunEnd.MissingPartitions;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
 import io.sunder.histories.history.RecoveryReport.NodeStatus;
+import io.sunder.workloads.client.CurrentPartitions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +36,7 @@ final class RecoveringCluster implements RecoveryWait.Subject, AutoCloseable {
     private final Observer observer;
     private final NodeJournal nodes;
     private final Roles roles;
+    private final CurrentPartitions current;
     private final Runnable pauseSending;
     private final MissingPartitions missing;
     private final Map<Integer, ObserverConnection> connections = new HashMap<>();
@@ -51,7 +53,9 @@ final class RecoveringCluster implements RecoveryWait.Subject, AutoCloseable {
             Observer observer,
             NodeJournal nodes,
             Roles roles,
+            CurrentPartitions current,
             Runnable pauseSending) {
+        this.current = current;
         this.run = run;
         this.cluster = cluster;
         this.observer = observer;
@@ -110,7 +114,7 @@ final class RecoveringCluster implements RecoveryWait.Subject, AutoCloseable {
                 notServing,
                 partitions.stream()
                         .map(name -> new PartitionSample(
-                                name,
+                                current.historyName(name),
                                 !unrecovered.contains(name),
                                 observer.partition(name),
                                 logEndOffsets.getOrDefault(name, Map.of())))

@@ -72,8 +72,8 @@ final class WorkloadPhase {
                 RunSignals signals = new RunSignals(workload, bed.brokers(), roles::leader, bed.trace());
                 MetadataWorkload metadata = new MetadataWorkload(run, bed.cluster(), controllers, journal);
                 FaultScheduler nemesis = newNemesis(signals);
-                RecoveringCluster recovering =
-                        new RecoveringCluster(run, bed.cluster(), observer, nodes, roles, workload::pauseSending);
+                RecoveringCluster recovering = new RecoveringCluster(
+                        run, bed.cluster(), observer, nodes, roles, topics.current(), workload::pauseSending);
                 SuspensionDetector suspensions = new SuspensionDetector(
                         journal::nanos, System::currentTimeMillis, run.clock(), journal::suspended)) {
             bed.startFaults().writeTo(journal::fault);
