@@ -1,5 +1,9 @@
 package io.sunder.histories.check;
 
+import static io.sunder.histories.verdict.Verdict.Outcome.INVALID;
+import static io.sunder.histories.verdict.Verdict.Outcome.VALID;
+
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -133,6 +137,34 @@ class LifetimesTest extends HistoryCases {
                         "it is incomplete if the log has records",
                         "unknown unseen/note*3",
                         sends + emptyRead + "5: replica 1 a start=2 hw=3 2=12\n"));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> retentionOfAnOpenTransaction() {
+        String history = """
+                header retention-ms=1000
+                observer: a 1 epoch=0 isr=1,2
+                1: begin a 10 | a 11
+                2: send a 12 @ 2
+                @%s
+                3: end a=1
+                observer: a %s isr=1,2
+                3: end a=%d
+                1: commit[9] a 10 @ 0 | a 11 @ 1
+                @3s
+                """ + finalRead(4, "1=11 2=12");
+        return Stream.of(
+                outcomeCase(
+                        "the last stable offset follows the log start offset",
+                        VALID,
+                        history.formatted("2s", "1 epoch=0", 1)),
+                outcomeCase("but not before retention.ms", INVALID, history.formatted("0.5s", "1 epoch=0", 1)),
+                outcomeCase("a new leader may have deleted less", VALID, history.formatted("2s", "2 epoch=1", 0)),
+                outcomeCase("the same leader has not", INVALID, history.formatted("2s", "1 epoch=0", 0)));
+    }
+
+    private DynamicTest outcomeCase(String title, Outcome expected, String history) {
+        return DynamicTest.dynamicTest(title, () -> expectOutcome(expected, history));
     }
 
     @TestFactory

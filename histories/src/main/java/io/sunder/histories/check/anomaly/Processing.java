@@ -174,11 +174,12 @@ public final class Processing {
         long second = Math.max(transactions.completed(one.transaction()), transactions.completed(other.transaction()));
         found.addAnomaly(
                 AnomalyKind.TWICE_PROCESSED,
-                // The commit was lost, or the input was truncated and the group went back (KIP-320).
+                // The commit was lost or has expired, or the input was truncated and the group went back (KIP-320).
                 partition
                         .rules()
                         .commits()
                         .loss(first, second)
+                        .or(() -> partition.rules().commits().expiry(first, second))
                         .or(() -> partition
                                 .losses()
                                 .ofPosition(

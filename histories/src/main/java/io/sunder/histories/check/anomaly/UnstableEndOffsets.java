@@ -61,7 +61,7 @@ public final class UnstableEndOffsets {
                 .losses()
                 .ofOffset(offset, response.event(), commitEvent)
                 // The last stable offset is never below the log start offset.
-                .or(() -> partition.rules().cleanup().onRequest(response.offset() - 1, response.event()));
+                .or(() -> partition.rules().cleanup().retention(response.offset() - 1, response.event()));
         found.addAnomaly(
                 AnomalyKind.UNSTABLE_END_OFFSET,
                 ruling,

@@ -42,9 +42,4 @@ public final class Cleanup {
     public Ruling retention(long offset, long detectedEvent) {
         return requested.ofOffset(offset, detectedEvent).or(() -> retention.ofOffset(offset, detectedEvent));
     }
-
-    /** Rules on an offset that a user may have deleted by the given event. */
-    public Ruling onRequest(long offset, long detectedEvent) {
-        return requested.ofOffset(offset, detectedEvent);
-    }
 }

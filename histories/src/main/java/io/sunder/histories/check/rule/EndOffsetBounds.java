@@ -22,9 +22,16 @@ public final class EndOffsetBounds {
     private final CommittedPrefix prefix;
     private final DeposedLeaders deposed;
     private final Losses losses;
+    private final Cleanup cleanup;
     private @Nullable StableOffsets stable;
 
-    EndOffsetBounds(PartitionEvidence partition, CommittedPrefix prefix, DeposedLeaders deposed, Losses losses) {
+    EndOffsetBounds(
+            PartitionEvidence partition,
+            CommittedPrefix prefix,
+            DeposedLeaders deposed,
+            Losses losses,
+            Cleanup cleanup) {
+        this.cleanup = cleanup;
         this.partition = partition;
         this.prefix = prefix;
         this.deposed = deposed;
@@ -56,8 +63,11 @@ public final class EndOffsetBounds {
                 response.event());
         Optional<Commitment> binding =
                 revoked.isForbidden() ? first : before(response, losses.scope(level, removedOffset, response.event()));
-        return Optional.of(binding.map(
-                        commitment -> new Shortfall(commitment, ofDeposedLeader(commitment.event(), response)))
+        return Optional.of(binding.map(commitment -> new Shortfall(
+                        commitment,
+                        ofDeposedLeader(commitment.event(), response)
+                                .or(() ->
+                                        held.isPermitted() ? ofLowerLogStart(commitment, response) : Ruling.FORBIDDEN)))
                 .orElseGet(() -> new Shortfall(
                         first.get(),
                         revoked.or(() -> ofDeposedLeader(first.get().event(), response)))));
@@ -84,7 +94,24 @@ public final class EndOffsetBounds {
         boolean unfenced =
                 response.leaderEpoch() != EndOffsets.UNKNOWN_EPOCH && response.leaderEpoch() < previous.leaderEpoch();
         return losses.ofEndOffset(held ? Event.UNKNOWN_OFFSET : response.endOffset(), previous, response.event())
-                .or(() -> unfenced ? ofDeposedLeader(previous.event(), response) : Ruling.FORBIDDEN);
+                .or(() -> unfenced ? ofDeposedLeader(previous.event(), response) : Ruling.FORBIDDEN)
+                .or(() -> held
+                        ? ofLowerLogStart(new Commitment(previous.endOffset(), previous.event()), response)
+                        : Ruling.FORBIDDEN);
+    }
+
+    /**
+     * Rules on a last stable offset that was higher before. It is never below the log start offset, even if a transaction
+     * is open there, and a new leader may have deleted less than its predecessor.
+     */
+    private Ruling ofLowerLogStart(Commitment higher, EndOffsets.Response response) {
+        long writtenAfterEvent = losses.writtenAfter(higher.endOffset());
+        return Ruling.permittedIf(
+                cleanup.retention(higher.endOffset() - 1, higher.event()).isPermitted()
+                        && partition.timeline().leaderChanges().stream()
+                                .anyMatch(election -> election.observedEvent() > writtenAfterEvent
+                                        && election.earliestEvent() <= response.event()),
+                "the previous leader may have deleted the start of an open transaction");
     }
 
     /** Rules on a final read that ended before an acknowledged record: an open transaction may have held it back. */
@@ -111,7 +138,7 @@ public final class EndOffsetBounds {
             return Ruling.FORBIDDEN;
         }
         if (stable == null) {
-            stable = new StableOffsets(partition);
+            stable = new StableOffsets(partition, cleanup);
         }
         return stable.mayHoldBack(endOffset, sentByEvent, responseEvent);
     }

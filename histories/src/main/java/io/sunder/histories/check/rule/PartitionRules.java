@@ -14,10 +14,11 @@ public record PartitionRules(
         CommittedPrefix prefix = new CommittedPrefix(partition);
         DeposedLeaders deposed = new DeposedLeaders(partition, prefix);
         Losses losses = new Losses(partition, prefix, new Truncations(partition, prefix, deposed));
+        Cleanup cleanup = new Cleanup(partition);
         return new PartitionRules(
                 losses,
-                new EndOffsetBounds(partition, prefix, deposed, losses),
-                new Cleanup(partition),
+                new EndOffsetBounds(partition, prefix, deposed, losses, cleanup),
+                cleanup,
                 new Retries(partition),
                 new CommittedOffsets(partition),
                 new ShareDeliveries(partition, deposed),

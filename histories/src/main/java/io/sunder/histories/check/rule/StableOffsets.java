@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 final class StableOffsets {
 
     private final PartitionEvidence partition;
+    private final Cleanup cleanup;
     private final Records records;
     private final Transactions transactions;
     /** Transactional records with unknown offsets, in send order. */
@@ -36,7 +37,8 @@ final class StableOffsets {
     /** The smallest offset of each transaction in this partition. */
     private final Int2LongOpenHashMap firstOffsets = new Int2LongOpenHashMap(0);
 
-    StableOffsets(PartitionEvidence partition) {
+    StableOffsets(PartitionEvidence partition, Cleanup cleanup) {
+        this.cleanup = cleanup;
         this.partition = partition;
         this.records = partition.records();
         this.transactions = partition.history().transactions();
@@ -76,10 +78,7 @@ final class StableOffsets {
 
     /** The last stable offset is the log start offset while a transaction that started below it is open. */
     private Ruling startsInDeletedPrefix(long endOffset, long sentByEvent, long responseEvent) {
-        if (endOffset == 0
-                || new RequestedDeletions(partition)
-                        .ofOffset(endOffset - 1, responseEvent)
-                        .isForbidden()) {
+        if (endOffset == 0 || !cleanup.retention(endOffset - 1, responseEvent).isPermitted()) {
             return Ruling.FORBIDDEN;
         }
         return IntStream.range(0, records.size())
