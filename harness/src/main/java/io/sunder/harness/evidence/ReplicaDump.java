@@ -49,7 +49,6 @@ import tools.jackson.databind.json.JsonMapper;
 public record ReplicaDump(
         long start, long end, long total, List<EpochStart> epochs, List<DumpedBatch> batches, List<String> damage) {
     private static final String DIRECTORY = "replicas";
-    private static final String MARKER = " marker";
     private static final String SUFFIX = ".json.gz";
 
     /** The number of batches retained on each side of a relevant batch. */
@@ -85,6 +84,12 @@ public record ReplicaDump(
             boolean intact,
             String transaction,
             Map<Long, Long> values) {
+        /** Follows the control type in the {@code transaction} of a control batch. */
+        public static final String MARKER = " marker";
+
+        /** The {@code transaction} of a transactional batch whose outcome is not known. */
+        public static final String OPEN = "open";
+
         /** Returns whether this batch is a control batch, such as the marker that ends a transaction. */
         @JsonIgnore
         public boolean isMarker() {
@@ -221,12 +226,12 @@ public record ReplicaDump(
 
         private DumpedBatch dump(RecordBatch batch, long number) {
             boolean intact = batch.isValid();
-            String transaction = batch.isTransactional() ? "open" : "";
+            String transaction = batch.isTransactional() ? DumpedBatch.OPEN : "";
             Map<Long, Long> values = new TreeMap<>();
             if (intact) {
                 for (Record record : batch) {
                     if (batch.isControlBatch()) {
-                        transaction = ControlRecordType.parse(record.key()) + MARKER;
+                        transaction = ControlRecordType.parse(record.key()) + DumpedBatch.MARKER;
                     } else if (withValues && record.valueSize() >= Long.BYTES) {
                         values.put(record.offset(), record.value().getLong());
                     } else if (withValues && !record.hasValue()) {

@@ -51,6 +51,11 @@ public enum Fact {
     PRODUCER_EPOCH_PER_TRANSACTION("only this transaction had that producer epoch, as in transaction version 2"),
     REPLACED_BY_DELAYED_COMMIT(
             "a delayed request committed that offset again, after its client had committed a higher one"),
+    MARKER_CLEANED_BEFORE_FETCH(
+            "a follower had records of a transaction, and fetched the offset of its marker only after the leader's cleaner"
+                    + " had removed it"),
+    TOMBSTONE_CLEANED_BEFORE_FETCH(
+            "a follower fetched the offset of a tombstone only after the leader's cleaner had removed it"),
 
     OFFSET_OF_DELETED_TOPIC(
             "the coordinator returned an offset that the group had committed for a deleted topic of that name"),

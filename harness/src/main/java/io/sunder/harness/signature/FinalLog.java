@@ -1,7 +1,7 @@
 package io.sunder.harness.signature;
 
-import io.sunder.harness.evidence.ReplicaDump;
 import io.sunder.harness.evidence.ReplicaDump.DumpedBatch;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -21,9 +21,9 @@ final class FinalLog {
     private final Map<String, DumpedBatch> transactionalByValue = new HashMap<>();
     private final long endOffset;
 
-    FinalLog(ReplicaDump dump) {
-        endOffset = dump.end();
-        for (DumpedBatch batch : dump.batches()) {
+    FinalLog(Collection<DumpedBatch> batches, long endOffset) {
+        this.endOffset = endOffset;
+        for (DumpedBatch batch : batches) {
             if (batch.intact()) {
                 byFirstOffset.put(batch.first(), batch);
                 byProducer

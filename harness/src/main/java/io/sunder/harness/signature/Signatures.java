@@ -44,6 +44,7 @@ public final class Signatures {
     private final ProducerFacts producers;
     private final ReplicationFacts replication;
     private final TransactionFacts transactions;
+    private final CleanupFacts cleanup;
     private final Function<String, Signatures> partitions;
 
     private Signatures(ViolatedPartition partition, TraceFacts trace, Function<String, Signatures> partitions) {
@@ -53,6 +54,7 @@ public final class Signatures {
         this.producers = new ProducerFacts(partition, trace);
         this.replication = new ReplicationFacts(partition);
         this.transactions = new TransactionFacts(partition);
+        this.cleanup = new CleanupFacts(partition);
     }
 
     /**
@@ -159,7 +161,7 @@ public final class Signatures {
         return opened.computeIfAbsent(
                 name,
                 unused -> new Signatures(
-                        ViolatedPartition.of(history, name, longestDump(history, name, run)),
+                        ViolatedPartition.of(history, name, longestDump(history, name, run), () -> trace.log(name)),
                         trace,
                         other -> open(history, trace, other, run, opened)));
     }
@@ -229,6 +231,10 @@ public final class Signatures {
                 trace.ofLoss(partition.index().name(), violation).orElseGet(() -> replication.ofLoss(violation));
         if (!loss.isEmpty()) {
             return List.of(loss);
+        }
+        Set<Fact> cleaned = cleanup.of(violation);
+        if (!cleaned.isEmpty()) {
+            return List.of(cleaned);
         }
         if (violation.kind() == AnomalyKind.LOST_PROCESSING || violation.kind() == AnomalyKind.TWICE_PROCESSED) {
             return List.of(ofProcessing(violation));

@@ -77,6 +77,10 @@ final class TraceFacts {
                         : Set.of(Fact.OFFSET_OF_DELETED_TOPIC));
     }
 
+    TracedLog log(String partition) {
+        return TracedLog.of(partition, trace);
+    }
+
     /** Returns the facts of a broken invariant, if the trace shows its mechanism. */
     static Optional<Set<Fact>> ofInvariant(AnomalyExample example) {
         return mechanism(example).map(TraceFacts::facts);

@@ -8,10 +8,12 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.HistoryHeader;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.CommonClientConfigs;
 
@@ -19,14 +21,21 @@ import org.apache.kafka.clients.CommonClientConfigs;
  * The evidence on a partition that has violations.
  *
  * @param log the longest replica log; empty of batches if the run has no dump
+ * @param traced the log before its cleanup; empty if nothing can have been removed from it
  */
-record ViolatedPartition(HistoryIndex history, PartitionIndex index, FinalLog log, List<ReplicaReport> truncations) {
-    static ViolatedPartition of(HistoryIndex history, String name, ReplicaDump dump) {
+record ViolatedPartition(
+        HistoryIndex history, PartitionIndex index, FinalLog log, TracedLog traced, List<ReplicaReport> truncations) {
+    static ViolatedPartition of(HistoryIndex history, String name, ReplicaDump dump, Supplier<TracedLog> trace) {
         List<ReplicaReport> truncations = history.cluster().replicas().of(name).stream()
                 .filter(report -> report.truncatedTo() >= 0)
                 .toList();
-        return new ViolatedPartition(
-                history, history.partition(history.partitionIds().id(name)), new FinalLog(dump), truncations);
+        PartitionIndex index = history.partition(history.partitionIds().id(name));
+        boolean cleaned = dump.start() > 0
+                || dump.batches().isEmpty()
+                || history.contract(name).cleanupPolicy() == CleanupPolicy.COMPACT;
+        TracedLog traced = cleaned ? trace.get() : TracedLog.empty();
+        FinalLog log = new FinalLog(RestoredBatches.of(dump, traced, index.records()), dump.end());
+        return new ViolatedPartition(history, index, log, traced, truncations);
     }
 
     Records records() {

@@ -112,6 +112,25 @@ findings:
     anomalies: [G1a, precommitted-read, lost-write, torn-txn, lost-processing, twice-processed]
     facts: [ended-by-repeated-marker, producer-epoch-shared]
 
+  - ticket: KAFKA-19446
+    about: With transaction version 2, a delayed WriteTxnMarkers request ends the producer's next transaction.
+    versions: {kafka: 4.0.0..4.1.1}
+    anomalies: [G1a, precommitted-read, lost-write, torn-txn, lost-processing, twice-processed]
+    facts: [ended-by-repeated-marker, producer-epoch-per-transaction]
+
+  - ticket: kafka-marker-cleaned
+    about: The log cleaner removes a transaction marker that a replica outside the ISR has not fetched.
+    versions: {kafka: ..4.4.0}
+    anomalies: [replica-divergence, G1a, lost-write, vanished-read, torn-txn, poll-skip, int-poll-skip, group-skip,
+                lost-processing, hanging-transaction, no-progress, end-offset-regression, stale-end-offset]
+    facts: [marker-cleaned-before-fetch]
+
+  - ticket: kafka-deleted-key-returns
+    about: The log cleaner removes a tombstone that a replica outside the ISR has not fetched.
+    versions: {kafka: ..4.4.0}
+    anomalies: [replica-divergence, lost-write, vanished-read, torn-txn, int-poll-skip]
+    facts: [tombstone-cleaned-before-fetch]
+
   - ticket: KAFKA-18991
     about: A follower applies a fetch response of an earlier leader epoch, and truncates committed records.
     versions: {kafka: [3.9.0, 4.0.0]}

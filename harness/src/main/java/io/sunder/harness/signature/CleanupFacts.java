@@ -1,0 +1,132 @@
+package io.sunder.harness.signature;
+
+import io.sunder.harness.signature.TracedLog.Hole;
+import io.sunder.histories.check.index.PartitionIndex.SendAttributes;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.trace.TracedBatch;
+import io.sunder.histories.trace.TracedBatch.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives whether a follower missed a tombstone or a transaction marker, because its leader had removed it before the
+ * follower fetched its offset. The facts hold only if the removal kept to {@code delete.retention.ms}.
+ */
+final class CleanupFacts {
+    private final ViolatedPartition partition;
+    private final TracedLog log;
+    private final long retentionNanos;
+    private @Nullable List<MissedMarker> missedMarkers;
+
+    /** A follower has a batch of a transaction, and has fetched past its marker without receiving it. */
+    private record MissedMarker(TracedBatch batch, Hole hole) {}
+
+    CleanupFacts(ViolatedPartition partition) {
+        this.partition = partition;
+        this.log = partition.traced();
+        this.retentionNanos = TimeUnit.MILLISECONDS.toNanos(partition
+                .history()
+                .contract(partition.index().name())
+                .lifetimes()
+                .tombstoneMs());
+    }
+
+    /** Returns the fact that explains a violation, if there is one. */
+    Set<Fact> of(Violation violation) {
+        if (log.holes().isEmpty()) {
+            return Set.of();
+        }
+        int row = violation.hasRecord() ? violation.row() : partition.records().at(violation.offset());
+        if (row != Records.NONE && missedDeletion(row, violation)) {
+            return Set.of(Fact.TOMBSTONE_CLEANED_BEFORE_FETCH);
+        }
+        // The transaction stays open or gets another outcome. That affects all later offsets, and the values it
+        // replaces.
+        return missedMarkers().stream()
+                        .filter(missed -> missed.hole.event() <= violation.lastEvent())
+                        .anyMatch(missed -> violation.offset() < 0
+                                || violation.offset() >= missed.batch.baseOffset()
+                                || (row != Records.NONE && mayReplace(missed.batch, row)))
+                ? Set.of(Fact.MARKER_CLEANED_BEFORE_FETCH)
+                : Set.of();
+    }
+
+    /** Returns whether a follower missed a record, and also a tombstone that is that record or a later one of its key. */
+    private boolean missedDeletion(int row, Violation violation) {
+        Records records = partition.records();
+        return log.holes().stream()
+                .filter(hole -> hole.contains(violation.offset()) && hole.event() <= violation.lastEvent())
+                .anyMatch(hole -> IntStream.range(0, records.size())
+                        .filter(other -> sends().isTombstone(other) && haveOneKey(row, other))
+                        .filter(other -> records.offset(other) == Event.UNKNOWN_OFFSET
+                                || records.offset(other) >= violation.offset())
+                        .mapToLong(other -> partition.history().times().earliestNanos(records.invoked(other)))
+                        .anyMatch(sentNanos -> hole.timeNanos() - sentNanos >= retentionNanos));
+    }
+
+    private boolean mayReplace(TracedBatch batch, int row) {
+        return LongStream.rangeClosed(batch.baseOffset(), batch.lastOffset())
+                .mapToInt(offset -> RestoredBatches.rowAt(partition.records(), offset))
+                .anyMatch(other -> other == Records.NONE || haveOneKey(row, other));
+    }
+
+    private boolean haveOneKey(int row, int other) {
+        Records records = partition.records();
+        return sends().recordKey(records.original(row)) == sends().recordKey(records.original(other));
+    }
+
+    private SendAttributes sends() {
+        return partition.index().sendAttributes();
+    }
+
+    private List<MissedMarker> missedMarkers() {
+        if (missedMarkers == null) {
+            List<MissedMarker> found = new ArrayList<>();
+            Map<Long, List<TracedBatch>> open = new HashMap<>();
+            for (TracedBatch batch : log.batches()) {
+                if (batch.kind() == Kind.TRANSACTIONAL) {
+                    open.computeIfAbsent(batch.producerId(), id -> new ArrayList<>())
+                            .add(batch);
+                } else if (batch.kind() == Kind.COMMIT || batch.kind() == Kind.ABORT) {
+                    open.getOrDefault(batch.producerId(), List.of())
+                            .forEach(data -> findMissed(data, batch.baseOffset(), found));
+                    open.remove(batch.producerId());
+                }
+            }
+            open.values().stream().flatMap(List::stream).forEach(data -> findMissed(data, Long.MAX_VALUE, found));
+            missedMarkers = found;
+        }
+        return missedMarkers;
+    }
+
+    /** The batch's own marker is the producer's next one in the trace, or lies before that at an offset that it lacks. */
+    private void findMissed(TracedBatch batch, long markerOffset, List<MissedMarker> found) {
+        log.holes().stream()
+                .filter(hole -> !hole.partial() && hole.timeNanos() - log.firstFetchNanos(batch) >= retentionNanos)
+                .filter(hole -> LongStream.rangeClosed(
+                                Math.max(hole.firstOffset(), batch.lastOffset() + 1),
+                                Math.min(hole.lastOffset(), markerOffset))
+                        .anyMatch(offset ->
+                                offset == markerOffset || log.at(offset).isEmpty()))
+                .filter(hole -> !alsoMissed(batch, hole))
+                .findFirst()
+                .ifPresent(hole -> found.add(new MissedMarker(batch, hole)));
+    }
+
+    /** A follower that has also missed the records of a transaction does not need its marker. */
+    private boolean alsoMissed(TracedBatch batch, Hole markerHole) {
+        return log.holes().stream()
+                .anyMatch(hole -> hole.follower() == markerHole.follower()
+                        && hole.timeNanos() <= markerHole.timeNanos()
+                        && !hole.partial()
+                        && hole.contains(batch.baseOffset()));
+    }
+}

@@ -1,0 +1,95 @@
+package io.sunder.harness.signature;
+
+import io.sunder.harness.evidence.ReplicaDump;
+import io.sunder.harness.evidence.ReplicaDump.DumpedBatch;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.history.ValueIds;
+import io.sunder.histories.trace.TracedBatch;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Completes a dump with the batches that compaction or retention has removed or reduced, because the cause of a violation
+ * may lie among them. The trace provides their headers, and the history their values.
+ */
+final class RestoredBatches {
+    private RestoredBatches() {}
+
+    /** Returns the batches in offset order. A traced batch that contradicts the dump belongs to another log. */
+    static Collection<DumpedBatch> of(ReplicaDump dump, TracedLog traced, Records records) {
+        if (traced.batches().isEmpty()) {
+            return dump.batches();
+        }
+        NavigableMap<Long, DumpedBatch> batches = new TreeMap<>();
+        dump.batches().forEach(batch -> batches.put(batch.first(), batch));
+        Map<Long, Long> values = valuesByOffset(records);
+        for (TracedBatch batch : traced.batches()) {
+            Map.Entry<Long, DumpedBatch> before = batches.floorEntry(batch.lastOffset());
+            if (before == null || before.getValue().last() < batch.baseOffset()) {
+                batches.put(batch.baseOffset(), restored(batch, values, Map.of()));
+            } else if (before.getKey() == batch.baseOffset()
+                    && before.getValue().epoch() == batch.leaderEpoch()) {
+                batches.put(
+                        batch.baseOffset(),
+                        restored(batch, values, before.getValue().values()));
+            }
+        }
+        return batches.values();
+    }
+
+    /** Returns the record at an offset, even if its transaction did not commit, or {@link Records#NONE}. */
+    static int rowAt(Records records, long offset) {
+        return records.at(offset) != Records.NONE
+                ? records.at(offset)
+                : IntStream.range(0, records.size())
+                        .filter(row -> records.claimedOffset(row) == offset)
+                        .findFirst()
+                        .orElse(Records.NONE);
+    }
+
+    private static Map<Long, Long> valuesByOffset(Records records) {
+        Map<Long, Long> values = new HashMap<>();
+        for (int row = 0; row < records.size(); row++) {
+            long offset = records.offset(row);
+            if (ValueIds.isPlain(records.value(row))) {
+                if (offset == Event.UNKNOWN_OFFSET) {
+                    values.putIfAbsent(records.claimedOffset(row), records.value(row));
+                } else if (records.at(offset) == row) {
+                    values.put(offset, records.value(row));
+                }
+            }
+        }
+        return values;
+    }
+
+    private static DumpedBatch restored(TracedBatch batch, Map<Long, Long> recorded, Map<Long, Long> dumped) {
+        String transaction = switch (batch.kind()) {
+            case COMMIT, ABORT -> batch.kind() + DumpedBatch.MARKER;
+            case TRANSACTIONAL -> DumpedBatch.OPEN;
+            case DATA, CONTROL -> "";
+        };
+        Map<Long, Long> values = new TreeMap<>(dumped);
+        for (long offset = batch.baseOffset(); offset <= batch.lastOffset(); offset++) {
+            if (recorded.containsKey(offset) && !transaction.endsWith(DumpedBatch.MARKER)) {
+                values.putIfAbsent(offset, recorded.get(offset));
+            }
+        }
+        return new DumpedBatch(
+                -1,
+                batch.baseOffset(),
+                batch.lastOffset(),
+                batch.leaderEpoch(),
+                batch.producerId(),
+                batch.producerEpoch(),
+                batch.baseSequence(),
+                batch.checksum(),
+                true,
+                transaction,
+                values);
+    }
+}
