@@ -27,6 +27,7 @@ public final class FaultKinds {
                             AddPartitionsFault.KIND,
                             DeleteRecordsFault.KIND,
                             RecreateTopicFault.KIND),
+                    List.of(CleanFault.KIND),
                     List.of(PauseFault.KIND, CommandFault.KIND),
                     List.of(PowerLossFault.KIND, SlowDiskFault.KIND, DiskErrorFault.KIND),
                     List.of(PreemptFault.KIND, StallThreadsFault.KIND, BranchFault.KIND))

@@ -173,6 +173,7 @@ public final class FaultTemplates {
                     TopicChangeTemplates.ALL, //
                     DiskTemplates.ALL,
                     EventTemplates.ALL, //
+                    CleanupTemplates.ALL,
                     QuorumTemplates.ALL)
             .flatMap(List::stream)
             .toList();

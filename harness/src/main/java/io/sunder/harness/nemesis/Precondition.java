@@ -37,6 +37,17 @@ public enum Precondition {
 
     /** Later episodes may replay this one up to a rare state, and continue with other choices. */
     BRANCHING,
+    /** The brokers run the log cleaner and retention several times per second. */
+    FREQUENT_CLEANUP,
+
+    /** Compaction or retention removes records of the topic. */
+    CLEANED_TOPIC,
+
+    /** The topic is compacted. */
+    COMPACTION,
+
+    /** A broker gives up on a request to another broker after half a second. */
+    SHORT_BROKER_TIMEOUT,
 
     /** The clients use no coordinator. */
     PLAIN,

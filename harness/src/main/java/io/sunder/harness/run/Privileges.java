@@ -3,6 +3,7 @@ package io.sunder.harness.run;
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.fault.AddPartitionsFault;
 import io.sunder.harness.fault.BridgeFault;
+import io.sunder.harness.fault.CleanFault;
 import io.sunder.harness.fault.ClockSkewFault;
 import io.sunder.harness.fault.CommandFault;
 import io.sunder.harness.fault.ConfigFault;
@@ -75,6 +76,7 @@ public final class Privileges {
             PreemptFault.class,
             ReassignFault.class,
             RecreateTopicFault.class,
+            CleanFault.class,
             ShuffleLeadersFault.class,
             ShuffleReplicasFault.class,
             SlowDiskFault.class,

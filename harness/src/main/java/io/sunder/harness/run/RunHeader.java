@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.fault.CleanFault;
 import io.sunder.harness.fault.ClockSkewFault;
 import io.sunder.harness.fault.ConfigFault;
 import io.sunder.harness.fault.Fault;
@@ -99,11 +100,15 @@ final class RunHeader {
                 .idempotence();
     }
 
-    /** Returns the settings that each of the scenario's {@code config} faults applies to a topic. */
+    /** Returns the settings that each of the scenario's {@code config} and {@code clean} faults applies to a topic. */
     static List<Map<String, String>> configChanges(TopicSpec topic, Scenario scenario) {
-        return faults(scenario, ConfigFault.class)
-                .filter(fault -> fault.topic().equals(Optional.of(topic.name())))
-                .map(ConfigFault::settings)
+        return Stream.concat(
+                        faults(scenario, ConfigFault.class)
+                                .filter(fault -> fault.topic().equals(Optional.of(topic.name())))
+                                .map(ConfigFault::settings),
+                        faults(scenario, CleanFault.class)
+                                .filter(fault -> fault.topic().equals(topic.name()))
+                                .map(CleanFault::settings))
                 .distinct()
                 .toList();
     }

@@ -87,6 +87,7 @@ class FaultEffectsTest {
             throttle-replication: {partition: orders-0, bytes-per-second: 9} | {}
             config: {topic: orders, set: {flush.ms: 5}}               | {}
             config: {brokers: 2, set: {num.io.threads: 5}}            | {}
+            clean: {topic: orders, segment: 1s, delete-retention: 2s} | {}
             """.lines().toList();
 
     private final FakeCluster cluster = new FakeCluster();

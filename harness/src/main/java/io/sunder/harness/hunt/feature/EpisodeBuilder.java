@@ -100,6 +100,12 @@ public final class EpisodeBuilder {
         return this;
     }
 
+    /** Changes the number of partitions, and keeps the rate of the workload. */
+    EpisodeBuilder partitions(int count) {
+        partitions = count;
+        return this;
+    }
+
     /** Starts the episode's workload with two producers, one consumer and small records. */
     EpisodeBuilder startWorkload(String name, int partitionCount) {
         Workload kind = Workload.all().stream()

@@ -19,6 +19,7 @@ public final class Features {
                     TopicFeatures.ALL, //
                     TopicChangeFeatures.ALL, //
                     RecordFeatures.ALL, //
+                    CleanupFeatures.ALL, //
                     ProducerFeatures.ALL, //
                     GroupFeatures.ALL, //
                     ConsumerFeatures.ALL)

@@ -25,6 +25,7 @@ public record RealBug(String id, String unaffected) {
             new RealBug("KAFKA-20734", "kafka:4.2.1"),
             new RealBug("KAFKA-18991", "kafka:3.9.1"),
             new RealBug("KAFKA-17754", "kafka:4.4.0"),
+            new RealBug("KAFKA-19446", "kafka:4.4.0"),
             new RealBug("KAFKA-19012", "java:4.1.2"),
             new RealBug("kafka-rebootstrap", "java:3.9.1"),
             // No Kafka release has a fix for these yet, but the built-in broker does.
