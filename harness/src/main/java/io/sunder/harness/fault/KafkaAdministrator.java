@@ -54,7 +54,7 @@ public final class KafkaAdministrator implements Administrator {
     private static final Duration LOG_DIRS_TIMEOUT = Duration.ofSeconds(1);
 
     private final Admin admin;
-    private final LogRequests logs;
+    private final PartitionRequests logs;
     private final List<Integer> nativeIds;
     private final LongSupplier nanoTime;
 
@@ -68,7 +68,7 @@ public final class KafkaAdministrator implements Administrator {
     public KafkaAdministrator(Admin admin, List<Integer> nativeIds, LongSupplier nanoTime) {
         this.nativeIds = nativeIds;
         this.admin = admin;
-        this.logs = new LogRequests(admin);
+        this.logs = new PartitionRequests(admin);
         this.nanoTime = nanoTime;
     }
 

@@ -2,6 +2,7 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.fault.AddPartitionsFault;
+import io.sunder.harness.fault.BranchFault;
 import io.sunder.harness.fault.BridgeFault;
 import io.sunder.harness.fault.CleanFault;
 import io.sunder.harness.fault.ClockSkewFault;
@@ -25,9 +26,11 @@ import io.sunder.harness.fault.PowerLossFault;
 import io.sunder.harness.fault.PreemptFault;
 import io.sunder.harness.fault.ReassignFault;
 import io.sunder.harness.fault.RecreateTopicFault;
+import io.sunder.harness.fault.RemoveVoterFault;
 import io.sunder.harness.fault.RollingFault;
 import io.sunder.harness.fault.ShuffleLeadersFault;
 import io.sunder.harness.fault.ShuffleReplicasFault;
+import io.sunder.harness.fault.ShuffleVotersFault;
 import io.sunder.harness.fault.SlowDiskFault;
 import io.sunder.harness.fault.StallThreadsFault;
 import io.sunder.harness.fault.StopFault;
@@ -56,6 +59,7 @@ public final class Privileges {
     /** Faults that affect only the run's own nodes, links and topics. */
     private static final Set<Class<? extends Fault>> CONFINED_FAULTS = Set.of(
             AddPartitionsFault.class,
+            BranchFault.class,
             BridgeFault.class,
             ClockSkewFault.class,
             CorruptFault.class,
@@ -77,8 +81,10 @@ public final class Privileges {
             ReassignFault.class,
             RecreateTopicFault.class,
             CleanFault.class,
+            RemoveVoterFault.class,
             ShuffleLeadersFault.class,
             ShuffleReplicasFault.class,
+            ShuffleVotersFault.class,
             SlowDiskFault.class,
             StallThreadsFault.class,
             StopFault.class,

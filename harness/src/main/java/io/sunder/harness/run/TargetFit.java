@@ -16,6 +16,7 @@ import io.sunder.harness.target.Target;
 import io.sunder.harness.target.TargetFile;
 import io.sunder.harness.target.Topology;
 import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.workloads.client.GroupProtocol;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
@@ -31,7 +32,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.GroupProtocol;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**

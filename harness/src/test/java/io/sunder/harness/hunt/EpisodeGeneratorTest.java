@@ -103,17 +103,17 @@ class EpisodeGeneratorTest {
             assertTrue(crashes.size() < 2 || crashes.stream().allMatch("kill"::equals), crashes::toString);
             scenario.faults().forEach(fault -> kinds.add(fault.fault().name()));
         }
-        for (int i = 0; i < 1_500; i++) {
+        List<String> expected = FaultKinds.ALL.stream()
+                .filter(kind -> runtime == RuntimeKind.SIMULATION || !kind.needsSimulation())
+                .map(FaultKind::name)
+                .toList();
+        for (int i = 0; i < 20_000 && !kinds.containsAll(expected); i++) {
             generator
                     .scenario(generator.draw(1 + 40 * i, draws), "t", i)
                     .faults()
                     .forEach(spec -> kinds.add(spec.fault().name()));
         }
-        assertThat(kinds)
-                .containsExactlyInAnyOrderElementsOf(FaultKinds.ALL.stream()
-                        .filter(kind -> runtime == RuntimeKind.SIMULATION || !kind.needsSimulation())
-                        .map(FaultKind::name)
-                        .toList());
+        assertThat(kinds).containsExactlyInAnyOrderElementsOf(expected);
     }
 
     @Test

@@ -103,7 +103,8 @@ class PrivilegesTest {
     void everyKindOfFaultHasBeenReviewed() {
         for (FaultKind kind : FaultKinds.ALL) {
             Scenario scenario = ScenarioFile.parse(
-                    kind.name(), "name: s\nfaults: [{at: 1s, " + kind.name() + ": " + kind.example() + "}]");
+                    kind.name(),
+                    "name: s\ncontrollers: 3\nfaults: [{at: 1s, " + kind.name() + ": " + kind.example() + "}]");
             assertThat(Privileges.of(scenario).isEmpty())
                     .as("whether %s is confined to its run", kind)
                     .isEqualTo(!kind.name().equals("run"));

@@ -64,6 +64,8 @@ class ScenarioWriterTest {
               - {after: parted, lose-unflushed: followers(orders-0), restart-after: 5s}
               - {after: {fault: parted, delay: 2s}, pause: majority, for: 2s, optional: true}
               - {when: {witnessed: parted, delay: 500ms}, pause: 3, for: 1s}
+              - {when: {injected: parted}, pause: 2, for: 1s}
+              - {when: {event: {is: request, api: AlterPartition, after: {event: election}}}, pause: event(sender), for: 1s}
               - {when: {healed: parted}, elect: {partition: orders-1, leader: isr-follower(orders-1)}}
               - {at: 3s, stop: [leader(orders-0), controller], restart-after: 5s}
               - {at: 3s, corrupt: {node: follower(orders-1), how: truncate, where: any}, restart-after: 5s}

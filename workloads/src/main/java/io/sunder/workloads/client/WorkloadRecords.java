@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
@@ -222,8 +221,8 @@ public final class WorkloadRecords {
     @Nullable
     RecordKey recordKey(int index, long value) {
         List<String> keys = entries.get(index).recordKeys();
-        // The hash keeps the choice of tombstones independent of the choice of keys.
-        boolean tombstone = Math.floorMod(new SplittableRandom(value).nextInt(), 100) < tombstonePercent;
+        // Fibonacci hashing keeps the choice of tombstones independent of the choice of keys.
+        boolean tombstone = ((value * 0x9E3779B97F4A7C15L) >>> 32) % 100 < tombstonePercent;
         return keys.isEmpty() ? null : new RecordKey(keys.get((int) (value % keys.size())), tombstone);
     }
 

@@ -3,6 +3,7 @@ package io.sunder.workloads.workload;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.client.GroupProtocol;
 import io.sunder.workloads.client.MemberIdentity;
 import io.sunder.workloads.client.RecordedConsumer;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
@@ -13,7 +14,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.consumer.GroupProtocol;
 
 /**
  * A workload whose consumers form one group and commit what they poll. Each member leaves after a random time, with or

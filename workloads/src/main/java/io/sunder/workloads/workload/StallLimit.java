@@ -1,12 +1,12 @@
 package io.sunder.workloads.workload;
 
 import io.sunder.workloads.client.ClientDefaults;
+import io.sunder.workloads.client.GroupProtocol;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.GroupProtocol;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
 /**

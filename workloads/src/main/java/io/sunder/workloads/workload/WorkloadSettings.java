@@ -5,6 +5,7 @@ import io.sunder.histories.history.Contract.Acks;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.EffectiveContract;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
+import io.sunder.workloads.client.GroupProtocol;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.consumer.GroupProtocol;
 
 /**
  * A workload and the values of its settings. Create instances with {@link #of} and {@link #with}.

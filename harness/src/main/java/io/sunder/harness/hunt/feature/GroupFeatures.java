@@ -12,16 +12,16 @@ import static io.sunder.harness.nemesis.Precondition.GROUPS;
 import static io.sunder.harness.nemesis.Precondition.LARGE_GROUP_RECORDS;
 import static io.sunder.harness.nemesis.Precondition.SHARES;
 import static io.sunder.harness.nemesis.Precondition.SHORT_BROKER_SESSIONS;
-import static org.apache.kafka.clients.consumer.GroupProtocol.CLASSIC;
-import static org.apache.kafka.clients.consumer.GroupProtocol.CONSUMER;
+import static io.sunder.workloads.client.GroupProtocol.CLASSIC;
+import static io.sunder.workloads.client.GroupProtocol.CONSUMER;
 
 import io.sunder.harness.nemesis.RandomDraws;
+import io.sunder.workloads.client.GroupProtocol;
 import io.sunder.workloads.workload.GroupWorkload;
 import io.sunder.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
-import org.apache.kafka.clients.consumer.GroupProtocol;
 import org.apache.kafka.clients.consumer.RoundRobinAssignor;
 import org.apache.kafka.clients.consumer.StickyAssignor;
 

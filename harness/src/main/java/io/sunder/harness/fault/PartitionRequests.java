@@ -19,7 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 
 /** The admin requests that go to the leaders of several partitions. Each partition succeeds or fails by itself. */
-record LogRequests(Admin admin) {
+record PartitionRequests(Admin admin) {
     private static final int TIMEOUT_MS = 1_000;
 
     /** Returns the offsets of the partitions whose leaders respond in time. */
