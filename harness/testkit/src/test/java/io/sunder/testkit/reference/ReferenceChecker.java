@@ -252,9 +252,10 @@ final class ReferenceChecker {
                 record.wasRead() && !record.failed() && contract.isolation() == Isolation.READ_COMMITTED;
         return !record.hasOffset()
                 || (record.inTransaction() && !record.sendSucceeded() && !provenCommitted)
-                || story.occurrences.stream()
-                        .filter(other -> !other.failed() && (ofFinalRead || other.invoked() < shown))
-                        .anyMatch(other -> mayFollow(other, record));
+                || ((ofFinalRead || record.invoked() < shown) // nothing is removed before it is sent
+                        && story.occurrences.stream()
+                                .filter(other -> !other.failed() && (ofFinalRead || other.invoked() < shown))
+                                .anyMatch(other -> mayFollow(other, record)));
     }
 
     private boolean mayFollow(Occurrence other, Occurrence record) {
