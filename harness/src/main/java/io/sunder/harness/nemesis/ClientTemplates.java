@@ -87,7 +87,7 @@ final class ClientTemplates {
 
     /** The delay exceeds the usual request timeout, so the request arrives shortly after its retry (KAFKA-17754). */
     private static Fault lateEndTxn(FaultDraw d) {
-        FrameFilter some = new FrameFilter("EndTxn", 1, 0, "", "", "", d.oneOf(20, 35));
+        FrameFilter some = new FrameFilter("EndTxn", 1, 0, "", "", "", d.oneOf(35, 50));
         Delay delay = new Delay(Duration.ofMillis(1_500), Duration.ofMillis(300));
         return new LinkFault(FrameEffect.delay(some, delay), Direction.REQUEST, CLIENT_LINKS);
     }
