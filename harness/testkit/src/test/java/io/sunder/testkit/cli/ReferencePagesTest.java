@@ -7,7 +7,11 @@ import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.cli.ListCommand;
 import io.sunder.harness.cli.Main;
 import io.sunder.harness.fault.FaultKinds;
+import io.sunder.harness.hunt.feature.Features;
+import io.sunder.harness.nemesis.FaultTemplate;
+import io.sunder.harness.nemesis.FaultTemplates;
 import io.sunder.harness.nemesis.NemesisKind;
+import io.sunder.harness.nemesis.Precondition;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioSyntax;
@@ -16,15 +20,18 @@ import io.sunder.harness.target.TargetFileSyntax;
 import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.YamlValue;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -90,6 +97,53 @@ class ReferencePagesTest {
                 table(
                         "Kind | Faults",
                         Stream.of(NemesisKind.values()).map(kind -> row(code(kind.label()), kind.description()))));
+    }
+
+    @Test
+    void huntFeaturesAreUpToDate() throws IOException {
+        Stream<String> features = Features.ALL.stream()
+                .map(feature -> row(
+                        code(feature.name()),
+                        YamlValue.keyword(feature.scope()),
+                        Integer.toString(feature.percent()),
+                        keywords(feature.needs()),
+                        keywords(feature.excludes()),
+                        keywords(feature.provides())));
+        Stream<String> templates = Stream.concat(
+                FaultTemplates.ALL.stream().flatMap(template -> template(template, "")),
+                FaultTemplates.SIMULATED.stream().flatMap(template -> template(template, "yes")));
+
+        assertSection(
+                "reference/hunt-features.md",
+                "features",
+                table("Feature | Changes | Share | Needs | Not with | Provides", features));
+        assertSection(
+                "reference/hunt-features.md",
+                "templates",
+                table("Template | Weight | Needs | Not with | Only in simulation", templates));
+    }
+
+    /** Returns no row for a template that only random schedules use. */
+    private static Stream<String> template(FaultTemplate template, String simulationOnly) {
+        String weight = template.backgroundPercent() > 0
+                ? "background, " + template.backgroundPercent() + " %"
+                : BigDecimal.valueOf(template.huntWeight()).stripTrailingZeros().toPlainString();
+        return weight.equals("0")
+                ? Stream.empty()
+                : Stream.of(row(
+                        code(template.name()),
+                        weight,
+                        keywords(Set.of(template.needs())),
+                        keywords(template.excludes()),
+                        simulationOnly));
+    }
+
+    private static String keywords(Set<Precondition> properties) {
+        return properties.stream()
+                .filter(property -> property != Precondition.ANY)
+                .sorted()
+                .map(YamlValue::keyword)
+                .collect(Collectors.joining(", "));
     }
 
     @Test
