@@ -7,6 +7,8 @@ import java.io.File;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +85,17 @@ public final class LibraryHooks {
     public static Object localFetch(Object isolation) {
         SimulatedThread.current().delay(LOCAL_FETCH_NANOS);
         return isolation;
+    }
+
+    /**
+     * The cache of remote indexes does its maintenance in the common pool, which all simulations of a JVM would share. The
+     * simulator gives {@code CompletableFuture} a pool for each process.
+     */
+    @Hook(
+            value = "java/util/concurrent/ForkJoinPool.commonPool()Ljava/util/concurrent/ForkJoinPool;",
+            in = "com/github/benmanes/caffeine/")
+    public static ForkJoinPool poolOfProcess() {
+        return (ForkJoinPool) new CompletableFuture<>().defaultExecutor();
     }
 
     /** Signal handlers would belong to the whole JVM, and a simulated process has no JMX clients to report to. */
