@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +25,9 @@ import org.apache.kafka.server.log.remote.storage.RemoteStorageManager;
  */
 public final class FaultyRemoteStorage implements RemoteStorageManager {
     private static final String DELEGATE = "org.apache.kafka.server.log.remote.storage.LocalTieredStorage";
+
+    /** A call that fails still takes a round trip. Consumers retry without a backoff, and would otherwise spin. */
+    private static final long ERROR_LATENCY_MS = 20;
 
     private final RemoteStorageManager delegate;
     private volatile Path faults = Path.of("");
@@ -50,7 +54,25 @@ public final class FaultyRemoteStorage implements RemoteStorageManager {
     public Optional<CustomMetadata> copyLogSegmentData(RemoteLogSegmentMetadata segment, LogSegmentData data)
             throws RemoteStorageException {
         applyFaults("upload", segment);
-        return delegate.copyLogSegmentData(segment, data);
+        requireFiles(data);
+        Optional<CustomMetadata> result = delegate.copyLogSegmentData(segment, data);
+        requireFiles(data);
+        return result;
+    }
+
+    /**
+     * {@code LocalTieredStorage} skips a file that does not exist, and reports success. A file disappears if its replica
+     * moves to another log directory, and the broker would then delete a segment that was never uploaded.
+     */
+    private static void requireFiles(LogSegmentData data) throws RemoteStorageException {
+        List<Path> files = new ArrayList<>(
+                List.of(data.logSegment(), data.offsetIndex(), data.timeIndex(), data.producerSnapshotIndex()));
+        data.transactionIndex().ifPresent(files::add);
+        for (Path file : files) {
+            if (!Files.exists(file)) {
+                throw new RemoteStorageException(file + " no longer exists");
+            }
+        }
     }
 
     @Override
@@ -90,6 +112,7 @@ public final class FaultyRemoteStorage implements RemoteStorageManager {
                 Thread.sleep(latencyMs.get());
             }
             if (match("remote-store-error", operation, segment).isPresent()) {
+                Thread.sleep(ERROR_LATENCY_MS);
                 throw new RemoteStorageException("The remote store is unavailable (injected fault)");
             }
         } catch (InterruptedException e) {

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.server.log.remote.storage.LogSegmentData;
 import org.apache.kafka.server.log.remote.storage.RemoteLogSegmentId;
 import org.apache.kafka.server.log.remote.storage.RemoteLogSegmentMetadata;
 import org.apache.kafka.server.log.remote.storage.RemoteStorageException;
@@ -56,6 +59,18 @@ class FaultyRemoteStorageTest {
         storage.fetchLogSegment(SEGMENT, 0);
 
         assertThat(calls).containsExactly("deleteLogSegmentData", "fetchLogSegment");
+    }
+
+    @Test
+    void anUploadFailsIfOneOfItsFilesIsGone() throws IOException, RemoteStorageException {
+        Path file = Files.createFile(faults.resolve("segment"));
+        Path index = Files.createFile(faults.resolve("txnindex"));
+        var data = new LogSegmentData(file, file, file, Optional.of(index), file, ByteBuffer.allocate(0));
+        storage.copyLogSegmentData(SEGMENT, data);
+        Files.delete(index);
+
+        assertThatThrownBy(() -> storage.copyLogSegmentData(SEGMENT, data)).hasMessageContaining("txnindex");
+        assertThat(calls).containsExactly("copyLogSegmentData");
     }
 
     @Test
