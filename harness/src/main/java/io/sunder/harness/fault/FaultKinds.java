@@ -28,6 +28,7 @@ public final class FaultKinds {
                             DeleteRecordsFault.KIND,
                             RecreateTopicFault.KIND),
                     List.of(CleanFault.KIND),
+                    List.of(RemoteStoreFault.ERROR, RemoteStoreFault.SLOW),
                     List.of(PauseFault.KIND, CommandFault.KIND),
                     List.of(PowerLossFault.KIND, SlowDiskFault.KIND, DiskErrorFault.KIND),
                     List.of(PreemptFault.KIND, StallThreadsFault.KIND, BranchFault.KIND))

@@ -16,8 +16,10 @@ import org.apache.kafka.common.config.TopicConfig;
 /** The partition states that result from a prefix of the metadata log, and the changes that led to them. */
 public final class PartitionImage {
     /** The dynamic settings that affect replication guarantees. Other settings can be credentials. */
-    static final List<String> SETTINGS =
-            List.of(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG);
+    static final List<String> SETTINGS = List.of(
+            TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG,
+            TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,
+            TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG);
 
     /** A new state of a partition. */
     public record Change(TopicPartition partition, PartitionState state) {}

@@ -38,7 +38,9 @@ public final class DiskTemplates {
             hunt("move-replicas", 15, LOG_DIRS, d -> move(d.broker, d.oneOf(50, 200))),
             hunt("fail-log-dir", 35, LOG_DIRS, d -> failLogDir(d, false)),
             hunt("replace-log-dir", 15, LOG_DIRS, d -> failLogDir(d, true)),
-            hunt("tear-files", 40, CHECKPOINTS, d -> new TearFilesFault(d.broker, d.oneOf(FileType.values()))),
+            // A broker cannot rebuild what these files said about segments that are only remote.
+            hunt("tear-files", 40, CHECKPOINTS, d -> new TearFilesFault(d.broker, d.oneOf(FileType.values())))
+                    .excluding(Precondition.TIERED),
             hunt("file-error", 45, IO_ERRORS, DiskTemplates::fileError),
             // A shutdown flushes, trims and closes every file, and then marks the logs as clean.
             hunt("close-logs", 25, IO_ERRORS, d -> new StopFault(d.broker)));

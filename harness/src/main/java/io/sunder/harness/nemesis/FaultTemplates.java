@@ -174,6 +174,7 @@ public final class FaultTemplates {
                     DiskTemplates.ALL,
                     EventTemplates.ALL, //
                     CleanupTemplates.ALL,
+                    TieringTemplates.ALL,
                     QuorumTemplates.ALL)
             .flatMap(List::stream)
             .toList();

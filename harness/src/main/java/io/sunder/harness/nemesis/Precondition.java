@@ -48,6 +48,8 @@ public enum Precondition {
 
     /** A broker gives up on a request to another broker after half a second. */
     SHORT_BROKER_TIMEOUT,
+    /** The topic moves its segments to a remote store. */
+    TIERED,
 
     /** The clients use no coordinator. */
     PLAIN,

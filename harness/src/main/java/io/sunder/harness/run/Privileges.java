@@ -26,6 +26,7 @@ import io.sunder.harness.fault.PowerLossFault;
 import io.sunder.harness.fault.PreemptFault;
 import io.sunder.harness.fault.ReassignFault;
 import io.sunder.harness.fault.RecreateTopicFault;
+import io.sunder.harness.fault.RemoteStoreFault;
 import io.sunder.harness.fault.RemoveVoterFault;
 import io.sunder.harness.fault.RollingFault;
 import io.sunder.harness.fault.ShuffleLeadersFault;
@@ -79,6 +80,7 @@ public final class Privileges {
             PowerLossFault.class,
             PreemptFault.class,
             ReassignFault.class,
+            RemoteStoreFault.class,
             RecreateTopicFault.class,
             CleanFault.class,
             RemoveVoterFault.class,

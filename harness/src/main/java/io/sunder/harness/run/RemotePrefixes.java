@@ -46,8 +46,12 @@ final class RemotePrefixes {
         this.topics = scenario.topics().stream().filter(TopicSpec::isTiered).toList();
     }
 
-    /** Waits, for at most the recovery limit, until each tiered topic has a remote prefix. Then records all prefixes. */
-    void record(RunJournal journal, CurrentPartitions current) throws InterruptedException {
+    /**
+     * Waits, for at most the recovery limit, until each tiered topic has a remote prefix. Then records all prefixes.
+     *
+     * @param pauseSending called while waiting, because brokers also move a last segment that has stopped growing
+     */
+    void record(RunJournal journal, CurrentPartitions current, Runnable pauseSending) throws InterruptedException {
         if (topics.isEmpty()) {
             return;
         }
@@ -58,6 +62,7 @@ final class RemotePrefixes {
         while (!coversEachTopic(prefixes)
                 && deadline - clock.nanoTime() > 0
                 && !run.stop().await(POLL_INTERVAL)) {
+            pauseSending.run();
             prefixes = poll();
         }
         Map<String, Long> localStartOffsets = new TreeMap<>();

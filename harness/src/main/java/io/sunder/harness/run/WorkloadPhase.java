@@ -108,7 +108,7 @@ final class WorkloadPhase {
             }
             listener.healed();
             new RemotePrefixes(run, listener.workloadScenario(scenario), bed.brokers(), observer)
-                    .record(journal, topics.current());
+                    .record(journal, topics.current(), workload::pauseSending);
             metadata.finish();
             if (end.readAll() && !run.stop().isRequested()) {
                 admin.coordinators(journal.recorder(), workload.newProcess(), topics.current())

@@ -47,6 +47,10 @@ public enum Fact {
     ENDED_BY_REPEATED_MARKER(
             "a marker with the outcome of the producer's previous transaction ended this one early, or with the wrong"
                     + " outcome"),
+    TIERED_ABORT_NOT_LISTED(
+            "a broker returned the aborted record of a tiered topic, but did not list its transaction as aborted"),
+    READ_BELOW_STABLE_OFFSET("the record was below the last stable offset of that broker"),
+    READ_BEYOND_STABLE_OFFSET("the record was not below the last stable offset of that broker"),
     PRODUCER_EPOCH_SHARED("several transactions had that producer epoch, as in transaction version 1"),
     PRODUCER_EPOCH_PER_TRANSACTION("only this transaction had that producer epoch, as in transaction version 2"),
     REPLACED_BY_DELAYED_COMMIT(

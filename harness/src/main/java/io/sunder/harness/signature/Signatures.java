@@ -53,8 +53,8 @@ public final class Signatures {
         this.trace = trace;
         this.producers = new ProducerFacts(partition, trace);
         this.replication = new ReplicationFacts(partition);
-        this.transactions = new TransactionFacts(partition);
         this.cleanup = new CleanupFacts(partition);
+        this.transactions = new TransactionFacts(partition, trace);
     }
 
     /**

@@ -26,6 +26,7 @@ final class TraceFacts {
     private final List<Findings> invariants;
 
     private final TraceFile trace;
+    private @Nullable UnlistedAborts unlistedAborts;
     private @Nullable Set<BatchSequence> skippedFirstBatches;
     private @Nullable List<OvertakenCommit> overtakenCommits;
     private @Nullable List<ObsoleteOffset> obsoleteOffsets;
@@ -79,6 +80,14 @@ final class TraceFacts {
 
     TracedLog log(String partition) {
         return TracedLog.of(partition, trace);
+    }
+
+    /** Returns how brokers served an aborted batch of a tiered topic as if it were committed. */
+    Set<Fact> ofAbortedBatch(String partition, long baseOffset) {
+        if (unlistedAborts == null) {
+            unlistedAborts = UnlistedAborts.in(trace);
+        }
+        return unlistedAborts.of(partition, baseOffset);
     }
 
     /** Returns the facts of a broken invariant, if the trace shows its mechanism. */

@@ -20,9 +20,11 @@ final class TransactionFacts {
     private final ViolatedPartition partition;
     private final Transactions transactions;
     private final FinalLog log;
+    private final TraceFacts trace;
     private final Map<Integer, List<DumpedBatch>> batchesByTransaction = new HashMap<>();
 
-    TransactionFacts(ViolatedPartition partition) {
+    TransactionFacts(ViolatedPartition partition, TraceFacts trace) {
+        this.trace = trace;
         this.partition = partition;
         this.transactions = partition.history().transactions();
         this.log = partition.log();
@@ -79,6 +81,9 @@ final class TransactionFacts {
                                     .filter(id -> id != transaction)
                                     .isPresent());
             facts.add(shared ? Fact.PRODUCER_EPOCH_SHARED : Fact.PRODUCER_EPOCH_PER_TRANSACTION);
+        } else if (transactions.aborted(transaction)
+                && next.filter(marker -> !marker.commits()).isPresent()) {
+            facts.addAll(trace.ofAbortedBatch(partition.index().name(), batch.first()));
         }
         return facts;
     }

@@ -131,6 +131,18 @@ findings:
     anomalies: [replica-divergence, lost-write, vanished-read, torn-txn, int-poll-skip]
     facts: [tombstone-cleaned-before-fetch]
 
+  - ticket: KAFKA-17801
+    about: A read from the remote tier lists too few aborted transactions.
+    versions: {kafka: ..3.9.0}
+    anomalies: [G1a, precommitted-read]
+    facts: [tiered-abort-not-listed, read-below-stable-offset]
+
+  - ticket: kafka-remote-read-aborted
+    about: A lagging follower reads a remote segment beyond its last stable offset, and misses the aborts that it has not replicated.
+    versions: {kafka: ..4.4.0}
+    anomalies: [G1a, precommitted-read]
+    facts: [tiered-abort-not-listed, read-beyond-stable-offset]
+
   - ticket: KAFKA-18991
     about: A follower applies a fetch response of an earlier leader epoch, and truncates committed records.
     versions: {kafka: [3.9.0, 4.0.0]}

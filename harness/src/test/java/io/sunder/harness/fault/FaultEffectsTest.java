@@ -67,6 +67,8 @@ class FaultEffectsTest {
             power-loss: [1, 2]                                        | {"crash":[1,2],"data-loss":[1]}
             disk-error: {nodes: 2, operation: write}                  | {"crash":[2],"exit":[2]}
             slow-disk: {nodes: 2}                                     | {"slowdown":[2]}
+            remote-store-error: [1, 2]                                | {}
+            slow-remote-store: {nodes: 2, operations: [read]}         | {"slowdown":[2]}
             preempt: {nodes: 2}                                       | {"slowdown":[2]}
             stall-threads: {nodes: 2}                                 | {"slowdown":[2]}
             branch: 7                                                 | {}

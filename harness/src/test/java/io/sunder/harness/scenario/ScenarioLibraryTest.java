@@ -27,7 +27,7 @@ class ScenarioLibraryTest {
 
         assertEquals(name, scenario.name());
         assertFalse(scenario.about().isBlank());
-        assertFalse(scenario.faults().isEmpty());
+        assertEquals(name.equals("kafka-17801"), scenario.faults().isEmpty(), "only this bug needs no fault");
     }
 
     @Test

@@ -43,6 +43,7 @@ public final class EpisodeBuilder {
     private ClusterSettings cluster = new ClusterSettings(3, 1, NODE_PROPERTIES, Map.of());
     private WorkloadSettings workload = WorkloadSettings.of(Workload.all().get(0));
     private int partitions = FaultDraw.BROKER_ORDERS.size();
+    private int maxPartitions = Integer.MAX_VALUE;
 
     private boolean hasSecondTopic;
 
@@ -106,13 +107,19 @@ public final class EpisodeBuilder {
         return this;
     }
 
+    /** Limits the partitions of the workload that is started later, for a feature that makes each of them expensive. */
+    EpisodeBuilder limitPartitions(int count) {
+        maxPartitions = Math.min(maxPartitions, count);
+        return this;
+    }
+
     /** Starts the episode's workload with two producers, one consumer and small records. */
     EpisodeBuilder startWorkload(String name, int partitionCount) {
         Workload kind = Workload.all().stream()
                 .filter(candidate -> candidate.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        partitions = partitionCount;
+        partitions = Math.min(partitionCount, maxPartitions);
         workload = WorkloadSettings.of(kind)
                 .with(Workload.PRODUCERS, 2)
                 .with(Workload.CONSUMERS, 1)

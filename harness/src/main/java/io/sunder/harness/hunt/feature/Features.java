@@ -20,6 +20,7 @@ public final class Features {
                     TopicChangeFeatures.ALL, //
                     RecordFeatures.ALL, //
                     CleanupFeatures.ALL, //
+                    TieringFeatures.ALL, //
                     ProducerFeatures.ALL, //
                     GroupFeatures.ALL, //
                     ConsumerFeatures.ALL)

@@ -2,6 +2,7 @@ package io.sunder.harness.hunt.feature;
 
 import static io.sunder.harness.hunt.feature.Feature.Scope.TOPIC;
 import static io.sunder.harness.nemesis.Precondition.SHARES;
+import static io.sunder.harness.nemesis.Precondition.TIERED;
 import static io.sunder.harness.nemesis.Precondition.UNCLEAN_ELECTIONS;
 
 import java.util.List;
@@ -13,7 +14,8 @@ final class TopicFeatures {
             Feature.of(TOPIC, "short-segments", 33, (episode, draws) -> episode.topicConfig("segment.ms", 200)),
             Feature.of(TOPIC, "unclean-elections", 12, (episode, draws) -> uncleanElections(episode))
                     // A share group keeps its state for offsets that the new leader assigns to other records.
-                    .excluding(SHARES)
+                    // A remote segment keeps the records that such an election has truncated.
+                    .excluding(SHARES, TIERED)
                     .providing(UNCLEAN_ELECTIONS));
 
     private TopicFeatures() {}
