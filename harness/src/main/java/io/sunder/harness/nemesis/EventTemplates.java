@@ -133,7 +133,7 @@ public final class EventTemplates {
      */
     private static FaultChain failover(FaultDraw d, String api, String partition) {
         Selector successor = new Selector.ByPartitionRole(Selector.PartitionRole.ISR_FOLLOWER, partition);
-        return FaultChain.of(hold("Fetch", Direction.RESPONSE, d.oneOf(BROKERS, BROKERS, d.follower), event(RECEIVER)))
+        return FaultChain.of(hold("Fetch", Direction.RESPONSE, BROKERS, event(RECEIVER)))
                 .at(EventFilter.request(api))
                 .lasting(d.oneOf(200, 600))
                 .and(new ElectFault(partition, successor))

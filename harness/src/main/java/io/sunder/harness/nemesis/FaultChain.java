@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 public record FaultChain(List<Step> steps) {
     private static final Duration MAX_WAIT = Duration.ofMillis(1_200);
 
+    /** The rest of a chain is pointless without its first event, and a group takes seconds until its first commit. */
+    private static final Duration MAX_WAIT_OF_CHAIN = Duration.ofSeconds(3);
+
     /**
      * One fault of a chain.
      *
@@ -84,7 +87,9 @@ public record FaultChain(List<Step> steps) {
             boolean first = specs.isEmpty();
             specs.add(new FaultSpec(
                     first ? slot.id : slot.id + "-" + (specs.size() + 1),
-                    first ? anchor(step, slot.start, MAX_WAIT) : anchor(step, afterFirst, laterWait),
+                    first
+                            ? anchor(step, slot.start, steps.size() > 1 ? MAX_WAIT_OF_CHAIN : MAX_WAIT)
+                            : anchor(step, afterFirst, laterWait),
                     step.duration.orElse(slot.duration),
                     step.fault,
                     true));
