@@ -21,7 +21,7 @@ public final class RemoteStore {
     public static final String PLUGIN = "remote.log.storage.manager.class.name";
 
     /** The topic in which the brokers keep the metadata of remote segments. */
-    public static final String METADATA_TOPIC = "__remote_log_metadata";
+    private static final String METADATA_TOPIC = "__remote_log_metadata";
 
     private static final String DIRECTORY = "remote-store";
     private static final String METADATA = "rlmm.config.remote.log.metadata.";

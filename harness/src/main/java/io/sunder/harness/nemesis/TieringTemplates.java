@@ -3,7 +3,6 @@ package io.sunder.harness.nemesis;
 import static io.sunder.harness.nemesis.FaultTemplate.hunt;
 import static io.sunder.harness.nemesis.Precondition.TIERED;
 
-import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.fault.ConfigFault;
 import io.sunder.harness.fault.DataLossFault;
 import io.sunder.harness.fault.Fault;
@@ -41,6 +40,6 @@ final class TieringTemplates {
     }
 
     private static Fault metadataElections(FaultDraw d) {
-        return new ShuffleLeadersFault(RemoteStore.METADATA_TOPIC, Duration.ofMillis(d.oneOf(100, 300)));
+        return new ShuffleLeadersFault("__remote_log_metadata", Duration.ofMillis(d.oneOf(100, 300)));
     }
 }
