@@ -85,10 +85,10 @@ final class ClientTemplates {
         return eitherWay(d, intercept(d, api, d.oneOf(1, 3)), between(BROKERS, BROKERS));
     }
 
-    /** The delay exceeds the usual request timeout, so the request arrives shortly after its retry (KAFKA-17754). */
+    /** The producer retries after the usual timeout of 1 s, and then opens its next transaction (KAFKA-17754). */
     private static Fault lateEndTxn(FaultDraw d) {
         FrameFilter some = new FrameFilter("EndTxn", 1, 0, "", "", "", d.oneOf(35, 50));
-        Delay delay = new Delay(Duration.ofMillis(1_500), Duration.ofMillis(300));
+        Delay delay = new Delay(Duration.ofMillis(1_800), Duration.ofMillis(300));
         return new LinkFault(FrameEffect.delay(some, delay), Direction.REQUEST, CLIENT_LINKS);
     }
 
