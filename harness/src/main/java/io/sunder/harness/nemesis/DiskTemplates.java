@@ -40,6 +40,8 @@ public final class DiskTemplates {
             hunt("replace-log-dir", 15, LOG_DIRS, d -> failLogDir(d, true)),
             // A broker cannot rebuild what these files said about segments that are only remote.
             hunt("tear-files", 40, CHECKPOINTS, d -> new TearFilesFault(d.broker, d.oneOf(FileType.values())))
+                    .excluding(Precondition.TIERED, Precondition.DELETED_RECORDS, Precondition.CLEANED_TOPIC),
+            hunt("tear-indexes", 15, CHECKPOINTS, d -> new TearFilesFault(d.broker, FileType.INDEXES))
                     .excluding(Precondition.TIERED),
             hunt("file-error", 45, IO_ERRORS, DiskTemplates::fileError),
             // A shutdown flushes, trims and closes every file, and then marks the logs as clean.
