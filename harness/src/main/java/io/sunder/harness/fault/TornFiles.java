@@ -13,8 +13,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Damages the small files of a stopped broker, only in the ways from which Kafka is designed to recover. Kafka trusts
- * the indexes below a recovery point, and takes a log directory offline if its high watermark checkpoint or a leader
- * epoch checkpoint is malformed.
+ * the indexes below a recovery point, and takes a log directory offline if a checkpoint is malformed.
  */
 final class TornFiles {
     private static final String HIGH_WATERMARKS = "replication-offset-checkpoint";
@@ -65,8 +64,8 @@ final class TornFiles {
                 }
             }
             case CHECKPOINTS -> {
-                damage(logDir.resolve(DataDirectory.RECOVERY_POINTS), Damage.values());
-                damage(logDir.resolve(DataDirectory.START_OFFSETS), Damage.values());
+                damage(logDir.resolve(DataDirectory.RECOVERY_POINTS), Damage.DELETED);
+                damage(logDir.resolve(DataDirectory.START_OFFSETS), Damage.DELETED);
                 damage(logDir.resolve(HIGH_WATERMARKS), Damage.DELETED);
             }
             case LEADER_EPOCHS -> {

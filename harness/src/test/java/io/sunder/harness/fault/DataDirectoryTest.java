@@ -245,6 +245,18 @@ class DataDirectoryTest {
     }
 
     @Test
+    void aCheckpointIsNeverLeftMalformed() throws IOException {
+        segment("t-0", 0, 4);
+        for (int seed = 0; seed < 10; seed++) {
+            recoveryPoints("t 0 4");
+
+            new TornFiles(data, new SplittableRandom(seed)).tear(FileType.CHECKPOINTS);
+
+            assertEquals(List.of("t-0"), names("."));
+        }
+    }
+
+    @Test
     void aCheckpointOfAnotherVersionIsAnError() throws IOException {
         segment("t-0", 0, 4);
         Files.writeString(data.resolve("recovery-point-offset-checkpoint"), "1\n0\n");
