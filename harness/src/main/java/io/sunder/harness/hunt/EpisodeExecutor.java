@@ -27,8 +27,12 @@ interface EpisodeExecutor extends AutoCloseable {
     /** Adds dumps of the partitions with violations to the last episode's directory. This may stop the cluster. */
     void dumpViolated(RunDirectory directory) throws IOException;
 
-    /** Adds the nodes' files to the last episode's directory, and a verdict and an HTML report if it was checked. */
-    void saveEvidence(RunDirectory directory, boolean stopCluster) throws IOException;
+    /**
+     * Adds the nodes' files to the last episode's directory, and a verdict and an HTML report if it was checked.
+     *
+     * @param complete whether to include the expensive evidence: a real cluster is stopped, and a simulation is replayed
+     */
+    void saveEvidence(RunDirectory directory, boolean complete) throws IOException;
 
     /** Stops the cluster, if there is one. The next episode starts a new one. */
     @Override

@@ -213,9 +213,9 @@ final class Hunter implements TrialSource {
         }
     }
 
-    private void saveEvidence(RunDirectory directory, boolean stopCluster) {
+    private void saveEvidence(RunDirectory directory, boolean complete) {
         try {
-            cluster.saveEvidence(directory, stopCluster);
+            cluster.saveEvidence(directory, complete);
         } catch (IOException | SunderException e) {
             hunt.note("the evidence in " + directory.path() + " is incomplete: " + e.getMessage());
             cluster.close();

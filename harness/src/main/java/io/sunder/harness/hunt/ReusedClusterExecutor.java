@@ -64,11 +64,11 @@ final class ReusedClusterExecutor implements EpisodeExecutor {
     }
 
     @Override
-    public void saveEvidence(RunDirectory directory, boolean stopCluster) throws IOException {
+    public void saveEvidence(RunDirectory directory, boolean complete) throws IOException {
         if (cluster == null || Files.exists(directory.nodes())) {
             return;
         }
-        if (stopCluster || checked.isEmpty() || cluster.hasSmallDisks()) {
+        if (complete || checked.isEmpty() || cluster.hasSmallDisks()) {
             cluster.stopAndSaveTo(directory, checked);
             close();
         } else {

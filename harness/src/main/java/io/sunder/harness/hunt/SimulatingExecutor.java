@@ -3,6 +3,8 @@ package io.sunder.harness.hunt;
 import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.run.SimulationOptions;
+import io.sunder.harness.run.SimulationOptions.FollowUp;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import java.io.IOException;
@@ -42,8 +44,11 @@ final class SimulatingExecutor implements EpisodeExecutor {
     }
 
     @Override
-    public void saveEvidence(RunDirectory directory, boolean stopCluster) {
-        last.ifPresent(episode -> runs.conclude(episode.settings, directory, episode.checked));
+    public void saveEvidence(RunDirectory directory, boolean complete) {
+        // A replay doubles the cost of an episode, so a finding that is known or repeated gets none.
+        SimulationOptions options =
+                SimulationOptions.DEFAULT.withFollowUp(complete ? FollowUp.REPORT_AND_REPLAY : FollowUp.REPORT);
+        last.ifPresent(episode -> runs.conclude(episode.settings.withSimulation(options), directory, episode.checked));
     }
 
     @Override

@@ -127,7 +127,7 @@ class HuntTest {
         }
 
         @Override
-        public void saveEvidence(RunDirectory directory, boolean stopCluster) throws IOException {
+        public void saveEvidence(RunDirectory directory, boolean complete) throws IOException {
             try (OutputStream history = new ZstdOutputStream(Files.newOutputStream(directory.history()))) {
                 Files.copy(EXAMPLES.resolve("duplicate.jsonl"), history);
             }
