@@ -3,10 +3,12 @@ package io.sunder.harness.signature;
 import io.sunder.harness.evidence.ReplicaDump;
 import io.sunder.harness.evidence.ReplicaDump.DumpedBatch;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.ValueIds;
 import io.sunder.histories.trace.TracedBatch;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -42,14 +44,21 @@ final class RestoredBatches {
         return batches.values();
     }
 
-    /** Returns the record at an offset, even if its transaction did not commit, or {@link Records#NONE}. */
+    /**
+     * Returns the record at an offset, even if its transaction did not commit, or {@link Records#NONE}. Of several that
+     * nobody has read, one with {@code acks=all} has survived, or else probably the last to be acknowledged.
+     */
     static int rowAt(Records records, long offset) {
-        return records.at(offset) != Records.NONE
-                ? records.at(offset)
-                : IntStream.range(0, records.size())
+        return records.rowsAt(offset)
+                .intStream()
+                .boxed()
+                .max(Comparator.comparingLong(records::lastRead)
+                        .thenComparing(row -> records.acks(row, Acks.LEADER) == Acks.ALL)
+                        .thenComparingLong(records::completed))
+                .orElseGet(() -> IntStream.range(0, records.size())
                         .filter(row -> records.claimedOffset(row) == offset)
                         .findFirst()
-                        .orElse(Records.NONE);
+                        .orElse(Records.NONE));
     }
 
     private static Map<Long, Long> valuesByOffset(Records records) {
@@ -59,7 +68,7 @@ final class RestoredBatches {
             if (ValueIds.isPlain(records.value(row))) {
                 if (offset == Event.UNKNOWN_OFFSET) {
                     values.putIfAbsent(records.claimedOffset(row), records.value(row));
-                } else if (records.at(offset) == row) {
+                } else if (rowAt(records, offset) == row) {
                     values.put(offset, records.value(row));
                 }
             }

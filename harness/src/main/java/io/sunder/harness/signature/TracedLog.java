@@ -17,13 +17,20 @@ import java.util.TreeMap;
 
 /**
  * A partition's log as the Fetch responses in a trace show it: each batch as it was first fetched, before compaction or
- * retention could remove it. Of logs that diverge, it follows the one with the later leader epoch.
+ * retention could remove it. Of logs that diverge, it follows the one that was served in the later leader epoch. That
+ * log can have the older batches, since a replica that has missed an epoch can be elected while it is in the ISR.
  */
 final class TracedLog {
     private final String partition;
     private final NavigableMap<Long, TracedBatch> batches = new TreeMap<>();
-    private final Map<Long, Long> firstFetchNanos = new HashMap<>();
+    private final Map<TracedBatch, Long> firstFetchNanos = new HashMap<>();
     private final List<Hole> holes = new ArrayList<>();
+
+    /** The latest leader epoch in which each batch was served. */
+    private final Map<TracedBatch, Integer> servingEpochs = new HashMap<>();
+
+    /** The leader epoch in the last request of each connection. A broker serves a request only in that epoch. */
+    private final Map<Long, Integer> requestedEpochs = new HashMap<>();
 
     /** The fetch offset of each follower's connection. */
     private final Map<Long, Long> positions = new HashMap<>();
@@ -73,7 +80,7 @@ final class TracedLog {
 
     /** Returns the time of a batch's first Fetch response, in nanoseconds since the start. */
     long firstFetchNanos(TracedBatch batch) {
-        return firstFetchNanos.getOrDefault(batch.baseOffset(), 0L);
+        return firstFetchNanos.getOrDefault(batch, 0L);
     }
 
     /** Returns the holes in the order of their responses. */
@@ -85,10 +92,10 @@ final class TracedLog {
         if (!(entry instanceof TraceMessage message)) {
             return;
         }
-        if (message.body() instanceof FetchApi.Request fetch && fetch.replicaId() >= 0) {
+        if (message.body() instanceof FetchApi.Request fetch) {
             fetch.partitions().stream()
                     .filter(position -> position.partition().equals(partition))
-                    .forEach(position -> positions.put(message.connection(), position.fetchOffset()));
+                    .forEach(position -> onFetch(message.connection(), fetch, position));
         } else if (message.body() instanceof FetchApi.Response fetched) {
             fetched.partitions().stream()
                     .filter(result -> result.partition().equals(partition))
@@ -96,8 +103,18 @@ final class TracedLog {
         }
     }
 
+    private void onFetch(long connection, FetchApi.Request fetch, FetchApi.Position position) {
+        requestedEpochs.put(connection, position.currentLeaderEpoch());
+        if (fetch.replicaId() >= 0) {
+            positions.put(connection, position.fetchOffset());
+        }
+    }
+
     private void onFetched(TraceMessage response, List<TracedBatch> fetched) {
-        fetched.stream().filter(TracedLog::isComplete).forEach(batch -> add(batch, response.timeNanos()));
+        int epoch = requestedEpochs.getOrDefault(response.connection(), -1);
+        fetched.stream()
+                .filter(TracedLog::isComplete)
+                .forEach(batch -> add(batch, Math.max(epoch, batch.leaderEpoch()), response.timeNanos()));
         Long position = positions.get(response.connection());
         if (position == null) {
             return;
@@ -123,20 +140,36 @@ final class TracedLog {
                 response.toNode(), firstOffset, lastOffset, partial, response.timeNanos(), response.eventsBefore()));
     }
 
-    /** Leader epochs never decrease within a log, so a batch contradicts the earlier ones of later epochs, and the reverse. */
-    private void add(TracedBatch batch, long timeNanos) {
-        Map.Entry<Long, TracedBatch> before = batches.floorEntry(batch.lastOffset());
-        if (before != null && before.getValue().leaderEpoch() > batch.leaderEpoch()) {
+    /** Adds a batch, unless it contradicts one that was served in the same or a later leader epoch. */
+    private void add(TracedBatch batch, int servingEpoch, long timeNanos) {
+        List<TracedBatch> contradicting = contradicting(batch);
+        if (contradicting.stream().anyMatch(other -> servingEpochs.getOrDefault(other, -1) >= servingEpoch)) {
             return;
         }
+        contradicting.forEach(other -> batches.remove(other.baseOffset()));
+        TracedBatch first = batches.computeIfAbsent(batch.baseOffset(), offset -> batch);
+        servingEpochs.merge(first, servingEpoch, Math::max);
+        firstFetchNanos.putIfAbsent(first, timeNanos);
+    }
+
+    /** Returns the batches that cannot be in one log with a batch, because leader epochs never decrease within a log. */
+    private List<TracedBatch> contradicting(TracedBatch batch) {
         long from = at(batch.baseOffset()).map(TracedBatch::baseOffset).orElse(batch.baseOffset());
-        for (Map.Entry<Long, TracedBatch> later = batches.ceilingEntry(from);
-                later != null && later.getValue().leaderEpoch() < batch.leaderEpoch();
-                later = batches.ceilingEntry(from)) {
-            batches.remove(later.getKey());
+        List<TracedBatch> found = new ArrayList<>();
+        for (TracedBatch earlier : batches.headMap(from, false).descendingMap().values()) {
+            if (earlier.leaderEpoch() <= batch.leaderEpoch()) {
+                break;
+            }
+            found.add(earlier);
         }
-        if (batches.putIfAbsent(batch.baseOffset(), batch) == null) {
-            firstFetchNanos.put(batch.baseOffset(), timeNanos);
+        for (TracedBatch later : batches.tailMap(from, true).values()) {
+            if (later.baseOffset() > batch.lastOffset() && later.leaderEpoch() >= batch.leaderEpoch()) {
+                break;
+            }
+            if (later.leaderEpoch() != batch.leaderEpoch()) {
+                found.add(later);
+            }
         }
+        return found;
     }
 }

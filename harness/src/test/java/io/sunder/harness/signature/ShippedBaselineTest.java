@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.evidence.ReplicaDump.DumpedBatch;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.trace.TraceBuilder;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TracedBatch;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The smallest histories of the shipped bugs that are not about retries, each with near misses. */
+/** The smallest histories of the shipped bugs that {@link SyntheticRun} cannot express, each with near misses. */
 class ShippedBaselineTest {
     private final List<String> rows = new ArrayList<>();
 
@@ -236,6 +239,36 @@ class ShippedBaselineTest {
         poll("[[5,2]]");
 
         assertEquals(expected, ticket(SyntheticRun.header("3.9.0"), List.of()), name);
+    }
+
+    /** The log is empty at the end. The leader of epoch 1 had value 3 at offset 2, in place of the copy of value 2. */
+    @ParameterizedTest
+    @CsvSource({"2, KAFKA-15591", "0, new"})
+    void theLogThatTheLatestLeaderServedExplainsADuplicate(int servingEpoch, String expected) {
+        TraceBuilder trace = new TraceBuilder();
+        trace.fetched(trace.fetch(2, 1, 0, 0, -1), 0, traced(0, 0, 1), traced(1, 1, 0), traced(2, 1, 1));
+        trace.fetched(trace.fetch(1, 3, 2, 1, 0), 2, TraceBuilder.batch(2, 2, 1));
+        trace.fetched(trace.fetch(3, 2, 2, servingEpoch, 0), 2, traced(2, 1, 1));
+        trace.write(directory.resolve(TraceFile.NAME));
+        observe("controller", "'leader':1,'epoch':0,'isr':[1,2,3]");
+        add(1, "invoke", "send", "[['send','orders-0',1]],'producer':1");
+        add(2, "invoke", "send", "[['send','orders-0',2]],'producer':1");
+        poll("[[0,2]]");
+        observe("controller", "'leader':3,'epoch':1,'isr':[1,2,3]");
+        add(3, "invoke", "send", "[['send','orders-0',3]],'producer':2,'acks':'1','idempotence':false");
+        add(3, "ok", "send", "[['send','orders-0',[2,3]]]");
+        observe("controller", "'leader':2,'epoch':2,'isr':[1,2,3]");
+        add(1, "ok", "send", "[['send','orders-0',[1,1]]]");
+        add(2, "ok", "send", "[['send','orders-0',[2,2]]]");
+
+        assertThat(groups(SyntheticRun.header("4.4.0"), List.of()))
+                .filteredOn(group -> group.signature().anomaly() == AnomalyKind.DUPLICATE)
+                .extracting(group -> group.ticket().orElse("new"))
+                .containsExactly(expected);
+    }
+
+    private static TracedBatch traced(long offset, int producerEpoch, int sequence) {
+        return new TracedBatch(offset, offset, 0, 0, 1, 7, producerEpoch, sequence, TracedBatch.Kind.DATA);
     }
 
     @Test
