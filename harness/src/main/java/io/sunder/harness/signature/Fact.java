@@ -25,6 +25,9 @@ public enum Fact {
     APPENDED_BY_REELECTED_LEADER(
             "another leader appended the later record, and then a leader of an earlier epoch, elected again, appended"
                     + " the earlier one"),
+    RESENT_AFTER_SPLIT(
+            "the producer split a batch that was rejected as too large, and then sent the earlier record after the later"
+                    + " one"),
     SENT_TO_ANOTHER_PARTITION("the value was sent to another partition"),
     SEND_EXPIRED("its producer had given up on a send to this partition"),
     LEADER_MISSED_EPOCH(

@@ -79,6 +79,12 @@ final class ProducerFacts {
                 || completedEvent(overtaken.getAsInt()) < records.invoked(row)) {
             return Set.of();
         }
+        String name = partition.index().name();
+        if (!partition.history().contract(name).retries()
+                && trace.splitBatches(TopicIncarnations.kafkaName(name))
+                        .explain(send(overtaken.getAsInt()), send(row))) {
+            return Set.of(Fact.SENT_WITHOUT_RETRIES, Fact.RESENT_AFTER_SPLIT);
+        }
         Optional<DumpedBatch> late = partition.batchOf(overtaken.getAsInt());
         return partition
                 .batchOf(row)
@@ -225,6 +231,14 @@ final class ProducerFacts {
             facts.add(Fact.DEPOSED_LEADER_ACTIVE);
             partition.rebootstrap("producer").ifPresent(facts::add);
         }
+    }
+
+    private SplitBatches.Send send(int row) {
+        return new SplitBatches.Send(
+                records.invoked(row),
+                completedEvent(row),
+                records.offset(row),
+                partition.batchOf(row).map(DumpedBatch::crc));
     }
 
     private long completedEvent(int row) {

@@ -12,7 +12,9 @@ import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ final class TraceFacts {
     private final List<Findings> invariants;
 
     private final TraceFile trace;
+    private final Map<String, SplitBatches> splitBatches = new HashMap<>();
     private @Nullable UnlistedAborts unlistedAborts;
     private @Nullable Set<BatchSequence> skippedFirstBatches;
     private @Nullable List<OvertakenCommit> overtakenCommits;
@@ -76,6 +79,10 @@ final class TraceFacts {
                 .map(fetch -> fetch.byName()
                         ? Set.of(Fact.OFFSET_OF_DELETED_TOPIC, Fact.OFFSET_FETCHED_BY_NAME)
                         : Set.of(Fact.OFFSET_OF_DELETED_TOPIC));
+    }
+
+    SplitBatches splitBatches(String partition) {
+        return splitBatches.computeIfAbsent(partition, name -> SplitBatches.of(name, trace));
     }
 
     TracedLog log(String partition) {

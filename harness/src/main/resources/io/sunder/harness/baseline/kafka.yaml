@@ -88,6 +88,12 @@ findings:
     anomalies: [nonmonotonic-send]
     facts: [sent-without-retries, appended-by-reelected-leader]
 
+  - ticket: kafka-reorder-after-split
+    about: A Java producer without retries splits a batch that is too large, and sends the parts after later batches.
+    versions: {kafka-clients: ..4.4.0}
+    anomalies: [nonmonotonic-send]
+    facts: [sent-without-retries, resent-after-split]
+
   - ticket: KAFKA-20734
     about: The transaction coordinator skips the markers of a partition without a leader.
     versions: {kafka: 4.3.0..4.4.0}

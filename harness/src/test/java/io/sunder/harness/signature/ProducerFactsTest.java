@@ -12,6 +12,7 @@ import io.sunder.histories.trace.TraceBuilder;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TraceMessage.Handling;
 import io.sunder.histories.trace.TracedBatch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -145,6 +146,48 @@ class ProducerFactsTest {
                 .observe("controller", "{'orders-0':{'leader':" + third + ",'epoch':2,'isr':[1,2,3]}}");
 
         assertEquals(expected, tickets(run.result(directory)));
+    }
+
+    /** Value 1 is at offset 1 and value 2 at offset 0. A step is a request, with its response unless that is lost. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            the parts follow a later batch        | split second first   | kafka-reorder-after-split
+            the last response is missing          | split second silent  | kafka-reorder-after-split
+            the requests were in order            | split first second   | new
+            no batch was rejected                 | second first         | new
+            the split came too late               | second first split   | new
+            it preceded the send                  | earlier second first | new
+            a single record cannot be split       | single second first  | new
+            the rejection had another reason      | refused second first | new
+            the producer missed the rejection     | dropped second first | new
+            the split was in another partition    | other second first   | new
+            """)
+    void onlyASplitBatchExplainsRequestsOutOfOrder(String name, String steps, String expected) {
+        TraceBuilder trace = new TraceBuilder();
+        for (String step : steps.split(" ", -1)) {
+            trace.at(10, step.equals("earlier") ? 1 : 3).partition(step.equals("other") ? "orders-1" : "orders-0");
+            switch (step) {
+                case "first" -> trace.produced(trace.produce(1, 1, 1), 1);
+                case "second" -> trace.produced(trace.produce(1, 1, 1), 0);
+                case "silent" -> trace.produce(1, 1, 1); // its checksum is that of the dump
+                default -> {
+                    TraceMessage request = trace.produce(1, 1, step.equals("single") ? 1 : 2);
+                    var result = new ProduceApi.Result(
+                            step.equals("other") ? "orders-1" : "orders-0",
+                            step.equals("refused") ? "NOT_ENOUGH_REPLICAS" : "MESSAGE_TOO_LARGE",
+                            -1,
+                            0);
+                    trace.next(step.equals("dropped") ? Handling.DROPPED : Handling.FORWARDED)
+                            .respond(request, new ProduceApi.Response(0, List.of(result)));
+                }
+            }
+        }
+        trace.write(directory.resolve(TraceFile.NAME));
+
+        assertEquals(
+                expected,
+                tickets(new SyntheticRun("2:-1:-1 1:-1:-1").withoutRetries().result(directory)),
+                name);
     }
 
     @Test
