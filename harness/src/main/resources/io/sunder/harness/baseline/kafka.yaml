@@ -40,6 +40,12 @@ findings:
     facts: [after-data-loss]
     error: Expected to be Follower, but the current state is UnattachedState
 
+  - ticket: kafka-removed-voter-ack
+    about: The active controller exits when it receives a BeginQuorumEpoch response from a voter that it has removed.
+    versions: {kafka: ..4.4.0}
+    anomalies: [node-exit]
+    error: Unexpected acknowledgement from non-voter
+
   - ticket: kafka-commit-before-fsync
     about: The only voter of a quorum commits metadata before it has fsynced it, and brokers exit if a power failure then loses it.
     versions: {kafka: ..4.4.0}
