@@ -140,10 +140,13 @@ final class ProducerFacts {
             return Set.of();
         }
         if (first.producerEpoch() == second.producerEpoch()) {
-            return Set.of(
-                    first.sequence() == second.sequence()
-                            ? Fact.APPENDED_WITH_SAME_SEQUENCE
-                            : Fact.APPENDED_OUT_OF_SEQUENCE);
+            if (first.sequence() == second.sequence()) {
+                return Set.of(Fact.APPENDED_WITH_SAME_SEQUENCE);
+            }
+            // Retention can remove the producer's state, and the leader then accepts the batch that it had rejected.
+            return second.sequence() < first.sequence() && skippedFirstBatch(first.producer(), first.producerEpoch())
+                    ? Set.of(Fact.APPENDED_OUT_OF_SEQUENCE, Fact.FIRST_SEQUENCE_SKIPPED)
+                    : Set.of(Fact.APPENDED_OUT_OF_SEQUENCE);
         }
         Set<Fact> facts = EnumSet.of(Fact.RESENT_IN_NEW_PRODUCER_EPOCH);
         log.after(first)
@@ -158,8 +161,7 @@ final class ProducerFacts {
 
     /** Returns the facts on the rejection of a batch in a producer epoch. */
     private Set<Fact> ofRejection(DumpedBatch resent, int producerEpoch) {
-        if (trace.skippedFirstBatch(new BatchSequence(
-                TopicIncarnations.kafkaName(partition.index().name()), resent.producer(), producerEpoch))) {
+        if (skippedFirstBatch(resent.producer(), producerEpoch)) {
             return Set.of(Fact.FIRST_SEQUENCE_SKIPPED);
         }
         Set<Fact> facts = EnumSet.noneOf(Fact.class);
@@ -192,6 +194,11 @@ final class ProducerFacts {
             facts.add(Fact.FIRST_SEQUENCE_SKIPPED);
         }
         return facts;
+    }
+
+    private boolean skippedFirstBatch(long producer, int producerEpoch) {
+        String name = TopicIncarnations.kafkaName(partition.index().name());
+        return trace.skippedFirstBatch(new BatchSequence(name, producer, producerEpoch));
     }
 
     /** A broker reloads its producer state from a snapshot, which has only the last batch of each producer. */

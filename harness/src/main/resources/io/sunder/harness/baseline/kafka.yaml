@@ -7,6 +7,12 @@ findings:
     anomalies: [duplicate, nonmonotonic-send]
     facts: [resent-in-new-producer-epoch, first-sequence-skipped]
 
+  - ticket: KAFKA-15591
+    about: The rejected first batch is appended after later ones, once retention has removed the producer's state.
+    versions: {kafka: ..4.4.0}
+    anomalies: [nonmonotonic-send]
+    facts: [appended-out-of-sequence, first-sequence-skipped]
+
   - ticket: KAFKA-12207
     about: A producer state snapshot has only the last batch of each producer, so the retry of an earlier one is rejected.
     versions: {kafka: ..4.4.0}

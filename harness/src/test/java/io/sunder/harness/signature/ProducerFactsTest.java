@@ -99,6 +99,19 @@ class ProducerFactsTest {
         assertEquals(expected, tickets(new SyntheticRun("1:0:0 1:1:0").result(directory)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"OUT_OF_ORDER_SEQUENCE_NUMBER, KAFKA-15591", "NOT_ENOUGH_REPLICAS, new"})
+    void aSkippedFirstBatchExplainsItsLateAppendInTheSameEpoch(String error, String expected) {
+        TraceBuilder trace = new TraceBuilder();
+        trace.produced(produce(trace, 1), 0);
+        trace.respond(
+                produce(trace, 0),
+                new ProduceApi.Response(0, List.of(new ProduceApi.Result("orders-0", error, -1, 0))));
+        trace.write(directory.resolve(TraceFile.NAME));
+
+        assertEquals(expected, tickets(new SyntheticRun("2:0:1 1:0:0").result(directory)));
+    }
+
     private static TracedBatch batch(int sequence) {
         return new TracedBatch(0, 0, 0, 0, 1, 7, 0, sequence, TracedBatch.Kind.DATA);
     }
