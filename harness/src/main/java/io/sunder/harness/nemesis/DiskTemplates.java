@@ -1,21 +1,31 @@
 package io.sunder.harness.nemesis;
 
 import static io.sunder.harness.nemesis.FaultTemplate.background;
+import static io.sunder.harness.nemesis.FaultTemplate.chain;
 import static io.sunder.harness.nemesis.FaultTemplate.hunt;
+import static io.sunder.harness.nemesis.Precondition.ANY;
 import static io.sunder.harness.nemesis.Precondition.CHECKPOINTS;
+import static io.sunder.harness.nemesis.Precondition.GROWING_TOPIC;
 import static io.sunder.harness.nemesis.Precondition.IO_ERRORS;
 import static io.sunder.harness.nemesis.Precondition.LOG_DIRS;
 
+import io.sunder.harness.fault.AddPartitionsFault;
 import io.sunder.harness.fault.ConfigFault;
 import io.sunder.harness.fault.DiskErrorFault;
 import io.sunder.harness.fault.DiskErrorFault.ErrorCode;
 import io.sunder.harness.fault.FailLogDirFault;
 import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.KillFault;
 import io.sunder.harness.fault.MoveReplicasFault;
+import io.sunder.harness.fault.PowerLossFault;
 import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.SlowDiskFault;
 import io.sunder.harness.fault.StopFault;
 import io.sunder.harness.fault.TearFilesFault;
 import io.sunder.harness.fault.TearFilesFault.FileType;
+import io.sunder.harness.link.Direction;
+import io.sunder.histories.trace.ProtocolEvent.Kind;
+import io.sunder.histories.trace.ProtocolEvent.Role;
 import io.sunder.simulator.disk.DiskFault.Operation;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +55,15 @@ public final class DiskTemplates {
                     .excluding(Precondition.TIERED),
             hunt("file-error", 45, IO_ERRORS, DiskTemplates::fileError),
             // A shutdown flushes, trims and closes every file, and then marks the logs as clean.
-            hunt("close-logs", 25, IO_ERRORS, d -> new StopFault(d.broker)));
+            hunt("close-logs", 25, IO_ERRORS, d -> new StopFault(d.broker)),
+            chain("error-at-shutdown", 30, IO_ERRORS, DiskTemplates::errorAtShutdown),
+            chain("interrupted-move", 20, LOG_DIRS, DiskTemplates::interruptedMove));
+
+    static final List<FaultTemplate> SIMULATED = List.of(
+            // Each roll of a segment starts a flush, which then lasts long enough to meet the end of a move.
+            background("slow-flushes", 30, LOG_DIRS, d -> slowFsyncs(d.broker, d.oneOf(10, 40))),
+            chain("power-loss-at-event", 5, ANY, DiskTemplates::powerLossAtEvent),
+            chain("power-loss-at-creation", 15, GROWING_TOPIC, DiskTemplates::powerLossAtCreation));
 
     private DiskTemplates() {}
 
@@ -55,6 +73,55 @@ public final class DiskTemplates {
 
     private static Fault failLogDir(FaultDraw d, boolean replace) {
         return new FailLogDirFault(d.broker, new FailLogDirFault.Named(d.elementOf(LOG_DIR_NAMES)), replace);
+    }
+
+    private static Fault slowFsyncs(Selector broker, int millis) {
+        return new SlowDiskFault(broker, Duration.ZERO, Duration.ofMillis(millis));
+    }
+
+    /**
+     * Kills a broker at the last step of a move: a future log replaces the current one only after the controller has
+     * acknowledged its directory.
+     */
+    private static FaultChain interruptedMove(FaultDraw d) {
+        Direction direction = d.oneOf(Direction.REQUEST, Direction.RESPONSE);
+        return FaultChain.of(EventTemplates.hold("AssignReplicasToDirs", direction, d.broker, d.controller))
+                .lasting(1_500)
+                .and(move(d.broker, 200))
+                .lasting(500)
+                .and(new KillFault(d.broker))
+                .delayed(1_200)
+                .lasting(300);
+    }
+
+    /** The error lasts through the shutdown, which trims every index and flushes every log. */
+    private static FaultChain errorAtShutdown(FaultDraw d) {
+        Fault failedTrim =
+                new DiskErrorFault(d.broker, Operation.RESIZE, d.generator().nextInt(1, 9), "*index", ErrorCode.IO);
+        FaultChain error = FaultChain.of(d.oneOf(failedTrim, fileError(d))).lasting(2_000);
+        return (d.happens(0.75)
+                        ? error.and(new StopFault(d.broker))
+                        : error.and(new KillFault(d.broker)).delayed(500))
+                .lasting(2_000);
+    }
+
+    /** Cuts the power just after a step at which a broker rewrites its small files. */
+    private static FaultChain powerLossAtEvent(FaultDraw d) {
+        Kind step = d.oneOf(Kind.TRUNCATION, Kind.TRUNCATION, Kind.ELECTION);
+        return FaultChain.of(
+                        new PowerLossFault(EventTemplates.event(step == Kind.ELECTION ? Role.LEADER : Role.BROKER)))
+                .at(EventFilter.of(step))
+                .delayed(d.oneOf(2, 10, 50));
+    }
+
+    /** Cuts the power while a slow disk has only some of the files of new replicas. */
+    private static FaultChain powerLossAtCreation(FaultDraw d) {
+        return FaultChain.of(new AddPartitionsFault(d.topic(), d.oneOf(3, 6), true))
+                .lasting(100)
+                .and(slowFsyncs(d.broker, 50))
+                .lasting(700)
+                .and(new PowerLossFault(d.broker))
+                .delayed(d.generator().nextInt(100, 600));
     }
 
     /** Chooses the type of file first, because appends to segments far outnumber all other operations. */

@@ -36,12 +36,12 @@ import java.util.Set;
  */
 public final class EventTemplates {
     private static final Selector BROKERS = Selector.of(List.of(1, 2, 3));
-    private static final String OFFSETS = "__consumer_offsets-0";
-    private static final String TXN_STATE = "__transaction_state-0";
+    static final String OFFSETS = "__consumer_offsets-0";
+    static final String TXN_STATE = "__transaction_state-0";
 
     static final List<FaultTemplate> ALL = List.of(
             FaultTemplate.chain("late-truncation", 20, PLAIN, EventTemplates::lateTruncation),
-            FaultTemplate.chain("late-isr-expansion", 5, ANY, EventTemplates::lateIsrExpansion)
+            FaultTemplate.chain("late-isr-expansion", 10, ANY, EventTemplates::lateIsrExpansion)
                     .excluding(Precondition.COMBINED),
             FaultTemplate.chain("second-failure", 6, ANY, EventTemplates::secondFailure),
             FaultTemplate.chain("failure-at-restart", 3, ANY, EventTemplates::failureAtRestart),
@@ -50,7 +50,8 @@ public final class EventTemplates {
                     "txn-failover",
                     25,
                     TXNS,
-                    d -> d.happens(0.5) ? failover(d, "EndTxn", TXN_STATE) : failover(d, "TxnOffsetCommit", OFFSETS)));
+                    d -> d.happens(0.5) ? failover(d, "EndTxn", TXN_STATE) : failover(d, "TxnOffsetCommit", OFFSETS)),
+            FaultTemplate.chain("txn-coordinator-returns", 15, TXNS, EventTemplates::coordinatorReturns));
 
     private EventTemplates() {}
 
@@ -93,19 +94,28 @@ public final class EventTemplates {
                         .lasting(millis);
     }
 
-    /** Lets a follower fall out of the ISR, and fail again while the request that adds it is on its way. */
+    /**
+     * Lets a follower fall out of the ISR, and fail again while the request that adds it is on its way. A long
+     * hold outlasts the restart, and the follower then fetches nothing until the request has arrived.
+     */
     private static FaultChain lateIsrExpansion(FaultDraw d) {
         EventFilter expansion = EventFilter.of(Kind.ISR_EXPAND_REQUEST).with(BROKER, id(d.follower));
         Direction direction = d.oneOf(Direction.REQUEST, Direction.RESPONSE);
         Fault wipe = new DataLossFault(DataLossFault.Scope.EVERYTHING, d.follower);
-        return FaultChain.of(hold("Fetch", Direction.RESPONSE, d.follower, BROKERS))
+        int holdMs = d.oneOf(500, 1_500, 3_000, 4_000);
+        FaultChain chain = FaultChain.of(hold("Fetch", Direction.RESPONSE, d.follower, BROKERS))
                 .lasting(1_600)
                 .and(hold("AlterPartition", direction, event(LEADER), d.controller))
                 .at(expansion)
-                .lasting(d.oneOf(500, 1_500))
+                .lasting(holdMs)
                 .and(d.oneOf(wipe, failure(d, d.follower)))
                 .at(expansion)
                 .lasting(d.oneOf(100, 1_000));
+        return holdMs < 3_000
+                ? chain
+                : chain.and(hold("Fetch", Direction.REQUEST, d.follower, BROKERS))
+                        .at(expansion)
+                        .lasting(holdMs + 300);
     }
 
     /** Fails a broker, and then its successor: at its election, or at its first change of an ISR. */
@@ -143,11 +153,31 @@ public final class EventTemplates {
                 .lasting(150);
     }
 
-    /** Adds a slow thread to {@link #failover}, mostly on the deposed coordinator. */
+    /**
+     * Moves the transaction coordinator away and back while its markers are held. It does so only once, because a further
+     * move would load the state again, and repair it.
+     */
+    private static FaultChain coordinatorReturns(FaultDraw d) {
+        Selector successor = new Selector.ByPartitionRole(Selector.PartitionRole.ISR_FOLLOWER, TXN_STATE);
+        return FaultChain.of(hold("WriteTxnMarkers", d.oneOf(Direction.REQUEST, Direction.RESPONSE), BROKERS, BROKERS))
+                .at(EventFilter.request("WriteTxnMarkers"))
+                .lasting(d.oneOf(900, 1_500))
+                .and(new ElectFault(TXN_STATE, successor))
+                .lasting(100)
+                .and(new ElectFault(TXN_STATE, event(BROKER)))
+                .at(EventFilter.of(Kind.ELECTION).on(TXN_STATE))
+                .delayed(d.oneOf(150, 400))
+                .lasting(100);
+    }
+
+    /** Adds a slow thread to {@link #failover}: mostly on the deposed coordinator, or else the successor's loader. */
     static FaultChain failoverRace(FaultDraw d, String api) {
         String partition = api.equals("EndTxn") ? TXN_STATE : OFFSETS;
         return failover(d, api, partition)
-                .and(ThreadTemplates.slowInCoordinator(d, event(d.oneOf(BROKER, BROKER, BROKER, LEADER))))
+                .and(
+                        d.happens(0.2)
+                                ? ThreadTemplates.slowLoader(d, event(LEADER), partition)
+                                : ThreadTemplates.slowInCoordinator(d, event(d.oneOf(BROKER, BROKER, BROKER, LEADER))))
                 .at(EventFilter.of(Kind.ELECTION).on(partition))
                 .lasting(1_200);
     }
@@ -159,7 +189,7 @@ public final class EventTemplates {
                 NetworkPartitionFault.isolate(broker, new Stall(), false));
     }
 
-    private static Fault hold(String api, Direction direction, Selector from, Selector to) {
+    static Fault hold(String api, Direction direction, Selector from, Selector to) {
         return LinkFault.between(holdAll(api), direction, from, to);
     }
 
@@ -167,11 +197,11 @@ public final class EventTemplates {
         return new FrameEffect(FrameEffect.Action.HOLD, new FrameFilter(api, 1, 0, "", ""), Duration.ZERO);
     }
 
-    private static Selector event(Role role) {
+    static Selector event(Role role) {
         return new EventSelector(role);
     }
 
-    private static int id(Selector broker) {
+    static int id(Selector broker) {
         return broker.ids().get(0);
     }
 }

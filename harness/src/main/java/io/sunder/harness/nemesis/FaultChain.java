@@ -21,8 +21,9 @@ public record FaultChain(List<Step> steps) {
      * One fault of a chain.
      *
      * @param duration empty for the duration that the hunt has planned
+     * @param delay the time from the event, or else from the injection of the first fault, to this one's injection
      */
-    public record Step(Fault fault, Optional<EventFilter> event, Optional<Duration> duration) {}
+    public record Step(Fault fault, Optional<EventFilter> event, Optional<Duration> duration, Duration delay) {}
 
     /**
      * The place of a chain in a schedule.
@@ -42,18 +43,23 @@ public record FaultChain(List<Step> steps) {
 
     /** Returns a copy with a further fault. */
     FaultChain and(Fault fault) {
-        Step step = new Step(fault, Optional.empty(), Optional.empty());
+        Step step = new Step(fault, Optional.empty(), Optional.empty(), Duration.ZERO);
         return new FaultChain(Stream.concat(steps.stream(), Stream.of(step)).toList());
     }
 
     /** Returns a copy whose last fault waits for an event. */
     FaultChain at(EventFilter event) {
-        return withLast(new Step(last().fault, Optional.of(event), last().duration));
+        return withLast(new Step(last().fault, Optional.of(event), last().duration, last().delay));
     }
 
     /** Returns a copy whose last fault has a fixed duration. */
     FaultChain lasting(int millis) {
-        return withLast(new Step(last().fault, last().event, Optional.of(Duration.ofMillis(millis))));
+        return withLast(new Step(last().fault, last().event, Optional.of(Duration.ofMillis(millis)), last().delay));
+    }
+
+    /** Returns a copy whose last fault is injected later. A message then does not wait for the injection. */
+    FaultChain delayed(int millis) {
+        return withLast(new Step(last().fault, last().event, last().duration, Duration.ofMillis(millis)));
     }
 
     private Step last() {
@@ -101,7 +107,8 @@ public record FaultChain(List<Step> steps) {
         EventCondition.After after = new EventCondition.After(start.condition(), start.delay());
         return step.event
                 .map(event -> new EventCondition(event, 1, Optional.of(after), Optional.of(maxWait)))
-                .map(event -> new Anchor.On(event, start.notBefore(), Duration.ZERO, start.within()))
-                .orElse(start);
+                .map(event -> new Anchor.On(event, start.notBefore(), step.delay, start.within()))
+                .orElseGet(() -> new Anchor.On(
+                        start.condition(), start.notBefore(), start.delay().plus(step.delay), start.within()));
     }
 }

@@ -33,10 +33,13 @@ public final class FaultDraw extends RandomDraws {
     final Selector followers;
     final Selector controller;
 
+    private final Set<Precondition> episode;
+
     /** Chooses nodes by their roles for one partition, preferring the leader. Roles are resolved at injection. */
     FaultDraw(String partition, RandomDraws draws) {
         super(draws.generator());
         this.partition = partition;
+        episode = Set.of();
         leader = role(PartitionRole.LEADER);
         candidate = role(PartitionRole.ISR_FOLLOWER);
         followers = role(PartitionRole.FOLLOWERS);
@@ -55,6 +58,7 @@ public final class FaultDraw extends RandomDraws {
      */
     public FaultDraw(String topic, Set<Precondition> episode, RandomGenerator random) {
         super(random);
+        this.episode = Set.copyOf(episode);
         // Only two partitions are used, so that operations on a single partition often coincide.
         partition = topic + "-" + oneOf(0, 3);
         List<Integer> order = elementOf(BROKER_ORDERS);
@@ -71,6 +75,11 @@ public final class FaultDraw extends RandomDraws {
 
     private Selector role(PartitionRole role) {
         return new Selector.ByPartitionRole(role, partition);
+    }
+
+    /** Returns whether the fault is for a hunt's episode with this property. */
+    boolean has(Precondition property) {
+        return episode.contains(property);
     }
 
     /** Returns the topic of the partition. */

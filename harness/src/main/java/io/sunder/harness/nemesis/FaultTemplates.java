@@ -173,6 +173,7 @@ public final class FaultTemplates {
                     TopicChangeTemplates.ALL, //
                     DiskTemplates.ALL,
                     EventTemplates.ALL, //
+                    LastReplicaTemplates.ALL,
                     CleanupTemplates.ALL,
                     TieringTemplates.ALL,
                     QuorumTemplates.ALL)
@@ -188,8 +189,9 @@ public final class FaultTemplates {
             both("stall-threads", 4, NemesisKind.THREADS, FaultTemplates::stalledThreads));
 
     /** The additional templates of a simulation. */
-    public static final List<FaultTemplate> SIMULATED = Stream.concat(
-                    OF_MACHINES.stream(), ThreadTemplates.SIMULATED.stream())
+    public static final List<FaultTemplate> SIMULATED = Stream.of(
+                    OF_MACHINES, ThreadTemplates.SIMULATED, DiskTemplates.SIMULATED)
+            .flatMap(List::stream)
             .toList();
 
     private FaultTemplates() {}

@@ -78,6 +78,12 @@ public enum Precondition {
     /** The client library commits the offsets of the group. */
     AUTO_COMMIT,
 
+    /** The topic commits records that only its leader has. */
+    SMALL_ISR,
+
+    /** The producers collect several records in each batch. */
+    LARGE_BATCHES,
+
     /** The topic allows unclean leader elections. */
     UNCLEAN_ELECTIONS,
 

@@ -16,6 +16,8 @@ import java.util.Map;
 
 /** The faults of episodes with tiered storage. */
 final class TieringTemplates {
+    static final String METADATA_TOPIC = "__remote_log_metadata";
+
     private static final Selector BROKERS = Selector.of(List.of(1, 2, 3));
 
     /** Kafka accepts a read-only remote log only if the local retention is that of the whole log. */
@@ -40,6 +42,6 @@ final class TieringTemplates {
     }
 
     private static Fault metadataElections(FaultDraw d) {
-        return new ShuffleLeadersFault("__remote_log_metadata", Duration.ofMillis(d.oneOf(100, 300)));
+        return new ShuffleLeadersFault(METADATA_TOPIC, Duration.ofMillis(d.oneOf(100, 300)));
     }
 }

@@ -1,7 +1,9 @@
 package io.sunder.harness.hunt.feature;
 
 import static io.sunder.harness.hunt.feature.Feature.Scope.CLIENTS;
+import static io.sunder.harness.nemesis.Precondition.LARGE_BATCHES;
 import static io.sunder.harness.nemesis.Precondition.PLAIN;
+import static io.sunder.harness.nemesis.Precondition.SHARES;
 import static io.sunder.harness.nemesis.Precondition.TXNS;
 
 import io.sunder.harness.nemesis.RandomDraws;
@@ -17,9 +19,15 @@ final class ProducerFeatures {
     static final List<Feature> ALL = List.of(
             feature("many-producers", episode -> episode.changeWorkload(load -> load.with(Workload.PRODUCERS, 6))),
             feature("mixed-acks", ProducerFeatures::mixedAcks).needing(PLAIN),
-            feature("single-record-batches", episode -> episode.producer("batch.size", 1)),
+            // A share group keeps state for whole batches, and splits it if their records have different outcomes.
+            Feature.of(CLIENTS, "large-batches", 50, (episode, draws) -> largeBatches(episode))
+                    .needing(SHARES)
+                    .providing(LARGE_BATCHES),
+            feature("single-record-batches", episode -> episode.producer("batch.size", 1))
+                    .excluding(LARGE_BATCHES),
             feature("long-request-timeout", episode -> episode.producer("request.timeout.ms", 4_000)),
-            feature("short-delivery-timeout", ProducerFeatures::shortDeliveryTimeout),
+            feature("short-delivery-timeout", ProducerFeatures::shortDeliveryTimeout)
+                    .excluding(LARGE_BATCHES),
             feature("no-retries", ProducerFeatures::noRetries).needing(PLAIN),
             // Most faults outlast this timeout, so the coordinator aborts transactions that are being committed.
             feature("short-transactions", episode -> episode.producer("transaction.timeout.ms", 1_000))
@@ -45,6 +53,11 @@ final class ProducerFeatures {
     private static void changingIds(EpisodeBuilder episode, RandomDraws draws) {
         int commits = draws.oneOf(2, 5);
         episode.changeWorkload(load -> load.with(TxnWorkload.COMMITS_PER_ID, commits));
+    }
+
+    private static void largeBatches(EpisodeBuilder episode) {
+        episode.producer("linger.ms", 300)
+                .changeWorkload(load -> load.with(Workload.RATE, 3 * load.get(Workload.RATE)));
     }
 
     private static void mixedAcks(EpisodeBuilder episode) {

@@ -2,6 +2,7 @@ package io.sunder.harness.hunt.feature;
 
 import static io.sunder.harness.hunt.feature.Feature.Scope.TOPIC;
 import static io.sunder.harness.nemesis.Precondition.SHARES;
+import static io.sunder.harness.nemesis.Precondition.SMALL_ISR;
 import static io.sunder.harness.nemesis.Precondition.TIERED;
 import static io.sunder.harness.nemesis.Precondition.UNCLEAN_ELECTIONS;
 
@@ -10,13 +11,14 @@ import java.util.List;
 /** The replication and segment settings of an episode's topic. */
 final class TopicFeatures {
     static final List<Feature> ALL = List.of(
-            Feature.of(TOPIC, "small-isr", 33, (episode, draws) -> episode.topicConfig("min.insync.replicas", 1)),
+            Feature.of(TOPIC, "small-isr", 33, (episode, draws) -> episode.topicConfig("min.insync.replicas", 1))
+                    .providing(SMALL_ISR),
             Feature.of(TOPIC, "short-segments", 33, (episode, draws) -> episode.topicConfig("segment.ms", 200)),
             Feature.of(TOPIC, "unclean-elections", 12, (episode, draws) -> uncleanElections(episode))
                     // A share group keeps its state for offsets that the new leader assigns to other records.
                     // A remote segment keeps the records that such an election has truncated.
                     .excluding(SHARES, TIERED)
-                    .providing(UNCLEAN_ELECTIONS));
+                    .providing(UNCLEAN_ELECTIONS, SMALL_ISR));
 
     private TopicFeatures() {}
 
