@@ -135,11 +135,17 @@ final class LogInvariants {
     /**
      * Checks the latest fetch of a follower, which the leader has served. Up to the fetch offset, the two logs are then
      * the same ({@code LogMatchingProperty} in the TLA+ specification of KIP-966; KIP-101, KIP-279).
+     *
+     * @param logStartOffset the leader's; it cannot compare earlier records, and its response tells the follower to delete them
      */
     Optional<BrokenInvariant> ofAcceptedFetch(
-            LeaderTenure leadership, TracedReplica follower, TraceMessage request, TraceMessage response) {
+            LeaderTenure leadership,
+            TracedReplica follower,
+            TraceMessage request,
+            TraceMessage response,
+            long logStartOffset) {
         long fetchOffset = follower.lastFetch().offset();
-        long commonOffset = follower.log().commonEndOffset(leadership.log());
+        long commonOffset = Math.max(logStartOffset, follower.log().commonEndOffset(leadership.log()));
         if (commonOffset >= fetchOffset) {
             return Optional.empty();
         }

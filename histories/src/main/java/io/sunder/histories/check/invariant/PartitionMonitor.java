@@ -178,7 +178,7 @@ final class PartitionMonitor {
             } else {
                 onServed(leadership, response, epoch);
                 if (latest) {
-                    report(logs.ofAcceptedFetch(leadership, follower, request, response));
+                    report(logs.ofAcceptedFetch(leadership, follower, request, response, result.logStartOffset()));
                 }
                 leadership.onAccepted(follower.id(), new Sighting(position.fetchOffset(), request.sequence()));
                 leadership.onServed(position.fetchOffset());

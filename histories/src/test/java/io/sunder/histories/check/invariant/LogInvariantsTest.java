@@ -4,6 +4,7 @@ import static io.sunder.histories.trace.TraceBuilder.batch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.histories.trace.EpochEndApi;
+import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceMessage;
@@ -252,6 +253,30 @@ class LogInvariantsTest extends TracedRun {
         assertBroken(
                 fetch,
                 "missed-truncation: broker 1 continued to replicate orders-0 without truncating offsets 10-14, which"
+                        + " differ on leader 2");
+    }
+
+    private TraceMessage divergentFetchIsServedFrom(long logStartOffset) {
+        commitOnAll();
+        trace.state(2, 1, 1, 2, 3);
+        TraceMessage fetch = trace.fetch(1, 2, 15, 1, -1);
+        var result = new FetchApi.Result(
+                "orders-0", "NONE", 10, 10, logStartOffset, -1, -1, -1, -1, -1, 0, List.of(), List.of());
+        trace.respond(fetch, new FetchApi.Response("NONE", 0, List.of(result)));
+        return fetch;
+    }
+
+    @Test
+    void logsMayDifferBelowTheLogStartOffsetOfTheLeader() {
+        divergentFetchIsServedFrom(15);
+        assertLegal();
+    }
+
+    @Test
+    void logsMustMatchFromTheLogStartOffsetOfTheLeader() {
+        assertBroken(
+                divergentFetchIsServedFrom(13),
+                "missed-truncation: broker 1 continued to replicate orders-0 without truncating offsets 13-14, which"
                         + " differ on leader 2");
     }
 
