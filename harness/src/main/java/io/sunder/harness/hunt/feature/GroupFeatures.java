@@ -15,6 +15,7 @@ import static io.sunder.harness.nemesis.Precondition.SHORT_BROKER_SESSIONS;
 import static io.sunder.workloads.client.GroupProtocol.CLASSIC;
 import static io.sunder.workloads.client.GroupProtocol.CONSUMER;
 
+import io.sunder.harness.nemesis.Precondition;
 import io.sunder.harness.nemesis.RandomDraws;
 import io.sunder.workloads.client.GroupProtocol;
 import io.sunder.workloads.workload.GroupWorkload;
@@ -71,7 +72,9 @@ final class GroupFeatures {
                             "static-members",
                             30,
                             (episode, draws) -> episode.consumer("group.instance.id", "member"))
-                    .needing(COORDINATED),
+                    .needing(COORDINATED)
+                    // The clients of a recreated topic would reuse instance ids that their predecessors still hold.
+                    .excluding(Precondition.RECREATED_TOPIC),
             Feature.of(CLIENTS, "frequent-rebalances", 50, (episode, draws) -> frequentRebalances(episode))
                     .needing(GROUPS),
             Feature.of(CLIENTS, "auto-commit", 35, GroupFeatures::autoCommit)
