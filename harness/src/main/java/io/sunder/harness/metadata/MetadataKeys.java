@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A set of numbers in the cluster's metadata. Each is stored as the quota of a client id that no client has. Quotas
  * have arbitrary names and create no files, and a broker returns all of them from one version of its metadata.
  *
- * @param prefix the start of the client ids, which tells the runs on one cluster apart
+ * @param prefix the start of the client ids, which distinguishes the runs on one cluster
  */
 public record MetadataKeys(String prefix) {
     private static final String QUOTA = "controller_mutation_rate";

@@ -23,7 +23,7 @@ final class ObsoleteOffsets {
      * Such a response.
      *
      * @param partition the name of the partition in the history
-     * @param byName whether the request had no topic id, so that the coordinator could not tell the topics apart
+     * @param byName whether the request had no topic id, so that the coordinator could not distinguish the topics
      */
     record ObsoleteOffset(String partition, long offset, long eventsBefore, boolean byName) {}
 

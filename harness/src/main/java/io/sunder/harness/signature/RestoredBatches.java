@@ -46,7 +46,7 @@ final class RestoredBatches {
 
     /**
      * Returns the record at an offset, even if its transaction did not commit, or {@link Records#NONE}. Of several that
-     * nobody has read, one with {@code acks=all} has survived, or else probably the last to be acknowledged.
+     * no client read, one with {@code acks=all} has survived, or else probably the last to be acknowledged.
      */
     static int rowAt(Records records, long offset) {
         return records.rowsAt(offset)
