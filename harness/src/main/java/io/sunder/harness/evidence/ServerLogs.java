@@ -225,6 +225,12 @@ public final class ServerLogs {
     /** Reports a line in which Kafka replaces a log or deletes its segments. The offsets end a long line. */
     private boolean reportReplacement(Node node, String rawLine, long ms) {
         Map<String, Object> event = newEvent(node, ms);
+        Matcher blocked = LogPatterns.BLOCKED_PROMOTION.matcher(rawLine);
+        if (blocked.find()) {
+            event.put("promotion-blocked", true);
+            events.accept(blocked.group("partition"), event);
+            return true;
+        }
         Matcher promotion = LogPatterns.PROMOTION.matcher(rawLine);
         if (promotion.find()) {
             long to = Long.parseLong(promotion.group("to"));

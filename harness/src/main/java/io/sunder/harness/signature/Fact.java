@@ -53,6 +53,8 @@ public enum Fact {
             "a broker returned the offset to a consumer with a lower high watermark, which had not advanced beyond the"
                     + " end of a move between its log directories"),
     MOVED_IN_EMPTY_EPOCH("the leader had replaced its log with a future log before it appended a record in its epoch"),
+    FUTURE_LOG_BESIDE_CURRENT(
+            "the broker that exited had found a future log in the same log directory as the partition's current log"),
     ADDED_REPLICA_NOT_REPORTED(
             "the metadata log has no directory for the replica, whose partition had been reassigned"),
     FOLLOWER_STALLED_AFTER_SEGMENT_RESIZE(

@@ -1,6 +1,7 @@
 package io.sunder.harness.signature;
 
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.CompletedMove;
 import io.sunder.histories.history.FaultEffects.Effect;
@@ -41,6 +42,19 @@ final class LogDirFacts {
         return difference.aspect() == Aspect.UNASSIGNED_DIR
                 && history.faults().all().stream()
                         .anyMatch(fault -> fault.effects().on(difference.subject(), Effect.REASSIGNMENT));
+    }
+
+    /**
+     * Returns whether the incarnation that exited had found a future log beside its current log; see
+     * {@code docs/kafka-leftover-future-log.md}.
+     */
+    static boolean followsBlockedPromotion(HistoryIndex history, Exit exit) {
+        long startNanos = history.times().earliestNanos(exit.startedEvent());
+        long exitNanos = history.times().latestNanos(exit.exitedEvent());
+        return history.cluster().replicas().blockedPromotions().stream()
+                .anyMatch(promotion -> promotion.broker() == exit.node()
+                        && startNanos <= promotion.time()
+                        && promotion.time() <= exitNanos);
     }
 
     /**

@@ -94,6 +94,9 @@ public final class Signatures {
                 if (DeletedSegments.precede(checked.history(), exit)) {
                     facts.add(Fact.SEGMENT_DELETED_AFTER_DISK_ERROR);
                 }
+                if (LogDirFacts.followsBlockedPromotion(checked.history(), exit)) {
+                    facts.add(Fact.FUTURE_LOG_BESIDE_CURRENT);
+                }
                 add(groups, new Signature(found.kind(), facts, exit.error()), 1, exit.name());
             }
             Signature general =

@@ -44,6 +44,11 @@ public record LogPatterns(
             "Attempting to recover abandoned future log for"
                     + " (?<partition>\\S+) at .*?logEndOffset=(?<to>\\d{1,18})\\) and removing .*logEndOffset=(?<from>\\d{1,18})");
 
+    /** Like {@link #PROMOTION}, with both logs in one log directory, so that it fails. Has the group {@code partition}. */
+    public static final Pattern BLOCKED_PROMOTION =
+            Pattern.compile("Attempting to recover abandoned future log for (?<partition>\\S+) at"
+                    + " Log\\(dir=(?<log>.*?)\\.\\w+-future, .* and removing Log\\(dir=\\k<log>, ");
+
     /** At the end of a move, Kafka replaces a log with its future log. The groups are {@code partition} and {@code leo}. */
     public static final Pattern COMPLETED_MOVE = Pattern.compile(
             "Attempting to replace current log .*logEndOffset=(?<leo>\\d{1,18})\\) for (?<partition>[\\w.-]+)");

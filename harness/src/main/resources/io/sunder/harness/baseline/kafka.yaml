@@ -161,6 +161,13 @@ findings:
     facts: [after-log-dir-move, after-crash]
     error: Duplicate log directories for
 
+  - ticket: kafka-leftover-future-log
+    about: A broker creates a lost replica beside the future log of its unfinished move, and exits at every later start.
+    versions: {kafka: ..4.4.0}
+    anomalies: [node-exit]
+    facts: [future-log-beside-current]
+    error: 'Caused by: java.nio.file.DirectoryNotEmptyException:'
+
   - ticket: kafka-read-after-move
     about: After a move between log directories, a leader's high watermark has a position in the old log, so consumers read beyond it.
     versions: {kafka: ..4.4.0}

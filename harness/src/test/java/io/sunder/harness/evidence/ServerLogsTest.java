@@ -66,6 +66,19 @@ class ServerLogsTest {
     }
 
     @Test
+    void aFutureLogBesideTheCurrentLogTruncatesNothing() throws IOException {
+        String line = "[2026-12-25T05:00:01.000Z] INFO Attempting to recover abandoned future log for orders-0 at"
+                + " Log(dir=/a/orders-0.13e7-future, logEndOffset=4) and removing Log(dir=/%s/orders-0, logEndOffset=9)\n";
+        print(line.replace("%s", "a") + line.replace("%s", "b"));
+        logs("2026-12-25T05:00:00Z", false).poll(Duration.ofSeconds(3));
+        assertEquals(
+                List.of(
+                        "orders-0 {replica=3, at=1000000000, promotion-blocked=true}",
+                        "orders-0 {replica=3, at=1000000000, truncated-to=4, leo=9, future-log=true}"),
+                rows);
+    }
+
+    @Test
     void reportsTheEndOfAMoveAndASegmentThatRecoveryDeleted() throws IOException {
         print(
                 "[2026-12-25T05:00:01.000Z] INFO Attempting to replace current log Log(dir=/" + "d".repeat(400)

@@ -142,6 +142,29 @@ class ShippedBaselineTest {
         assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
     }
 
+    /** Broker 1 starts at 1 ms, and exits at 3 ms. */
+    @ParameterizedTest
+    @CsvSource({
+        "1, 2, DirectoryNotEmptyException, kafka-leftover-future-log",
+        "2, 2, DirectoryNotEmptyException, new",
+        "1, 0, DirectoryNotEmptyException, new",
+        "1, 2, NoSuchFileException, new"
+    })
+    void aFailedRenameIsKnownOnlyIfThatStartFoundBothLogsInOneDirectory(
+            int broker, int foundMs, String exception, String expected) {
+        observe("controller", "'leader':2,'epoch':0,'isr':[2]");
+        add("'observer'", "info", "node", "{'node':1,'role':'broker','state':'started'}");
+        observe("replica", "'replica':" + broker + ",'at':" + foundMs * 1_000_000 + ",'promotion-blocked':true");
+        add(
+                "'observer'",
+                "info",
+                "node",
+                "{'node':1,'role':'broker','state':'exited','cause':'self','exception':'Error while renaming dir"
+                        + " | Caused by: java.nio.file." + exception + ": data/disk-a/orders-0'}");
+
+        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
+    }
+
     /** Broker 1 leads from offset 5 on, and a follower asks it for the end of an epoch. */
     @ParameterizedTest
     @CsvSource({"1, 5, true", "1, 6, false", "2, 5, false"})

@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
  * {"orders-0":{"replica":3,"at":9500000000,"role":"follower","epoch":1,"leo":64,"hw":0}}   from the server log
  * {"orders-0":{"replica":3,"at":9500000000,"truncated-to":0,"leo":64}}                     likewise; leo is optional
  * {"orders-0":{"replica":3,"at":9500000000,"moved":true,"leo":64}}                         likewise; a move has ended
+ * {"orders-0":{"replica":3,"at":9500000000,"promotion-blocked":true}}                      likewise; at startup
  * {"orders-0":{"replica":3,"at":9500000000,"reapplied":14,"hw":60}}                        likewise; a partition epoch
  * {"__consumer_offsets-0":{"replica":3,"at":9500000000,"resigned-in":1}}                   likewise; the coordinator
  * </pre>
@@ -52,6 +53,13 @@ public final class ReplicaTimeline {
      * @param time nanoseconds since start
      */
     public record CompletedMove(int broker, long time, long logEnd) {}
+
+    /**
+     * A starting broker has tried to promote a future log that is in the same log directory as the current log.
+     *
+     * @param time nanoseconds since start
+     */
+    public record BlockedPromotion(int broker, long time) {}
 
     /**
      * A leader has applied the metadata record of a state that it already had from an AlterPartition response.
@@ -107,6 +115,7 @@ public final class ReplicaTimeline {
 
     private final Map<String, List<ReplicaReport>> reports = new HashMap<>();
     private final Map<String, List<CompletedMove>> moves = new HashMap<>();
+    private final List<BlockedPromotion> blockedPromotions = new ArrayList<>();
     private final Map<String, List<ReappliedState>> reapplied = new HashMap<>();
     private final Map<String, List<Resignation>> resignations = new HashMap<>();
 
@@ -120,6 +129,9 @@ public final class ReplicaTimeline {
                                 entry.path("replica").asInt(-1),
                                 entry.path("at").asLong(event.time()),
                                 longField(entry, "leo")));
+            } else if (entry.path("promotion-blocked").asBoolean(false)) {
+                blockedPromotions.add(new BlockedPromotion(
+                        entry.path("replica").asInt(-1), entry.path("at").asLong(event.time())));
             } else if (entry.has("reapplied")) {
                 reapplied
                         .computeIfAbsent(field.getKey(), partition -> new ArrayList<>())
@@ -175,6 +187,11 @@ public final class ReplicaTimeline {
     /** Returns the completed moves of a partition's replicas between log directories. */
     public List<CompletedMove> moves(String partition) {
         return List.copyOf(moves.getOrDefault(partition, List.of()));
+    }
+
+    /** Returns the blocked promotions of all partitions. */
+    public List<BlockedPromotion> blockedPromotions() {
+        return List.copyOf(blockedPromotions);
     }
 
     /** Returns the states that the leaders of a partition have applied twice. */
