@@ -7,6 +7,7 @@ import io.sunder.harness.toxiproxy.FrameQueue.Gate;
 import io.sunder.harness.toxiproxy.ProtocolState.RequestHead;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -47,9 +48,14 @@ final class FrameStage extends TimedStage {
         setNext(queue);
     }
 
-    /** Sets the rules, in evaluation order, and undoes the effects of removed rules. */
+    /**
+     * Sets the rules, and undoes the effects of removed rules. The first rule that selects a frame applies. Delays come
+     * last, or a delayed frame would escape a rule that holds or drops all frames.
+     */
     void reconcile(List<FrameRule> newRules) {
-        rules = List.copyOf(newRules);
+        rules = newRules.stream()
+                .sorted(Comparator.comparing(rule -> rule.action() == FrameRule.Action.DELAY))
+                .toList();
         queue.open(this::isRemoved);
         gate.filter(one -> isRemoved(one.rule())).ifPresent(Gate::open);
         if (droppingRule.filter(this::isRemoved).isPresent()) {

@@ -239,6 +239,20 @@ class KafkaFramesTest {
     }
 
     @Test
+    void anEarlierDelayDoesNotLetAFrameEscapeAHold() throws IOException {
+        String delay = """
+                {"name":"d","type":"kafka_delay","stream":"upstream","attributes":{"api":"Metadata","latency":1,"count":0}}""";
+        assertEquals(200, fixture.call("POST", "/proxies/a/toxics", delay).statusCode());
+        add("kafka_hold", "upstream", "'api':'Metadata','count':0");
+        send(client, fetch(1, 0), metadata(2, "c"));
+        assertNothingMoreThan(server, fetch(1, 0));
+        awaitCounter("frames_waiting", 1);
+
+        remove();
+        assertArrives(server, metadata(2, "c"));
+    }
+
+    @Test
     void delaysAndKeepsTheOrder() throws IOException {
         add("kafka_delay", "upstream", "'api':'Metadata','latency':150,'count':1");
         long start = System.nanoTime();
