@@ -2,6 +2,7 @@ package io.sunder.harness.fault;
 
 import static io.sunder.harness.yaml.KeySyntax.key;
 
+import io.sunder.harness.yaml.ListSyntax;
 import io.sunder.harness.yaml.MappingSyntax;
 import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
@@ -26,24 +27,46 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * responses. The heal does not undo the elections.
  *
  * @param every the pause between two rounds
+ * @param except the partitions that it leaves to other faults
  */
-public record ShuffleLeadersFault(String topic, Duration every) implements Fault {
+public record ShuffleLeadersFault(String topic, Duration every, List<String> except) implements Fault {
     static final FaultKind KIND = FaultKind.of(
                     "shuffle-leaders",
-                    "repeatedly elects other leaders from the ISR: topic, every",
+                    "repeatedly elects other leaders from the ISR: topic, every, except",
                     "{topic: orders, every: 500ms}",
                     MappingSyntax.of(
                             key("topic", ScalarSyntax.TEXT, "The topic whose leaders change.")
                                     .required(),
                             key("every", ScalarSyntax.DURATION, "The pause between two rounds of elections.")
                                     .orElse("500ms")
-                                    .withSynonyms("interval")),
+                                    .withSynonyms("interval"),
+                            key(
+                                    "except",
+                                    new ListSyntax(NameSyntax.PARTITION, 0),
+                                    "The partitions of the topic that have no elections.")),
                     ShuffleLeadersFault::read)
             .excludedFromRandom("the family 'elect' draws single elections, which the shrinker can remove one by one");
 
+    public ShuffleLeadersFault {
+        except = List.copyOf(except);
+    }
+
+    /** Creates a fault on all partitions of the topic. */
+    public ShuffleLeadersFault(String topic, Duration every) {
+        this(topic, every, List.of());
+    }
+
     private static Fault read(Entries entries, ClusterNames names) {
-        YamlValue topic = entries.required("topic");
-        return new ShuffleLeadersFault(names.observedTopic(topic), Rounds.pause(entries));
+        String topic = names.observedTopic(entries.required("topic"));
+        List<String> except = new ArrayList<>();
+        for (YamlValue value : entries.find("except").map(YamlValue::list).orElse(List.of())) {
+            String partition = names.partition(value);
+            if (!PartitionNames.topic(partition).equals(topic)) {
+                throw value.error(partition + " is not a partition of " + topic);
+            }
+            except.add(partition);
+        }
+        return new ShuffleLeadersFault(topic, Rounds.pause(entries), except);
     }
 
     @Override
@@ -53,7 +76,7 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
 
     @Override
     public Object yaml() {
-        return YamlMapping.of("topic", topic, "every", every);
+        return YamlMapping.of("topic", topic, "every", every, "except", YamlMapping.unless(List.of(), except));
     }
 
     @Override
@@ -72,8 +95,9 @@ public record ShuffleLeadersFault(String topic, Duration every) implements Fault
                 .filter(partition -> PartitionNames.topic(partition).equals(topic))
                 .toList();
         // An internal topic is not among the run's topics, and only its first partition is observed.
-        return Optional.of(
-                new ShuffleInjection(context, partitions.isEmpty() ? List.of(topic + "-0") : partitions, random));
+        List<String> targets = new ArrayList<>(partitions.isEmpty() ? List.of(topic + "-0") : partitions);
+        targets.removeAll(except);
+        return targets.isEmpty() ? Optional.empty() : Optional.of(new ShuffleInjection(context, targets, random));
     }
 
     private final class ShuffleInjection extends RoundsInjection {

@@ -52,6 +52,7 @@ final class ClientTemplates {
                     LARGE_GROUP_RECORDS,
                     d -> ConfigFault.ofTopic(OFFSETS, Map.of("max.message.bytes", "1500"))),
             background("late-end-txn", 40, TXNS, ClientTemplates::lateEndTxn),
+            background("zombie-commits", 55, Precondition.SHORT_POLL_INTERVAL, ClientTemplates::zombieCommits),
             // The link passes less than half of what the producer sends to this broker.
             background(
                     "narrow-client-link",
@@ -94,6 +95,14 @@ final class ClientTemplates {
     private static Fault lateEndTxn(FaultDraw d) {
         FrameFilter some = new FrameFilter("EndTxn", 1, 0, "", "", "", d.oneOf(35, 50));
         Delay delay = new Delay(Duration.ofMillis(1_800), Duration.ofMillis(300));
+        return new LinkFault(FrameEffect.delay(some, delay), Direction.REQUEST, CLIENT_LINKS);
+    }
+
+    /** Delays some commits until their member has left the group, and another one has taken over its partitions. */
+    private static Fault zombieCommits(FaultDraw d) {
+        FrameFilter some =
+                new FrameFilter(d.has(TXNS) ? "TxnOffsetCommit" : "OffsetCommit", 1, 0, "", "", "", d.oneOf(30, 50));
+        Delay delay = new Delay(Duration.ofMillis(1_500), Duration.ofMillis(400));
         return new LinkFault(FrameEffect.delay(some, delay), Direction.REQUEST, CLIENT_LINKS);
     }
 

@@ -228,7 +228,7 @@ public final class EventTemplates {
         return LinkFault.between(holdAll(api), direction, from, to);
     }
 
-    private static FrameEffect holdAll(String api) {
+    static FrameEffect holdAll(String api) {
         return new FrameEffect(FrameEffect.Action.HOLD, new FrameFilter(api, 1, 0, "", ""), Duration.ZERO);
     }
 

@@ -14,6 +14,9 @@ public final class FaultDraw extends RandomDraws {
     public static final List<List<Integer>> BROKER_ORDERS = List.of(
             List.of(1, 2, 3), List.of(1, 3, 2), List.of(2, 1, 3), List.of(2, 3, 1), List.of(3, 1, 2), List.of(3, 2, 1));
 
+    /** The numbers of three partitions with different leaders, which the elections in the background mostly spare. */
+    static final List<Integer> QUIET_PARTITIONS = List.of(0, 3, 4);
+
     /** The partition to target, as {@code topic-number}. */
     public final String partition;
 

@@ -95,12 +95,13 @@ public final class FaultTemplates {
     private static final List<FaultTemplate> GENERAL = List.of(
             // Background: elections and slow fetches put each partition into a different state. Groups and
             // transactions get less of both, or they would make no progress.
-            background("fast-elections", 75, PLAIN, d -> shuffle(d.topic(), d.oneOf(100, 200, 400)))
+            background("fast-elections", 75, PLAIN, d -> elections(d, d.oneOf(100, 200, 400), 0.9))
                     .excluding(SPARE_BROKER, SMALL_SEND_BUFFERS),
-            background("slow-elections", 45, COORDINATED, d -> shuffle(d.topic(), d.oneOf(200, 400, 800)))
+            background("slow-elections", 45, COORDINATED, d -> elections(d, d.oneOf(200, 400, 800), 0.5))
                     .excluding(SPARE_BROKER),
             background("many-lags", 75, PLAIN, d -> d.oneOf(lag(d, 5, 800), lag(d, 15, 400), lag(d, 40, 150))),
             background("few-lags", 30, COORDINATED, d -> d.oneOf(lag(d, 2, 800), lag(d, 20, 150))),
+            background("flapping-isr", 70, Precondition.SHORT_REPLICA_LAG, FaultTemplates::flappingIsr),
             background("stale-metadata", 30, ANY, FaultTemplates::staleMetadata),
             background("lost-acks", 15, ANY, d -> responses(frames(CLOSE, "Produce", d.oneOf(3, 15)), CLIENT_LINKS)),
             background("slow-isr-changes", 35, ANY, d -> slowBetweenNodes(d, "AlterPartition")),
@@ -179,6 +180,7 @@ public final class FaultTemplates {
                     TopicChangeTemplates.ALL, //
                     DiskTemplates.ALL,
                     EventTemplates.ALL, //
+                    ElectionTemplates.ALL,
                     LastReplicaTemplates.ALL,
                     CleanupTemplates.ALL,
                     TieringTemplates.ALL,
@@ -315,10 +317,24 @@ public final class FaultTemplates {
         return new ShuffleLeadersFault(topic, Duration.ofMillis(intervalMs));
     }
 
+    /** An election makes every pending request of a partition stale, so some partitions often have none. */
+    private static Fault elections(FaultDraw d, int intervalMs, double sparingProbability) {
+        List<String> quiet = FaultDraw.QUIET_PARTITIONS.stream()
+                .map(number -> d.topic() + "-" + number)
+                .toList();
+        return new ShuffleLeadersFault(
+                d.topic(), Duration.ofMillis(intervalMs), d.happens(sparingProbability) ? quiet : List.of());
+    }
+
     /** Delays a percentage of the fetches between nodes. Only a late response can carry outdated records. */
     private static Fault lag(FaultDraw d, int percent, int latencyMs) {
         Direction direction = d.happens(0.65) ? Direction.RESPONSE : Direction.REQUEST;
         return new LinkFault(late("Fetch", percent, jitter(latencyMs, latencyMs)), direction, NODE_LINKS);
+    }
+
+    /** Lets one follower leave its ISRs and return, again and again. */
+    private static Fault flappingIsr(FaultDraw d) {
+        return responses(late("Fetch", d.oneOf(15, 40), jitter(800, 200)), between(d.follower, BROKERS));
     }
 
     /** Lets one broker learn of several changes of the metadata at once, but before its followers leave the ISR. */
@@ -331,10 +347,12 @@ public final class FaultTemplates {
         return new LinkFault(late(d.oneOf(apis), 30, jitter(1_200, 800)), Direction.REQUEST, CLIENT_LINKS);
     }
 
-    /** Delays requests between nodes, mostly by less than their timeout, so that other steps overtake them. */
+    /** Delays requests between nodes, so that other steps overtake them. Some arrive after their own retry. */
     private static Fault slowBetweenNodes(FaultDraw d, String api) {
-        Delay delay = d.oneOf(jitter(150, 150), jitter(600, 300));
-        return new LinkFault(late(api, d.oneOf(30, 100), delay), Direction.REQUEST, NODE_LINKS);
+        LinkEffect effect = d.happens(0.35)
+                ? late(api, 40, jitter(1_800, 700))
+                : late(api, d.oneOf(30, 100), d.oneOf(jitter(150, 150), jitter(600, 300)));
+        return new LinkFault(effect, Direction.REQUEST, NODE_LINKS);
     }
 
     private static Fault link(LinkEffect effect, Links links) {

@@ -53,6 +53,12 @@ public enum Precondition {
     /** The topic is compacted. */
     COMPACTION,
 
+    /** A follower leaves the ISR after 400 ms without progress. */
+    SHORT_REPLICA_LAG,
+
+    /** A member leaves its group if it does not poll for 700 ms. */
+    SHORT_POLL_INTERVAL,
+
     /** A broker gives up on a request to another broker after half a second. */
     SHORT_BROKER_TIMEOUT,
     /** The topic moves its segments to a remote store. */

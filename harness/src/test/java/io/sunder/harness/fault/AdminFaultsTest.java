@@ -124,6 +124,18 @@ class AdminFaultsTest {
     }
 
     @Test
+    void aShuffleLeavesItsExceptionsToOtherFaults() {
+        roles.partitions = List.of("orders-0", "orders-1");
+        Injection shuffle = build(new ShuffleLeadersFault("orders", Duration.ofMillis(10), List.of("orders-0")));
+        shuffle.start();
+        build(ROTATION).start();
+        await().atMost(60, SECONDS).until(() -> administrator.rounds.size() >= 10);
+        shuffle.heal();
+
+        administrator.rounds.forEach(round -> assertEquals(Set.of("orders-1"), round.keySet()));
+    }
+
+    @Test
     void aShuffleWithRejectedElectionsContinuesWithoutAWitness() {
         administrator.trouble = Optional.of(new IllegalStateException("refused"));
         Injection shuffle = build(SHUFFLE);

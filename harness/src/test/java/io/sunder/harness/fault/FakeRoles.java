@@ -7,6 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** One partition whose leader, replicas and ISR a test sets. */
 public final class FakeRoles implements Roles {
+    List<String> partitions = List.of("orders-0");
     List<Integer> brokers = List.of(1, 2, 3);
     public volatile OptionalInt leader = OptionalInt.of(1);
     public volatile List<Integer> isr = List.of(1, 2, 3);
@@ -45,7 +46,7 @@ public final class FakeRoles implements Roles {
 
     @Override
     public List<String> partitions() {
-        return List.of("orders-0");
+        return partitions;
     }
 
     @Override

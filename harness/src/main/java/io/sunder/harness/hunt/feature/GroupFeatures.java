@@ -84,7 +84,8 @@ final class GroupFeatures {
                             50,
                             (episode, draws) -> episode.consumer("max.poll.interval.ms", 700))
                     .needing(COORDINATED)
-                    .excluding(Precondition.SLOW_TXNS),
+                    .excluding(Precondition.SLOW_TXNS)
+                    .providing(Precondition.SHORT_POLL_INTERVAL),
             Feature.of(CLIENTS, "frequent-rebalances", 50, (episode, draws) -> frequentRebalances(episode))
                     .needing(GROUPS),
             Feature.of(CLIENTS, "auto-commit", 35, GroupFeatures::autoCommit)

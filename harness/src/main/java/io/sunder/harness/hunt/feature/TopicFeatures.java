@@ -6,6 +6,7 @@ import static io.sunder.harness.nemesis.Precondition.SMALL_ISR;
 import static io.sunder.harness.nemesis.Precondition.TIERED;
 import static io.sunder.harness.nemesis.Precondition.UNCLEAN_ELECTIONS;
 
+import io.sunder.harness.nemesis.Precondition;
 import java.util.List;
 
 /** The replication and segment settings of an episode's topic. */
@@ -13,6 +14,15 @@ final class TopicFeatures {
     static final List<Feature> ALL = List.of(
             Feature.of(TOPIC, "small-isr", 33, (episode, draws) -> episode.topicConfig("min.insync.replicas", 1))
                     .providing(SMALL_ISR),
+            // Slow fetches then change the ISRs several times in an episode. A busy machine would do so without any
+            // fault.
+            Feature.of(
+                            Feature.Scope.CLUSTER,
+                            "short-replica-lag",
+                            25,
+                            (episode, draws) -> episode.nodeProperty("replica.lag.time.max.ms", 400))
+                    .needing(Precondition.SIMULATION)
+                    .providing(Precondition.SHORT_REPLICA_LAG),
             Feature.of(TOPIC, "short-segments", 33, (episode, draws) -> episode.topicConfig("segment.ms", 200)),
             Feature.of(TOPIC, "unclean-elections", 12, (episode, draws) -> uncleanElections(episode))
                     // A share group keeps its state for offsets that the new leader assigns to other records.

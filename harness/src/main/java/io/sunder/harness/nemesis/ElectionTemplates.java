@@ -1,0 +1,100 @@
+package io.sunder.harness.nemesis;
+
+import static io.sunder.harness.nemesis.EventTemplates.hold;
+import static io.sunder.harness.nemesis.EventTemplates.holdAll;
+import static io.sunder.harness.nemesis.EventTemplates.id;
+import static io.sunder.harness.nemesis.FaultTemplates.BROKERS;
+import static io.sunder.harness.nemesis.Precondition.ANY;
+import static io.sunder.harness.nemesis.Precondition.PLAIN;
+
+import io.sunder.harness.fault.ElectFault;
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.LinkFault;
+import io.sunder.harness.fault.Selector;
+import io.sunder.harness.link.Direction;
+import io.sunder.histories.trace.ProtocolEvent.Kind;
+import io.sunder.histories.trace.ProtocolEvent.Role;
+import java.util.List;
+
+/**
+ * The faults of a hunt that move the leadership of one partition away and back while a message is held. Its receiver
+ * then finds the same leader as before, but in a later epoch. Random elections seldom come in that order and in time.
+ */
+final class ElectionTemplates {
+    static final List<FaultTemplate> ALL = List.of(
+            FaultTemplate.chain("leader-returns", 12, ANY, ElectionTemplates::leaderReturns),
+            FaultTemplate.chain("leader-returns-at-truncation", 14, PLAIN, ElectionTemplates::returnAtTruncation));
+
+    /** A partition without elections in the background, and its replicas by their roles at the start of the episode. */
+    private record Replicas(String partition, Selector leader, Selector lagging, Selector caughtUp) {
+        static Replicas draw(FaultDraw d) {
+            int number = d.elementOf(FaultDraw.QUIET_PARTITIONS);
+            List<Integer> order = FaultDraw.BROKER_ORDERS.get(number);
+            int lagging = d.oneOf(1, 2);
+            return new Replicas(
+                    d.topic() + "-" + number,
+                    new Selector.ById(order.get(0)),
+                    new Selector.ById(order.get(lagging)),
+                    new Selector.ById(order.get(3 - lagging)));
+        }
+
+        Fault lag() {
+            return hold("Fetch", Direction.RESPONSE, lagging, leader);
+        }
+
+        Fault elect(Selector broker) {
+            return new ElectFault(partition, broker);
+        }
+    }
+
+    private ElectionTemplates() {}
+
+    /** Elects a lagging follower and then the old leader again, while one of the replicas receives no metadata. */
+    private static FaultChain leaderReturns(FaultDraw d) {
+        Replicas replicas = Replicas.draw(d);
+        Selector unaware = d.oneOf(replicas.leader, replicas.leader, replicas.caughtUp);
+        return FaultChain.of(replicas.lag())
+                .lasting(650)
+                .and(hold("Fetch", Direction.RESPONSE, unaware, d.controller))
+                .lasting(750)
+                .and(hold("Fetch", Direction.REQUEST, replicas.caughtUp, replicas.leader))
+                .delayed(250)
+                .lasting(d.oneOf(400, 900, 900))
+                .and(replicas.elect(replicas.lagging))
+                .delayed(300)
+                .lasting(100)
+                .and(replicas.elect(replicas.leader))
+                .delayed(550)
+                .lasting(100);
+    }
+
+    /**
+     * Elects a lagging follower, and holds its instruction to truncate until the other follower has led for a moment.
+     * Writes wait too, because a follower discards the response if its log has grown meanwhile.
+     */
+    private static FaultChain returnAtTruncation(FaultDraw d) {
+        Replicas replicas = Replicas.draw(d);
+        EventFilter truncation = EventFilter.of(Kind.TRUNCATION)
+                .with(Role.LEADER, id(replicas.lagging))
+                .with(Role.BROKER, id(replicas.caughtUp));
+        return FaultChain.of(replicas.lag())
+                .lasting(400)
+                .and(LinkFault.fromClients(holdAll("Produce"), Direction.REQUEST, BROKERS))
+                .delayed(280)
+                .lasting(1_200)
+                .and(replicas.elect(replicas.lagging))
+                .delayed(300)
+                .lasting(100)
+                .and(hold("Fetch", Direction.RESPONSE, replicas.caughtUp, replicas.lagging))
+                .at(truncation)
+                .lasting(850)
+                .and(replicas.elect(replicas.caughtUp))
+                .at(truncation)
+                .delayed(100)
+                .lasting(100)
+                .and(replicas.elect(replicas.lagging))
+                .at(truncation)
+                .delayed(550)
+                .lasting(100);
+    }
+}
