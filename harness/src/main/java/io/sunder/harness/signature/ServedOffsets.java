@@ -48,6 +48,11 @@ final class ServedOffsets {
                 .toList();
     }
 
+    /** Returns whether a broker had reported a high watermark beyond an offset before an event. */
+    boolean wasCommittedBefore(long offset, long event) {
+        return responses.stream().anyMatch(served -> served.eventsBefore < event && served.highWatermark > offset);
+    }
+
     private void accept(TraceMessage message) {
         if (message.body() instanceof FetchApi.Response fetched) {
             fetched.partitions().stream()

@@ -125,7 +125,10 @@ final class TransactionFacts {
                                 && transactions.committed(earlier) == marker.commits());
     }
 
-    /** Returns whether the log had a marker before the transaction requested it. */
+    /**
+     * Returns whether the log had a marker before the transaction requested it. An early read of the transaction's own
+     * records does not show that, because a broker may also have ignored the last stable offset.
+     */
     private boolean isEarly(DumpedBatch marker, int transaction) {
         long requestedEvent = transactions.commitInvoked(transaction);
         Records records = partition.records();
@@ -136,7 +139,8 @@ final class TransactionFacts {
                                 && report.highWatermark() > marker.last())
                 || partition.index().endOffsets().requestedSince(0).highestBefore(requestedEvent) > marker.last()
                 || records.firstBetween(marker.last(), Long.MAX_VALUE, row -> records.firstSeen(row) < requestedEvent)
-                        != Records.NONE;
+                        != Records.NONE
+                || trace.servedOffsets(partition.index().name()).wasCommittedBefore(marker.last(), requestedEvent);
     }
 
     private boolean isOfSameProcess(int one, int other) {

@@ -357,6 +357,22 @@ class ShippedBaselineTest {
         assertEquals(expected, ticket(SyntheticRun.header("3.9.1"), dump("1:0 COMMIT:0 2:0 COMMIT:0")));
     }
 
+    /** Value 2 is read before its commit is requested, and only the trace shows how far the log had grown by then. */
+    @ParameterizedTest
+    @CsvSource({"4, KAFKA-17754", "3, new"})
+    void theHighWatermarkOfAFetchResponseShowsThatAMarkerWasEarly(int highWatermark, String expected) {
+        TraceBuilder trace = new TraceBuilder();
+        trace.fetched(trace.fetch(2, 1, 4, 0, 0), highWatermark);
+        trace.write(directory.resolve(TraceFile.NAME));
+        add(1, "invoke", "txn", "[['send','orders-0',1]]");
+        add(1, "ok", "txn", "[['send','orders-0',[0,1]]],'commit-invoked':" + rows.size());
+        add(1, "invoke", "txn", "[['send','orders-0',2]]");
+        poll("[[0,1],[2,2]]");
+        add(1, "ok", "txn", "[['send','orders-0',[2,2]]],'commit-invoked':" + rows.size());
+
+        assertEquals(expected, ticket(SyntheticRun.header("3.9.1"), dump("1:0 COMMIT:0 2:0 COMMIT:0")));
+    }
+
     /**
      * Transaction {@code n} of one producer writes value {@code n}. Each is given as its outcome and the offset that it
      * consumed.
