@@ -18,6 +18,9 @@ import org.apache.kafka.common.errors.TimeoutException;
 
 /** The consumer operations that workloads use. They behave and fail like those of Kafka's {@link Consumer}. */
 public interface ConsumerClient {
+    /** Kafka's default of {@code max.poll.interval.ms}. */
+    Duration DEFAULT_MAX_POLL_INTERVAL = Duration.ofMinutes(5);
+
     void assignFromBeginning(List<TopicPartition> partitions);
 
     void subscribe(List<String> topics, ConsumerRebalanceListener listener);
@@ -48,15 +51,30 @@ public interface ConsumerClient {
     /** Returns the position, or empty if it cannot be determined in time. */
     OptionalLong position(TopicPartition partition, Duration timeout);
 
+    /** Returns the time between two polls after which the consumer leaves its group. */
+    default Duration maxPollInterval() {
+        return DEFAULT_MAX_POLL_INTERVAL;
+    }
+
     Map<TopicPartition, Long> endOffsets(List<TopicPartition> partitions, Duration timeout);
 
     void wakeup();
 
     void close(Duration timeout);
 
-    /** Adapts an in-process Kafka consumer. */
+    /** Adapts an in-process Kafka consumer that has the default {@code max.poll.interval.ms}. */
     static ConsumerClient of(Consumer<byte[], byte[]> consumer) {
+        return of(consumer, DEFAULT_MAX_POLL_INTERVAL);
+    }
+
+    /** Adapts an in-process Kafka consumer. */
+    static ConsumerClient of(Consumer<byte[], byte[]> consumer, Duration maxPollInterval) {
         return new ConsumerClient() {
+            @Override
+            public Duration maxPollInterval() {
+                return maxPollInterval;
+            }
+
             @Override
             public void assignFromBeginning(List<TopicPartition> partitions) {
                 consumer.assign(partitions);

@@ -4,6 +4,7 @@ import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -183,7 +184,10 @@ final class GroupMembership implements ConsumerRebalanceListener {
             consumer.seekToBeginning(partitions);
         }
         Map<String, Long> starts = new TreeMap<>();
-        Duration timeout = POSITION_TIMEOUT;
+        // The wait counts towards the poll interval. If it outlasted that, a single partition without a position would
+        // evict the member after every assignment.
+        Duration timeout = Collections.min(
+                List.of(POSITION_TIMEOUT, consumer.maxPollInterval().dividedBy(2)));
         for (TopicPartition partition : partitions) {
             delivered.remove(partition);
             long start = consumer.position(partition, timeout).orElse(HistoryRecorder.UNKNOWN_OFFSET);

@@ -58,7 +58,11 @@ public final class RecordedClients {
                 @Override
                 public ConsumerClient consumer(Map<String, Object> properties) {
                     return ConsumerClient.of(
-                            new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+                            new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer()),
+                            Optional.ofNullable(properties.get(ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG))
+                                    .map(ms -> Duration.ofMillis(
+                                            Long.parseLong(ms.toString().trim())))
+                                    .orElse(ConsumerClient.DEFAULT_MAX_POLL_INTERVAL));
                 }
 
                 @Override
