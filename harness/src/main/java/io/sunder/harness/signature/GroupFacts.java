@@ -33,7 +33,9 @@ final class GroupFacts {
             case HANGING_TRANSACTION -> blocked.filter(name::equals).map(this::ofMissingMarker);
             case NO_PROGRESS ->
                 isStallOfGroup(violation)
-                        ? blocked.map(this::ofMissingMarker).or(this::ofMissingOwner)
+                        ? blocked.map(this::ofMissingMarker)
+                                .or(() -> trace.ofObsoleteEpoch(name, violation, epochAt(violation.lastEvent())))
+                                .or(this::ofMissingOwner)
                         : Optional.empty();
             case LOST_COMMIT -> ofLostCommit(name, violation);
             case GROUP_SKIP ->
@@ -52,6 +54,15 @@ final class GroupFacts {
         return trace.hasTruncatedCommit(name, violation)
                 ? Optional.of(Set.of(Fact.ACKNOWLEDGED_AS_FOLLOWER))
                 : trace.ofObsoleteOffset(name, violation);
+    }
+
+    /** Returns the highest leader epoch that the partition was observed to have by an event. */
+    private int epochAt(long event) {
+        return partition.timeline().phases().stream()
+                .filter(phase -> phase.observedEvent() <= event)
+                .mapToInt(phase -> phase.state().epoch())
+                .max()
+                .orElse(Integer.MAX_VALUE);
     }
 
     private boolean wasInOpenPoll(Violation violation) {

@@ -117,12 +117,22 @@ final class TraceFacts {
 
     /** Returns the facts of a response that sent a member to or beyond the offset of a violation, if that offset was obsolete. */
     Optional<Set<Fact>> ofObsoleteOffset(String partition, Violation violation) {
+        return ofObsoleteOffset(partition, violation, fetch -> violation.offset() <= fetch.offset());
+    }
+
+    /** Returns the facts of a response that made a member wait for a later leader epoch than the partition has reached. */
+    Optional<Set<Fact>> ofObsoleteEpoch(String partition, Violation violation, int reachedEpoch) {
+        return ofObsoleteOffset(partition, violation, fetch -> fetch.leaderEpoch() > reachedEpoch);
+    }
+
+    private Optional<Set<Fact>> ofObsoleteOffset(
+            String partition, Violation violation, Predicate<ObsoleteOffset> explains) {
         if (obsoleteOffsets == null) {
             obsoleteOffsets = ObsoleteOffsets.in(trace);
         }
         return obsoleteOffsets.stream()
                 .filter(fetch -> fetch.partition().equals(partition)
-                        && violation.offset() <= fetch.offset()
+                        && explains.test(fetch)
                         && fetch.eventsBefore() <= violation.lastEvent())
                 .findFirst()
                 .map(fetch -> fetch.byName()

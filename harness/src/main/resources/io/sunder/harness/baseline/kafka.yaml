@@ -231,7 +231,7 @@ findings:
   - ticket: KAFKA-19154
     about: A group gets the offset of a deleted topic for its successor. The fix in 4.2 does not cover clients that fetch offsets by topic name.
     versions: {kafka: ..4.4.0}
-    anomalies: [group-skip, nonmonotonic-poll, lost-commit, lost-processing]
+    anomalies: [group-skip, nonmonotonic-poll, lost-commit, lost-processing, no-progress]
     facts: [offset-of-deleted-topic, offset-fetched-by-name]
 
   - ticket: KAFKA-17754

@@ -232,9 +232,9 @@ class GroupFactsTest {
                 body);
     }
 
-    /** The group committed an offset before the recreation, and then starts the new topic at offset 1. */
-    private List<String> ticketsOfSkip(long oldOffset, int fetchVersion) throws IOException {
-        var commit = List.of(new GroupApi.Offset("t-0", oldOffset, 0));
+    /** The group commits an offset before the recreation, and fetches the committed offset 1 after it. */
+    private void traceRecreation(long oldOffset, int oldEpoch, int fetchVersion) throws IOException {
+        var commit = List.of(new GroupApi.Offset("t-0", oldOffset, oldEpoch));
         var created = new MetadataChange.Partition("t-0", 1, 0, 0, List.of(1), List.of(1), List.of(), List.of(), false);
         var fetched = List.of(new GroupApi.Result("t-0", MessageBody.NO_ERROR, "g", 1));
         try (TraceWriter trace = new TraceWriter(Files.newOutputStream(run.resolve(TraceFile.NAME)))) {
@@ -243,6 +243,10 @@ class GroupFactsTest {
             trace.write(new MetadataChange(2, 2, 0, 2, false, created));
             trace.write(ofGroup(3, fetchVersion, new GroupApi.Response("OffsetFetch", MessageBody.NO_ERROR, fetched)));
         }
+    }
+
+    private List<String> ticketsOfSkip(long oldOffset, int fetchVersion) throws IOException {
+        traceRecreation(oldOffset, 0, fetchVersion);
         return tickets("""
         1: send t~2-0 5 @ 0
         1: send t~2-0 6 @ 1
@@ -251,6 +255,22 @@ class GroupFactsTest {
         2: rebalanced t~2-0=0
         2: read t~2-0 1=6
         """, false);
+    }
+
+    /** The owner of the new partition, which is in leader epoch 2, has no position and never receives a record. */
+    @ParameterizedTest
+    @CsvSource({"true, 3, no-progress KAFKA-19154", "true, 2, no-progress new", "false, 3, ''"})
+    void aStallIsKnownOnlyIfTheOffsetOfTheDeletedTopicHasALaterEpoch(boolean earliest, int oldEpoch, String expected)
+            throws IOException {
+        traceRecreation(1, oldEpoch, 9);
+        String header = SyntheticRun.header("4.4.0")
+                .replace("'tested'", "'contract':{'resets-to-earliest':" + earliest + "},'tested'");
+        String group = stalled("subscribe a t~2\n2: rebalanced a=0 b=?")
+                .replace("2: read a 0=0, b 0=0", "2: read a 0=0")
+                .replaceAll("\\bb\\b", "t~2-0");
+
+        assertThat(String.join(", ", tickets(header, "observer: t~2-0 1 epoch=2 isr=1\n" + group, false)))
+                .isEqualTo(expected);
     }
 
     @Test

@@ -60,7 +60,7 @@ public final class ProgressTracker implements HistoryVisitor {
     @Override
     public void header(HistoryHeader header) {
         period.setLimit(header.expectations().progress());
-        reads.setAssignment(header.judgedBy().assignment());
+        reads.setContract(header.judgedBy());
     }
 
     @Override

@@ -40,6 +40,14 @@ final class ReadPosition {
         known = true;
     }
 
+    /**
+     * Records that a group starts at its committed offset or at the log start offset. Unlike one that resets to the end of
+     * the log, it must receive the records that are written after its first poll, even if its position is not recorded.
+     */
+    void startsWithinLog() {
+        known = true;
+    }
+
     void assignedTo(long process, long nanos) {
         owner = process;
         whileUnassigned.advanced(nanos);

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.progress;
 
+import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.OpenOperation;
@@ -31,6 +32,7 @@ final class ReadProgress {
     private final Long2ObjectLinkedOpenHashMap<Reader> readers = new Long2ObjectLinkedOpenHashMap<>();
     private final Map<String, Map<Integer, ReadPosition>> groups = new LinkedHashMap<>();
     private Assignment assignment = Assignment.ASSIGN;
+    private boolean resetsToEarliest;
 
     private static final class Reader {
         /** The group's name, which may be an empty string; absent for manual assignment. */
@@ -53,9 +55,10 @@ final class ReadProgress {
         this.deliveries = new Service(period);
     }
 
-    /** Sets how consumers get their partitions if the history does not record it. */
-    void setAssignment(Assignment contract) {
-        assignment = contract;
+    /** Sets how consumers get their partitions and their first positions if the history does not record it. */
+    void setContract(Contract contract) {
+        assignment = contract.assignment();
+        resetsToEarliest = contract.resetsToEarliest();
     }
 
     void assigned(Event event) {
@@ -95,6 +98,8 @@ final class ReadProgress {
                 position.assignedTo(event.process(), event.time());
                 if (event.endOffset(i) != Event.UNKNOWN_OFFSET) {
                     position.moveTo(event.endOffset(i));
+                } else if (resetsToEarliest) {
+                    position.startsWithinLog();
                 }
             }
         }
