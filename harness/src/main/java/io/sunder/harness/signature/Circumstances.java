@@ -4,6 +4,7 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
 import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.history.QuorumEvent.CommittedVoterSet;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -25,6 +26,9 @@ final class Circumstances {
             Map.entry(Effect.LOG_DIR_MOVE, Fact.AFTER_LOG_DIR_MOVE),
             Map.entry(Effect.CLOCK_SKEW, Fact.AFTER_CLOCK_SKEW),
             Map.entry(Effect.REASSIGNMENT, Fact.AFTER_REASSIGNMENT));
+
+    /** On a controller, this kind of fault has the effects of a kill, because nothing excuses a loss of its data. */
+    private static final String POWER_LOSS = "power-loss";
 
     private Circumstances() {}
 
@@ -49,10 +53,16 @@ final class Circumstances {
     }
 
     /** Returns the circumstances of a node's exit. */
-    static Set<Fact> ofExit(HistoryIndex history) {
+    static Set<Fact> ofExit(HistoryIndex history, Exit exit) {
         Set<Fact> facts = ofFaults(history, 0, EventIndex.NEVER);
-        if (history.cluster().incarnations().controllers().size() == 1) {
+        Set<Integer> controllers = history.cluster().incarnations().controllers();
+        if (controllers.size() == 1) {
             facts.add(Fact.SINGLE_VOTER);
+        }
+        if (history.cluster().nodes().faults().stream()
+                .filter(fault -> fault.kind().equals(POWER_LOSS) && fault.beginIndex() < exit.exitedEvent())
+                .anyMatch(fault -> fault.effects().nodes(Effect.CRASH).stream().anyMatch(controllers::contains))) {
+            facts.add(Fact.AFTER_CONTROLLER_POWER_LOSS);
         }
         if (history.cluster().quorum().values().stream()
                         .filter(CommittedVoterSet.class::isInstance)

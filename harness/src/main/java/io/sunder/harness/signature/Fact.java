@@ -116,6 +116,7 @@ public enum Fact {
     AFTER_CLOCK_SKEW(true, "a node's clock was wrong"),
     AFTER_REASSIGNMENT(true, "a partition was reassigned"),
     AFTER_VOTER_CHANGE(true, "a node exited in a run in which the voter set changed"),
+    AFTER_CONTROLLER_POWER_LOSS(true, "a node exited after a controller had lost power"),
     SINGLE_VOTER(true, "a node exited in a cluster with one controller");
 
     private final boolean circumstance;

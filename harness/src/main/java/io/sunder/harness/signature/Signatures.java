@@ -90,7 +90,7 @@ public final class Signatures {
             // The violations of nodes and of the recovery have no place in a partition.
             for (Exit exit : exits(found, checked.history())) {
                 unlocated.merge(exit.name(), -1L, Long::sum);
-                Set<Fact> facts = Circumstances.ofExit(checked.history());
+                Set<Fact> facts = Circumstances.ofExit(checked.history(), exit);
                 if (DeletedSegments.precede(checked.history(), exit)) {
                     facts.add(Fact.SEGMENT_DELETED_AFTER_DISK_ERROR);
                 }

@@ -117,13 +117,14 @@ findings:
     about: A controller exits when it receives EndQuorumEpoch from a leader that is not in its voter set.
     versions: {kafka: ..4.4.0}
     anomalies: [node-exit]
+    facts: [after-voter-change]
     error: Unknown leader endpoints (Endpoints(endpoints={})) after request or response with leader
 
   - ticket: kafka-commit-before-fsync
     about: The only voter of a quorum commits metadata before it has fsynced it, and brokers exit if a power failure then loses it.
     versions: {kafka: ..4.4.0}
     anomalies: [node-exit]
-    facts: [after-crash, single-voter]
+    facts: [after-controller-power-loss, single-voter]
     error: The leader requested truncation to offset 1, which is below the current high watermark
 
   - ticket: kafka-voters-lost

@@ -57,14 +57,20 @@ class ShippedBaselineTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, kafka-commit-before-fsync", "3, new"})
-    void lostCommittedMetadataIsKnownOnlyWithOneVoter(int voters, String expected) {
+    @CsvSource({
+        "1, power-loss, 101, kafka-commit-before-fsync",
+        "3, power-loss, 101, new",
+        "1, kill, 101, new",
+        "1, power-loss, 2, new"
+    })
+    void lostCommittedMetadataIsKnownOnlyIfTheOnlyVoterLostPower(
+            int voters, String fault, int victim, String expected) {
         for (int node = 101; node <= 100 + voters; node++) {
             add("'observer'", "info", "node", "{'node':" + node + ",'role':'controller','state':'started'}");
         }
         add("'observer'", "info", "node", "{'node':1,'role':'broker','state':'started'}");
-        add("'nemesis'", "info", "kill", "{'id':'power','phase':'begin','effects':{'crash':['101']}}");
-        add("'nemesis'", "info", "kill", "{'id':'power','phase':'end'}");
+        add("'nemesis'", "info", fault, "{'id':'power','phase':'begin','effects':{'crash':['" + victim + "']}}");
+        add("'nemesis'", "info", fault, "{'id':'power','phase':'end'}");
         add(
                 "'observer'",
                 "info",
@@ -86,6 +92,23 @@ class ShippedBaselineTest {
         add(1, "invoke", "send", "[['send','orders-0',2]]");
         add(1, "ok", "send", "[['send','orders-0',[1,2]]]");
         poll("[[1,2]]");
+
+        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, kafka-unknown-leader-resigns", "false, new"})
+    void aLeaderWithoutEndpointsIsKnownOnlyIfTheVotersChanged(boolean changed, String expected) {
+        add("'observer'", "info", "quorum", "{'kind':'voters','offset':1,'voters':[101,103]}");
+        if (changed) {
+            add("'observer'", "info", "quorum", "{'kind':'voters','offset':9,'voters':[101,102,103]}");
+        }
+        add(
+                "'observer'",
+                "info",
+                "node",
+                "{'node':103,'role':'controller','state':'exited','cause':'self','exception':'Unknown leader endpoints"
+                        + " (Endpoints(endpoints={})) after request or response with leader (102)'}");
 
         assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
     }
