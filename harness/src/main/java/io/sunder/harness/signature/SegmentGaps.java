@@ -3,6 +3,7 @@ package io.sunder.harness.signature;
 import io.sunder.harness.evidence.ReplicaDump;
 import io.sunder.harness.evidence.ReplicaDump.DumpedBatch;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.FaultEffects.Effect;
@@ -12,7 +13,8 @@ import java.util.Map;
 
 /**
  * The offsets of a partition that a broker lost in a power failure, although its log continued after them; see
- * {@code docs/kafka-segment-gap.md}. A compacted log has other gaps, so it proves nothing.
+ * {@code docs/kafka-segment-gap.md}. Compaction also leaves gaps, so an offset of a compacted log counts only if the
+ * replicas that never lost data all have it.
  */
 final class SegmentGaps {
     /**
@@ -24,20 +26,24 @@ final class SegmentGaps {
     private record Gap(long fromOffset, long toOffset, long faultEvent) {}
 
     private final List<Gap> gaps = new ArrayList<>();
+    private final List<ReplicaDump> intactLogs = new ArrayList<>();
+    private final boolean compacted;
 
     /** Finds the gaps in the dumps of a partition, which are given by broker. */
     SegmentGaps(HistoryIndex history, String partition, Map<Integer, ReplicaDump> dumps) {
-        if (history.contract(partition).cleanupPolicy() != CleanupPolicy.COMPACT) {
-            List<ReplicaReport> roles = history.cluster().replicas().roles(partition);
-            dumps.forEach((broker, dump) -> history.cluster()
-                    .nodes()
-                    .faultsOn(broker, Effect.DATA_LOSS)
-                    .forEach(fault -> roles.stream()
-                            .filter(role -> role.broker() == broker
-                                    && role.time() > history.times().latestNanos(fault.beginIndex()))
-                            .findFirst()
-                            .ifPresent(restart -> addGaps(dump.batches(), restart.logEnd(), fault.beginIndex()))));
-        }
+        this.compacted = history.contract(partition).cleanupPolicy() == CleanupPolicy.COMPACT;
+        List<ReplicaReport> roles = history.cluster().replicas().roles(partition);
+        dumps.forEach((broker, dump) -> {
+            List<RecordedFault> losses = history.cluster().nodes().faultsOn(broker, Effect.DATA_LOSS);
+            if (losses.isEmpty()) {
+                intactLogs.add(dump);
+            }
+            losses.forEach(fault -> roles.stream()
+                    .filter(role -> role.broker() == broker
+                            && role.time() > history.times().latestNanos(fault.beginIndex()))
+                    .findFirst()
+                    .ifPresent(restart -> addGaps(dump.batches(), restart.logEnd(), fault.beginIndex())));
+        });
     }
 
     private void addGaps(List<DumpedBatch> batches, long recoveredEndOffset, long faultEvent) {
@@ -55,6 +61,14 @@ final class SegmentGaps {
     /** Returns whether an offset was in a gap at an event. */
     boolean contain(long offset, long event) {
         return gaps.stream()
-                .anyMatch(gap -> gap.fromOffset <= offset && offset < gap.toOffset && gap.faultEvent < event);
+                        .anyMatch(gap -> gap.fromOffset <= offset && offset < gap.toOffset && gap.faultEvent < event)
+                && (!compacted || isInAllIntactLogs(offset));
+    }
+
+    private boolean isInAllIntactLogs(long offset) {
+        return !intactLogs.isEmpty()
+                && intactLogs.stream()
+                        .allMatch(log -> log.batches().stream()
+                                .anyMatch(batch -> batch.first() <= offset && offset <= batch.last()));
     }
 }

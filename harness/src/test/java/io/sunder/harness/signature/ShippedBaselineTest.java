@@ -10,6 +10,7 @@ import io.sunder.histories.trace.TraceBuilder;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TracedBatch;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,13 +114,11 @@ class ShippedBaselineTest {
         assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
     }
 
-    /** The record at offset 1 is acknowledged, but is in neither a later poll nor the log of broker 1. */
-    @ParameterizedTest
-    @CsvSource({"1, 2, kafka-segment-gap", "2, 2, new", "1, 1, new"})
-    void aGapIsKnownOnlyIfTheBrokerRestartedBeyondItAfterALossOfData(int victim, int recoveredEnd, String expected) {
+    /** The record at offset 1, the only one of its key, is acknowledged. A poll after a power failure skips it. */
+    private void skipAfterPowerLoss(int victim, int recoveredEnd) {
         observe("controller", "'leader':1,'epoch':0,'isr':[1,2,3]");
         for (int offset = 0; offset < 3; offset++) {
-            add(1, "invoke", "send", "[['send','orders-0'," + offset + "]]");
+            add(1, "invoke", "send", "[['send','orders-0'," + offset + "]],'record-keys':['k" + offset + "']");
             add(1, "ok", "send", "[['send','orders-0',[" + offset + "," + offset + "]]]");
         }
         add(
@@ -130,11 +129,33 @@ class ShippedBaselineTest {
         add("'nemesis'", "info", "power-loss", "{'id':'power','phase':'end','witness':'lost bytes'}");
         observe("replica", "'replica':1,'role':'leader','epoch':0,'hw':0,'leo':" + recoveredEnd);
         poll("[[0,0],[2,2]]");
-        List<DumpedBatch> log = List.of(
-                new DumpedBatch(0, 0, 0, 0, -1, -1, -1, 0, true, "", Map.of(0L, 0L)),
-                new DumpedBatch(1, 2, 2, 0, -1, -1, -1, 0, true, "", Map.of(2L, 2L)));
+    }
 
-        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), log));
+    private static List<DumpedBatch> logWithOffsets(long... offsets) {
+        return IntStream.range(0, offsets.length)
+                .mapToObj(i -> new DumpedBatch(
+                        i, offsets[i], offsets[i], 0, -1, -1, -1, 0, true, "", Map.of(offsets[i], offsets[i])))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2, kafka-segment-gap", "2, 2, new", "1, 1, new"})
+    void aGapIsKnownOnlyIfTheBrokerRestartedBeyondItAfterALossOfData(int victim, int recoveredEnd, String expected) {
+        skipAfterPowerLoss(victim, recoveredEnd);
+
+        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), logWithOffsets(0, 2)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, kafka-segment-gap", "false, new"})
+    void aGapInACompactedLogIsKnownOnlyIfNoOtherReplicaHasOne(boolean kept, String expected) throws IOException {
+        skipAfterPowerLoss(1, 2);
+        SyntheticRun.writeDump(directory, 2, logWithOffsets(0, 1, 2));
+        SyntheticRun.writeDump(directory, 3, kept ? logWithOffsets(0, 1, 2) : logWithOffsets(0, 2));
+        String header =
+                SyntheticRun.header("4.4.0").replace("'tested'", "'contract':{'cleanup-policy':'compact'},'tested'");
+
+        assertEquals(expected, ticket(header, logWithOffsets(0, 2)));
     }
 
     @ParameterizedTest

@@ -96,13 +96,7 @@ public final class SyntheticRun {
     /** Writes any history, and the batches of {@code orders-0}. */
     static CheckedHistory write(Path directory, String text, List<DumpedBatch> log) {
         try {
-            Path dump = Files.createDirectories(directory.resolve("replicas/broker-1"))
-                    .resolve("orders-0.json.gz");
-            long end = log.isEmpty() ? 0 : log.get(log.size() - 1).last() + 1;
-            try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(dump))) {
-                out.write(
-                        JsonMapper.shared().writeValueAsBytes(new ReplicaDump(0, end, end, List.of(), log, List.of())));
-            }
+            writeDump(directory, 1, log);
             Path history = RunDirectory.of(directory).history();
             try (OutputStream out = new ZstdOutputStream(Files.newOutputStream(history))) {
                 out.write(text.getBytes(StandardCharsets.UTF_8));
@@ -110,6 +104,16 @@ public final class SyntheticRun {
             return HistoryCheck.examine(history);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Writes the batches that a broker has of {@code orders-0}. */
+    static void writeDump(Path directory, int broker, List<DumpedBatch> log) throws IOException {
+        Path dump = Files.createDirectories(directory.resolve("replicas/broker-" + broker))
+                .resolve("orders-0.json.gz");
+        long end = log.isEmpty() ? 0 : log.get(log.size() - 1).last() + 1;
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(dump))) {
+            out.write(JsonMapper.shared().writeValueAsBytes(new ReplicaDump(0, end, end, List.of(), log, List.of())));
         }
     }
 
