@@ -89,6 +89,18 @@ class QuorumHealthTest {
     }
 
     @Test
+    void aRemovedLeaderIsDetectedWithoutWrites() {
+        String removed = line(new CommittedVoterSet(5, List.of(102, 103)));
+        String added = line(new CommittedVoterSet(9, List.of(101, 102, 103)));
+        String leads = line(new LeaderVoterSet(101, 4, List.of(102, 103)));
+
+        assertEquals("removed-leader controller-101", judge(removed + leads + added));
+        assertEquals(
+                "removed-leader controller-101", judge(removed + leads + create(1, EventType.INVOKE, EventType.OK)));
+        assertEquals("", judge(removed + line(new LeaderVoterSet(102, 5, List.of(102, 103)))));
+    }
+
+    @Test
     void aNodeThatFallsBehindItsPeersHasStalledUnlessSomethingExplainsIt() {
         String behind = line(new MetadataRecovery(60_000, List.of(1, 2), List.of(3)));
 

@@ -77,20 +77,33 @@ final class QuorumHealth {
     }
 
     /**
-     * A leader resigns when its own removal is committed (KIP-853). Voter sets are observed late, so only the last one
-     * proves that a controller had not been added again.
+     * A leader resigns when its own removal is committed (KIP-853). Its own description of the quorum shows if it has not. So does
+     * a write that it acknowledges, but voter sets are observed late, and only the last one proves that the controller had not
+     * been added again.
      */
     private void checkRemovedLeader(Map<Long, QuorumEvent> events) {
         List<Integer> voters = List.of();
         long votersEvent = 0;
         Map<MetadataWrite, Long> invoked = new HashMap<>();
         Map<Integer, Finding> found = new TreeMap<>();
+        Map<Integer, Finding> described = new TreeMap<>();
         for (Map.Entry<Long, QuorumEvent> event : events.entrySet()) {
             if (event.getValue() instanceof CommittedVoterSet committed) {
                 voters = committed.voters();
                 votersEvent = event.getKey();
                 invoked.clear();
                 found.clear();
+            } else if (event.getValue() instanceof LeaderVoterSet leader
+                    && !voters.isEmpty()
+                    && leader.voters().equals(voters)
+                    && !voters.contains(leader.controller())) {
+                described.putIfAbsent(
+                        leader.controller(),
+                        NodeViolation.of(
+                                AnomalyKind.REMOVED_LEADER,
+                                "controller-" + leader.controller(),
+                                List.of(votersEvent, event.getKey()),
+                                leader.describe() + ", although its removal is committed"));
             } else if (event.getValue() instanceof MetadataWrite write
                     && !voters.isEmpty()
                     && !voters.contains(write.controller())) {
@@ -109,6 +122,7 @@ final class QuorumHealth {
                 }
             }
         }
+        described.forEach(found::putIfAbsent);
         found.values().forEach(findings);
     }
 
