@@ -116,6 +116,7 @@ public final class Signatures {
                         .or(() -> trace.ofReadAfterMove(checked.history(), example))
                         .or(() -> ReplicationFacts.ofInvariant(checked.history(), found.kind(), example))
                         .or(() -> trace.ofForgottenExpansion(checked.history(), example))
+                        .or(() -> trace.ofForgottenProducerId(found.kind(), example))
                         .orElseGet(() -> Circumstances.ofFaults(
                                 checked.history(), 0, example.events().get(0) + 1));
                 add(groups, new Signature(found.kind(), facts), 1, example.partition());

@@ -11,6 +11,7 @@ import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.trace.GroupApi;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.FaultyStep.Mechanism;
 import io.sunder.histories.verdict.Findings;
@@ -190,6 +191,15 @@ final class TraceFacts {
         // The faulty step of a join is the proposal, which precedes the commit.
         return ofForgottenExpansion(
                 history, example.partition(), example.offset().orElse(-1), EventIndex.NEVER);
+    }
+
+    /** Returns the facts of a forgotten producer id. The first message of its faulty step has assigned that id. */
+    Optional<Set<Fact>> ofForgottenProducerId(AnomalyKind kind, AnomalyExample example) {
+        return example.step()
+                .filter(step -> kind == AnomalyKind.FORGOTTEN_PRODUCER_ID
+                        && ReloadedCoordinators.between(
+                                trace, example.partition(), step.messages().get(0), step.sequence()))
+                .map(step -> Set.of(Fact.COORDINATOR_RELOADED));
     }
 
     /** Returns whether a leader of a partition returned an end offset while its high watermark was certainly behind. */

@@ -305,6 +305,12 @@ findings:
     anomalies: [premature-commit, lost-commit]
     facts: [acknowledged-as-follower]
 
+  - ticket: KAFKA-20310
+    about: The transaction log lacks the id that replaces an exhausted producer id, so the next coordinator rejects it.
+    versions: {kafka: 4.0.0..4.2.0}
+    anomalies: [forgotten-producer-id]
+    facts: [coordinator-reloaded]
+
   - ticket: KAFKA-19012
     about: The Java producer reuses the buffer of an expired batch while its request is still being sent.
     versions: {kafka-clients: 2.8.0..4.1.1}
