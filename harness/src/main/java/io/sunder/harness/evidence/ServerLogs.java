@@ -183,6 +183,7 @@ public final class ServerLogs {
         boolean kept = reportReplicaEvent(node, line, ms)
                 || reportReplacement(node, rawLine, ms)
                 || reportReappliedState(node, rawLine, ms)
+                || reportFailedFlush(node, rawLine, ms)
                 || patterns.important().stream()
                         .anyMatch(pattern -> pattern.matcher(line).find())
                 || (seenWarnings.size() < MAX_WARNINGS
@@ -276,6 +277,17 @@ public final class ServerLogs {
         event.put("reapplied", Long.valueOf(update.group("epoch")));
         event.put("hw", Long.valueOf(update.group("hw")));
         events.accept(update.group("partition"), event);
+        return true;
+    }
+
+    private boolean reportFailedFlush(Node node, String rawLine, long ms) {
+        Matcher flush = LogPatterns.FAILED_FLUSH.matcher(rawLine);
+        if (!flush.find()) {
+            return false;
+        }
+        Map<String, Object> event = newEvent(node, ms);
+        event.put("failed-flush", Long.valueOf(flush.group("offset")));
+        events.accept(flush.group("partition"), event);
         return true;
     }
 

@@ -52,6 +52,7 @@ public enum Fact {
     READ_BEYOND_HIGH_WATERMARK_AFTER_MOVE(
             "a broker returned the offset to a consumer with a lower high watermark, which had not advanced beyond the"
                     + " end of a move between its log directories"),
+    FLUSH_FAILED_AFTER_MOVE("the broker failed to flush offsets that it had already moved to another log directory"),
     MOVED_IN_EMPTY_EPOCH("the leader had replaced its log with a future log before it appended a record in its epoch"),
     FUTURE_LOG_BESIDE_CURRENT(
             "the broker that exited had found a future log in the same log directory as the partition's current log"),

@@ -18,14 +18,42 @@ import java.util.stream.Stream;
 final class LogDirFacts {
     private LogDirFacts() {}
 
-    /**
-     * Returns the signature of a node's violation, if all its misplaced replicas were reassigned and have no directory;
-     * see {@code docs/kafka-unassigned-directory.md}.
-     */
+    /** Returns the signature of a node's violation, if its log directories explain it. */
     static Optional<Signature> ofNode(AnomalyKind kind, String node, HistoryIndex history) {
-        if (kind != AnomalyKind.MISPLACED_REPLICA) {
-            return Optional.empty();
-        }
+        Optional<Fact> fact = switch (kind) {
+            case MISPLACED_REPLICA ->
+                Optional.of(Fact.ADDED_REPLICA_NOT_REPORTED).filter(any -> lacksOnlyAddedReplicas(node, history));
+            case OFFLINE_LOG_DIR ->
+                Optional.of(Fact.FLUSH_FAILED_AFTER_MOVE)
+                        .filter(any -> history.cluster().incarnations().offlineLogDirs().stream()
+                                .filter(offline -> node.equals("broker-" + offline.broker()))
+                                .anyMatch(offline -> flushedMovedLog(history, offline.broker(), 0, offline.event())));
+            default -> Optional.empty();
+        };
+        return fact.map(found -> new Signature(kind, Set.of(found)));
+    }
+
+    /**
+     * Returns whether a broker failed, between two events, to flush offsets that its log had at an earlier move. The move
+     * closes the old log, although a flush of it may still be queued (KAFKA-19571).
+     */
+    static boolean flushedMovedLog(HistoryIndex history, int broker, long fromEvent, long toEvent) {
+        ReplicaTimeline replicas = history.cluster().replicas();
+        return replicas.failedFlushes().stream()
+                .filter(flush -> flush.broker() == broker
+                        && history.times().earliestNanos(fromEvent) <= flush.time()
+                        && flush.time() <= history.times().latestNanos(toEvent))
+                .anyMatch(flush -> replicas.moves(flush.partition()).stream()
+                        .anyMatch(move -> move.broker() == broker
+                                && move.time() <= flush.time()
+                                && move.logEnd() >= flush.offset()));
+    }
+
+    /**
+     * Returns whether all misplaced replicas of a node were reassigned and have no directory; see
+     * {@code docs/kafka-unassigned-directory.md}.
+     */
+    private static boolean lacksOnlyAddedReplicas(String node, HistoryIndex history) {
         List<MetadataDifference> differences = history.cluster().quorum().values().stream()
                 .flatMap(event -> event instanceof MetadataComparison comparison
                         ? comparison.differences().stream()
@@ -33,9 +61,7 @@ final class LogDirFacts {
                 .filter(difference ->
                         difference.aspect() != Aspect.METADATA && node.equals("broker-" + difference.broker()))
                 .toList();
-        return !differences.isEmpty() && differences.stream().allMatch(difference -> wasAdded(difference, history))
-                ? Optional.of(new Signature(kind, Set.of(Fact.ADDED_REPLICA_NOT_REPORTED)))
-                : Optional.empty();
+        return !differences.isEmpty() && differences.stream().allMatch(difference -> wasAdded(difference, history));
     }
 
     private static boolean wasAdded(MetadataDifference difference, HistoryIndex history) {

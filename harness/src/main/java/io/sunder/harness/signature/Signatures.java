@@ -97,6 +97,10 @@ public final class Signatures {
                 if (LogDirFacts.followsBlockedPromotion(checked.history(), exit)) {
                     facts.add(Fact.FUTURE_LOG_BESIDE_CURRENT);
                 }
+                if (LogDirFacts.flushedMovedLog(
+                        checked.history(), exit.node(), exit.startedEvent(), exit.exitedEvent())) {
+                    facts.add(Fact.FLUSH_FAILED_AFTER_MOVE);
+                }
                 add(groups, new Signature(found.kind(), facts, exit.error()), 1, exit.name());
             }
             Signature general =

@@ -53,6 +53,10 @@ public record LogPatterns(
     public static final Pattern COMPLETED_MOVE = Pattern.compile(
             "Attempting to replace current log .*logEndOffset=(?<leo>\\d{1,18})\\) for (?<partition>[\\w.-]+)");
 
+    /** A flush has failed, which takes its log directory offline. The groups are {@code partition} and {@code offset}. */
+    public static final Pattern FAILED_FLUSH = Pattern.compile(
+            "\\] ERROR Error while flushing log for (?<partition>[\\w.-]+) in dir .* with offset (?<offset>\\d{1,18})");
+
     /** Log recovery empties a segment that it cannot recover. The groups are {@code partition} and {@code to}. */
     public static final Pattern FAILED_RECOVERY =
             Pattern.compile("LogLoader partition=(?<partition>[\\w.-]+), .*\\] Found"

@@ -311,6 +311,19 @@ findings:
     anomalies: [forgotten-producer-id]
     facts: [coordinator-reloaded]
 
+  - ticket: KAFKA-19571
+    about: A queued flush fails because a move has closed its log, and the broker takes a healthy log directory offline.
+    versions: {kafka: ..4.1.1}
+    anomalies: [offline-log-dir]
+    facts: [flush-failed-after-move]
+
+  - ticket: KAFKA-19571
+    about: The broker exits if such a flush takes its last log directory offline.
+    versions: {kafka: ..4.1.1}
+    anomalies: [node-exit]
+    facts: [flush-failed-after-move]
+    error: Shutdown broker because all log dirs
+
   - ticket: KAFKA-19012
     about: The Java producer reuses the buffer of an expired batch while its request is still being sent.
     versions: {kafka-clients: 2.8.0..4.1.1}

@@ -94,6 +94,15 @@ class ServerLogsTest {
     }
 
     @Test
+    void reportsAFailedFlushOnce() throws IOException {
+        String error = "Error while flushing log for orders-3 in dir /a with offset 5 (exclusive) and recovery point 5";
+        print("[2026-12-25T05:00:01.000Z] ERROR " + error + " (LogDirFailureChannel)\n"
+                + "org.apache.kafka.common.errors.KafkaStorageException: " + error + "\n");
+        logs("2026-12-25T05:00:00Z", false).poll(Duration.ofSeconds(3));
+        assertEquals(List.of("orders-3 {replica=3, at=1000000000, failed-flush=5}"), rows);
+    }
+
+    @Test
     void reportsTheResignationOfTheOldAndTheNewGroupCoordinator() throws IOException {
         print("""
                 [2026-12-25T05:00:01.000Z] INFO [GroupMetadataManager brokerId=3] Finished unloading __consumer_offsets-0 for coordinator epoch OptionalInt[2]. Removed 6 cached offsets

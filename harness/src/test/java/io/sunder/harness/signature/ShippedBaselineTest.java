@@ -209,6 +209,26 @@ class ShippedBaselineTest {
         assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
     }
 
+    /** A broker moves a log that ends at offset 6. Broker 2 then fails to flush, and loses both its directories. */
+    @ParameterizedTest
+    @CsvSource({"4.1.1, 2, 6, KAFKA-19571", "4.1.1, 2, 7, new", "4.1.1, 1, 6, new", "4.4.0, 2, 6, new"})
+    void aFailedDirectoryIsKnownOnlyAfterAFlushOfMovedOffsets(String version, int mover, int flushed, String expected) {
+        add("'observer'", "info", "node", "{'node':2,'role':'broker','state':'started'}");
+        observe("replica", "'replica':" + mover + ",'moved':true,'leo':6");
+        observe("replica", "'replica':2,'failed-flush':" + flushed);
+        add("'observer'", "info", "node", "{'node':2,'state':'log-dir-offline','log-dir':'disk-a'}");
+        add(
+                "'observer'",
+                "info",
+                "node",
+                "{'node':2,'role':'broker','state':'exited','cause':'self','exception':'ERROR Shutdown broker because"
+                        + " all log dirs in disk-a, disk-b have failed'}");
+
+        assertThat(groups(SyntheticRun.header(version), List.of()))
+                .extracting(group -> group.ticket().orElse("new"))
+                .containsExactly(expected, expected);
+    }
+
     /** Broker 1 leads from offset 5 on, and a follower asks it for the end of an epoch. */
     @ParameterizedTest
     @CsvSource({"1, 5, true", "1, 6, false", "2, 5, false"})

@@ -25,6 +25,7 @@ import tools.jackson.databind.JsonNode;
  * {"orders-0":{"replica":3,"at":9500000000,"moved":true,"leo":64}}                         likewise; a move has ended
  * {"orders-0":{"replica":3,"at":9500000000,"promotion-blocked":true}}                      likewise; at startup
  * {"orders-0":{"replica":3,"at":9500000000,"reapplied":14,"hw":60}}                        likewise; a partition epoch
+ * {"orders-0":{"replica":3,"at":9500000000,"failed-flush":60}}                             likewise; up to this offset
  * {"__consumer_offsets-0":{"replica":3,"at":9500000000,"resigned-in":1}}                   likewise; the coordinator
  * </pre>
  *
@@ -67,6 +68,13 @@ public final class ReplicaTimeline {
      * @param time nanoseconds since start, rounded down to a millisecond
      */
     public record ReappliedState(int broker, long time, long partitionEpoch, long highWatermark) {}
+
+    /**
+     * A broker has failed to flush a log up to an offset.
+     *
+     * @param time nanoseconds since start
+     */
+    public record FailedFlush(String partition, int broker, long time, long offset) {}
 
     /** A broker has unloaded the coordinator of a partition, because another broker leads it in {@code epoch}. */
     public record Resignation(long event, int broker, long epoch) {}
@@ -118,6 +126,7 @@ public final class ReplicaTimeline {
     private final List<BlockedPromotion> blockedPromotions = new ArrayList<>();
     private final Map<String, List<ReappliedState>> reapplied = new HashMap<>();
     private final Map<String, List<Resignation>> resignations = new HashMap<>();
+    private final List<FailedFlush> failedFlushes = new ArrayList<>();
 
     void onEvent(Event event, Precision precision) {
         long defaultAsOf = precision == Precision.EXACT ? event.index() : EventIndex.NONE;
@@ -140,6 +149,12 @@ public final class ReplicaTimeline {
                                 entry.path("at").asLong(event.time()),
                                 longField(entry, "reapplied"),
                                 longField(entry, "hw")));
+            } else if (entry.has("failed-flush")) {
+                failedFlushes.add(new FailedFlush(
+                        field.getKey(),
+                        entry.path("replica").asInt(-1),
+                        entry.path("at").asLong(event.time()),
+                        longField(entry, "failed-flush")));
             } else if (entry.has("resigned-in")) {
                 resignations
                         .computeIfAbsent(field.getKey(), partition -> new ArrayList<>())
@@ -192,6 +207,11 @@ public final class ReplicaTimeline {
     /** Returns the blocked promotions of all partitions. */
     public List<BlockedPromotion> blockedPromotions() {
         return List.copyOf(blockedPromotions);
+    }
+
+    /** Returns the failed flushes of all partitions. */
+    public List<FailedFlush> failedFlushes() {
+        return List.copyOf(failedFlushes);
     }
 
     /** Returns the states that the leaders of a partition have applied twice. */
