@@ -100,6 +100,8 @@ public enum Fact {
     OFFSET_OF_DELETED_TOPIC(
             "the coordinator returned an offset that the group had committed for a deleted topic of that name"),
     OFFSET_FETCHED_BY_NAME("that OffsetFetch request had no topic id"),
+    ADDED_PARTITION_STARTED_LATE(
+            "a share group received no record up to the offset, in a partition that was added to its topic"),
     PARTITION_NOT_REASSIGNED(
             "a member gave up the partition, and no later assignment of the group's members contained it"),
     PARTITION_NEVER_ASSIGNED(

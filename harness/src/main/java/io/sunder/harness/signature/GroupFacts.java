@@ -3,12 +3,16 @@ package io.sunder.harness.signature;
 import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.Phase;
+import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Provenance.ChangedSetting;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
@@ -41,7 +45,9 @@ final class GroupFacts {
             case GROUP_SKIP ->
                 trace.ofObsoleteOffset(name, violation)
                         .or(() -> Optional.of(Set.of(Fact.COMMITTED_BEFORE_RETURNED))
-                                .filter(any -> wasInOpenPoll(violation)));
+                                .filter(any -> wasInOpenPoll(violation)))
+                        .or(() -> Optional.of(Set.of(Fact.ADDED_PARTITION_STARTED_LATE))
+                                .filter(any -> wasAdded() && precedesStartOfShareGroup(violation)));
             case NONMONOTONIC_POLL, LOST_PROCESSING -> trace.ofObsoleteOffset(name, violation);
             default -> Optional.empty();
         };
@@ -72,6 +78,24 @@ final class GroupFacts {
                 .anyMatch(fetch -> fetch.receivedEnd() <= violation.offset()
                         && violation.offset() < fetch.offset()
                         && fetch.event() <= violation.lastEvent());
+    }
+
+    /** Returns whether the first partition of the topic was observed before this one. */
+    private boolean wasAdded() {
+        String name = partition.index().name();
+        List<Phase> own = partition.timeline().phases();
+        List<Phase> first =
+                history.cluster().partition(name.replaceFirst("-\\d+$", "-0")).phases();
+        return !own.isEmpty()
+                && !first.isEmpty()
+                && first.get(0).observedEvent() < own.get(0).observedEvent();
+    }
+
+    private boolean precedesStartOfShareGroup(Violation violation) {
+        return history.contract(partition.index().name()).assignment() == Assignment.SHARE
+                && partition.index().groups().stream()
+                        .allMatch(group ->
+                                LongStream.rangeClosed(0, violation.offset()).noneMatch(group.received()::has));
     }
 
     private boolean isStallOfGroup(Violation violation) {

@@ -324,6 +324,12 @@ findings:
     facts: [flush-failed-after-move]
     error: Shutdown broker because all log dirs
 
+  - ticket: KAFKA-20742
+    about: A share group starts an added partition at its end offset.
+    versions: {kafka: 4.2.0..4.3.1}
+    anomalies: [group-skip]
+    facts: [added-partition-started-late]
+
   - ticket: KAFKA-19012
     about: The Java producer reuses the buffer of an expired batch while its request is still being sent.
     versions: {kafka-clients: 2.8.0..4.1.1}

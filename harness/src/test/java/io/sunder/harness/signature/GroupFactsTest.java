@@ -150,6 +150,28 @@ class GroupFactsTest {
         assertThat(tickets(early + "2: ok\n2: read a 1=1\n", false)).containsExactly("group-skip new");
     }
 
+    /** The start offset of a share group is 2 in partition t-1, which was added after t-0. */
+    @ParameterizedTest
+    @CsvSource({"t-1, 2=2, KAFKA-20742", "t-1, 0=0 2=2, new", "t-0, 2=2, new"})
+    void aShareGroupIsKnownToSkipOnlyTheFirstRecordsOfAnAddedPartition(String name, String received, String expected)
+            throws IOException {
+        String header = SyntheticRun.header("4.3.1").replace("'tested'", "'contract':{'assignment':'share'},'tested'");
+        String history = """
+                observer: t-0 1 epoch=0 isr=1
+                2: subscribe t
+                observer: t-1 1 epoch=0 isr=1
+                1: send # 0 @ 0
+                1: send # 1 @ 1
+                1: send # 2 @ 2
+                8: assign-beginning #
+                8: read # 0=0 1=1 2=2
+                2: read # %s
+                2: committed #=2
+                """.formatted(received).replace("#", name);
+
+        assertThat(tickets(header, history, false)).containsExactly("group-skip " + expected);
+    }
+
     private static TraceMessage commit(long sequence, long offset, Handling handling) {
         GroupApi.Request request = new GroupApi.Request(
                 "OffsetCommit", "g", "m", 1, "", -1, -1, List.of(new GroupApi.Offset("a", offset, 0)));
