@@ -288,6 +288,27 @@ class SimulationFindingsTest extends HistoryCases {
         assertEquals(1, verdict.count(AnomalyKind.REALTIME_REORDER, AnomalyClass.ALLOWED));
     }
 
+    /** Broker 3 restores the tail of broker 1. Without compaction, a record of that tail would have offset 0. */
+    @Test
+    void onlyCompactionLeavesAGapWhereARestoredTailHasReplacedARecord() {
+        String history = """
+                header acks=1 min-insync-replicas=2 replication-factor=3 cleanup-policy=%s
+                observer: a 1 epoch=0 isr=1,2,3
+                1: send a 10 of k
+                1: info
+                2: send a 11 of k @ 1
+                observer: a 2 epoch=1 isr=2,3
+                2: send a 12 of m @ 0
+                observer: a 3 epoch=2 isr=3
+                observer: a 3 epoch=2 isr=1,2,3
+                3: end a=2
+                4: assign-beginning a
+                4: read a 1=11
+                """;
+        expect("valid legal-loss/allowed*1", history.formatted("compact"));
+        expect("invalid lost-write/violation*1", history.formatted("delete"));
+    }
+
     @Test
     void reelectingALeaderThatLostDataIsUnclean() {
         String history = """
