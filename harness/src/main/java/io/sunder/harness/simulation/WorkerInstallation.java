@@ -164,6 +164,7 @@ public final class WorkerInstallation {
         all.addAll(OPTIONS);
         if (SystemUtils.IS_OS_LINUX) {
             all.add("-XX:TrimNativeHeapInterval=5000"); // returns the memory that the JIT compiler has freed
+            all.add("-XX:+UseTransparentHugePages"); // the heap and the compiled code far exceed the TLB
         }
         // The worker runs in a private directory, but a scenario's relative paths refer to the user's.
         all.add("-Duser.dir=" + Path.of("").toAbsolutePath());
