@@ -56,6 +56,9 @@ public enum Fact {
     MOVED_IN_EMPTY_EPOCH("the leader had replaced its log with a future log before it appended a record in its epoch"),
     FUTURE_LOG_BESIDE_CURRENT(
             "the broker that exited had found a future log in the same log directory as the partition's current log"),
+    RECREATED_WHILE_DIR_FAILED(
+            "while one of its log directories was failing, a broker that had had records of the partition began again"
+                    + " with an empty log"),
     ADDED_REPLICA_NOT_REPORTED(
             "the metadata log has no directory for the replica, whose partition had been reassigned"),
     FOLLOWER_STALLED_AFTER_SEGMENT_RESIZE(

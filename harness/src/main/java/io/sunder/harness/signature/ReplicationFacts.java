@@ -107,6 +107,9 @@ final class ReplicationFacts {
                         .isPresent()) {
             return Optional.of(Set.of(Fact.MOVED_IN_EMPTY_EPOCH));
         }
+        if (kind == AnomalyKind.UNSAFE_TRUNCATION && RecreatedReplicas.explain(history, example)) {
+            return Optional.of(Set.of(Fact.RECREATED_WHILE_DIR_FAILED));
+        }
         if (DeletedSegments.removedBefore(
                 history, example.partition(), example.offset().orElse(-1), nanos)) {
             return Optional.of(Set.of(Fact.SEGMENT_DELETED_AFTER_DISK_ERROR));

@@ -96,6 +96,8 @@ public final class Signatures {
                 }
                 if (LogDirFacts.followsBlockedPromotion(checked.history(), exit)) {
                     facts.add(Fact.FUTURE_LOG_BESIDE_CURRENT);
+                } else if (RecreatedReplicas.precede(checked.history(), exit)) {
+                    facts.add(Fact.RECREATED_WHILE_DIR_FAILED);
                 }
                 if (LogDirFacts.flushedMovedLog(
                         checked.history(), exit.node(), exit.startedEvent(), exit.exitedEvent())) {

@@ -169,6 +169,19 @@ findings:
     facts: [future-log-beside-current]
     error: 'Caused by: java.nio.file.DirectoryNotEmptyException:'
 
+  - ticket: kafka-recreated-replica
+    about: A broker that restarts with a failed log directory before it is fenced creates a replica again in another one.
+    versions: {kafka: ..4.4.0}
+    anomalies: [unsafe-truncation]
+    facts: [recreated-while-dir-failed]
+
+  - ticket: kafka-recreated-replica
+    about: Once the failed directory is repaired, the broker has that replica twice, and exits at every start.
+    versions: {kafka: ..4.4.0}
+    anomalies: [node-exit]
+    facts: [recreated-while-dir-failed]
+    error: Duplicate log directories for
+
   - ticket: kafka-read-after-move
     about: After a move between log directories, a leader's high watermark has a position in the old log, so consumers read beyond it.
     versions: {kafka: ..4.4.0}

@@ -229,6 +229,34 @@ class ShippedBaselineTest {
                 .containsExactly(expected, expected);
     }
 
+    /** Broker 1 has five records. It becomes a follower during the failure of a directory, and exits after that. */
+    @ParameterizedTest
+    @CsvSource({
+        "1, 0, orders-0, kafka-recreated-replica",
+        "2, 0, orders-0, new",
+        "1, 5, orders-0, new",
+        "1, 0, orders-1, new"
+    })
+    void aDuplicateLogIsKnownOnlyIfItWasCreatedWhileADirectoryWasFailing(
+            int failing, int logEnd, String duplicate, String expected) {
+        observe("controller", "'leader':2,'epoch':0,'isr':[1,2]");
+        add(1, "invoke", "send", "[['send','orders-0',1]]");
+        observe("replica", "'replica':1,'leo':5");
+        String fault = "{'id':'disk','phase':'%s','effects':{'log-dir-failure':[" + failing + "]},'witness':'failed'}";
+        add("'nemesis'", "info", "fail-log-dir", fault.formatted("begin"));
+        observe("replica", "'replica':1,'role':'follower','epoch':0,'hw':0,'leo':" + logEnd);
+        add("'nemesis'", "info", "fail-log-dir", fault.formatted("end"));
+        add("'observer'", "info", "node", "{'node':1,'role':'broker','state':'started'}");
+        add(
+                "'observer'",
+                "info",
+                "node",
+                "{'node':1,'role':'broker','state':'exited','cause':'self','exception':'Duplicate log directories for "
+                        + duplicate + " are found'}");
+
+        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
+    }
+
     /** Broker 1 leads from offset 5 on, and a follower asks it for the end of an epoch. */
     @ParameterizedTest
     @CsvSource({"1, 5, true", "1, 6, false", "2, 5, false"})
