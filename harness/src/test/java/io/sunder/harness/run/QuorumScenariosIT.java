@@ -72,6 +72,17 @@ class QuorumScenariosIT {
                 .containsOnly("kafka-voters-lost");
     }
 
+    @Test
+    void aLeaderWhoseRemovalTimesOutKeepsLeading() throws InterruptedException {
+        String name = "kafka-removed-leader";
+        ScenarioRun.Result run = simulate(name, 1);
+
+        assertThat(Baseline.kafka()
+                        .classify(run.violations(), name, run.verdict().provenance()))
+                .extracting(group -> group.ticket().orElse("new"))
+                .containsOnly(name);
+    }
+
     private ScenarioRun.Result simulate(String name, long seed) throws InterruptedException {
         Scenario scenario = ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow())
                 .withSeed(seed);

@@ -62,6 +62,14 @@ class TopicChangesIT {
         assertThat(verdict.outcome()).as(verdict::toPrettyJson).isEqualTo(Outcome.VALID);
     }
 
+    @Test
+    void aRestartAfterADeletionOfRecordsDuplicatesARetry() {
+        Verdict verdict =
+                simulate(ScenarioLibrary.text("kafka-deleted-producer-state").orElseThrow());
+
+        assertThat(verdict.violations()).extracting(found -> found.kind()).containsExactly(AnomalyKind.DUPLICATE);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"kafka-19154", "kafka-20742"})
     void aGroupSkipsTheFirstRecordsOfANewPartition(String name) {

@@ -1,0 +1,22 @@
+name: kafka-deleted-producer-state
+about: >
+  A batch is appended and read, but its response is lost. All records are deleted, and the broker restarts cleanly. It
+  has then forgotten the producer, and appends the retry: the batch is written twice despite idempotence.
+target: kafka:4.4.0
+brokers: 1
+topics: [{name: orders, partitions: 1, replication-factor: 1}]
+workload:
+  name: log
+  producers: 1
+  consumers: 1
+  rate: 20
+  # With several batches in flight, the restart alone would cause duplicates (KAFKA-12207).
+  producer: {max.in.flight.requests.per.connection: 1, request.timeout.ms: 10000, delivery.timeout.ms: 60000}
+seed: 1
+time-limit: 10s
+min-acknowledged: 20
+faults:
+  - {id: response-lost, when: {acked: 20}, drop: {from: client, to: 1, api: Produce, message: response}, for: 4s}
+  - {id: deleted, when: {witnessed: response-lost, delay: 500ms}, delete-records: {partition: orders-0}}
+  - {id: restart, when: {witnessed: deleted, delay: 500ms}, stop: 1, restart-after: 1s}
+expect: valid
