@@ -67,8 +67,7 @@ final class CleanupFeatures {
     /** With the low load factor, the cleaner's buffer holds 13 keys, so it often stops in the middle of a segment. */
     private static void frequentCleanup(EpisodeBuilder episode, RandomDraws draws) {
         episode.nodeProperty("log.cleaner.backoff.ms", 100)
-                .nodeProperty("log.cleaner.dedupe.buffer.size", 65_536) // each pass clears it
-                .nodeProperty("log.cleaner.io.buffer.load.factor", draws.oneOf("0.005", "0.9", "0.9"))
+                .nodeProperty("log.cleaner.io.buffer.load.factor", draws.oneOf("0.00015", "0.9", "0.9"))
                 .nodeProperty("log.index.size.max.bytes", 4_096) // each segment preallocates two indexes
                 .nodeProperty("log.retention.check.interval.ms", 200)
                 .nodeProperty("log.initial.task.delay.ms", 200);
