@@ -66,6 +66,14 @@ final class EpisodeGenerator {
     /** Virtual time does not depend on the machine, so this limit only has to exceed the timeouts of the nodes. */
     private static final Duration SIMULATED_RECOVERY = Duration.ofSeconds(15);
 
+    /**
+     * A broker that is unfenced before it has reported a new log directory is not elected, even as the last known leader
+     * (scenario {@code kafka-last-leader-wiped}). Only the periodic election then ends the outage, so it must occur
+     * within {@link #SIMULATED_RECOVERY}. Other episodes keep Kafka's interval, so that a missed election is found.
+     */
+    private static final Map<String, String> PERIODIC_ELECTIONS =
+            Map.of("leader.imbalance.check.interval.seconds", "5");
+
     /** Bounds the search for features that can be combined. */
     private static final int MAX_FEATURE_DRAWS = 20_000;
 
@@ -299,6 +307,11 @@ final class EpisodeGenerator {
                 || (fault instanceof PowerLossFault loss && !loss.nodes().isController());
     }
 
+    private static boolean replacesLogDir(Fault fault) {
+        return (fault instanceof DataLossFault loss && loss.scope() == DataLossFault.Scope.EVERYTHING)
+                || (fault instanceof FailLogDirFault failure && failure.replace());
+    }
+
     private static boolean crashesBroker(Fault fault) {
         return losesData(fault)
                 || fault instanceof FailLogDirFault
@@ -315,6 +328,9 @@ final class EpisodeGenerator {
      */
     Scenario scenario(EpisodePlan plan, String topic, long seed) {
         List<FaultSpec> faults = schedule(plan.faults(), plan.features(), topic, "f", Duration.ZERO);
+        // A branch must keep the cluster of its parent, and episodes on processes share theirs.
+        boolean electsPeriodically = settings.isSimulated()
+                && faults.stream().map(FaultSpec::fault).anyMatch(EpisodeGenerator::replacesLogDir);
         for (int i = 0; i < plan.branches().size(); i++) {
             Branch branch = plan.branches().get(i);
             String id = "b" + (i + 1);
@@ -329,7 +345,9 @@ final class EpisodeGenerator {
                 "An episode with the features "
                         + String.join(", ", plan.features().names()) + ".",
                 settings.target(),
-                episode.cluster().overriding(settings.properties()),
+                episode.cluster()
+                        .overriding(electsPeriodically ? PERIODIC_ELECTIONS : Map.of())
+                        .overriding(settings.properties()),
                 episode.topics(),
                 episode.workload(),
                 limits,

@@ -12,6 +12,7 @@ import io.sunder.harness.fault.FaultKinds;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.hunt.EpisodePlan.PlannedFault;
 import io.sunder.harness.hunt.feature.FeatureChoice;
+import io.sunder.harness.hunt.feature.FeatureSet;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.RandomDraws;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
@@ -120,6 +121,24 @@ class EpisodeGeneratorTest {
             }
         }
         assertThat(shuffled).isBetween(560, 680);
+    }
+
+    @Test
+    void onlyASimulatedEpisodeThatReplacesADiskHasFrequentPreferredElections() {
+        String interval = "leader.imbalance.check.interval.seconds";
+        FeatureChoice choice = new FeatureChoice(Set.of("wipe"), Set.of());
+        FeatureSet features =
+                generator(RuntimeKind.PROCESS, choice).draw(1, draws).features();
+        EpisodeGenerator simulated = generator(RuntimeKind.SIMULATION);
+        List<PlannedFault> wipe = List.of(new PlannedFault(0, 500, "wipe", 1));
+        List<PlannedFault> stop = List.of(new PlannedFault(0, 500, "stop", 1));
+        EpisodePlan wiped = new EpisodePlan(features, wipe);
+        EpisodePlan wipedInBranch = new EpisodePlan(features, stop, List.of(new EpisodePlan.Branch(1, 900, 1, wipe)));
+
+        assertThat(simulated.scenario(wiped, "t", 1).cluster().properties()).containsKey(interval);
+        assertThat(simulated.scenario(wipedInBranch, "t", 1).cluster().properties())
+                .doesNotContainKey(interval);
+        assertThat(GENERATOR.scenario(wiped, "t", 1).cluster().properties()).doesNotContainKey(interval);
     }
 
     @Test
