@@ -2,8 +2,10 @@ package io.sunder.harness.signature;
 
 import io.sunder.histories.check.index.EndOffsets;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.check.timeline.ReplicaTimeline.TruncatedBy;
+import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import java.util.ArrayList;
@@ -30,9 +32,14 @@ final class ReplicationFacts {
      * The offsets for which a leader may have trusted stale follower state.
      *
      * @param toOffset exclusive
-     * @param earliestEvent all events below this index preceded the leader's second epoch
+     * @param epoch the leader's second epoch
+     * @param earliestEvent all events below this index preceded that epoch
      */
-    private record MissedEpoch(long fromOffset, long toOffset, long earliestEvent) {}
+    private record MissedEpoch(long fromOffset, long toOffset, long epoch, long earliestEvent) {
+        boolean follows(ReplicaReport report) {
+            return report.event() < earliestEvent || (0 <= report.epoch() && report.epoch() < epoch);
+        }
+    }
 
     ReplicationFacts(ViolatedPartition partition) {
         this.partition = partition;
@@ -62,7 +69,10 @@ final class ReplicationFacts {
                 .flatMap(shortest -> partition
                         .startOf(second.epoch())
                         .map(phase -> new MissedEpoch(
-                                Math.max(shortest, second.highWatermark()), second.logEnd(), phase.earliestEvent())));
+                                Math.max(shortest, second.highWatermark()),
+                                second.logEnd(),
+                                second.epoch(),
+                                phase.earliestEvent())));
     }
 
     /** Returns the facts for any violation that a lost offset can cause. */
@@ -74,9 +84,7 @@ final class ReplicationFacts {
         }
         long seenEvent =
                 violation.hasRecord() ? partition.records().firstSeen(violation.row()) : violation.firstEvent();
-        if (missedEpochs.stream()
-                .anyMatch(missed ->
-                        missed.fromOffset <= offset && offset < missed.toOffset && missed.earliestEvent <= seenEvent)) {
+        if (missedEpochs.stream().anyMatch(missed -> explains(missed, violation, seenEvent))) {
             facts.add(Fact.LEADER_MISSED_EPOCH);
         }
         if (partition
@@ -95,6 +103,30 @@ final class ReplicationFacts {
             facts.add(Fact.TRUNCATED_TO_EARLIER_EPOCH);
         }
         return facts;
+    }
+
+    /**
+     * Returns whether the leader's second epoch may have committed the offset of a violation. An acknowledgement with
+     * acks=1 shows no commit, so for such a record, reads and high watermarks must not show an earlier one.
+     */
+    private boolean explains(MissedEpoch missed, Violation violation, long seenEvent) {
+        long offset = violation.offset();
+        if (offset < missed.fromOffset || offset >= missed.toOffset) {
+            return false;
+        }
+        if (missed.earliestEvent <= seenEvent) {
+            return true;
+        }
+        Records records = partition.records();
+        int row = violation.row();
+        Acks contract = partition.history().contract(partition.index().name()).acks();
+        return violation.hasRecord()
+                && !records.inTransaction(row)
+                && records.acks(row, contract) == Acks.LEADER
+                && (!records.wasRead(row) || missed.earliestEvent <= records.firstRead(row))
+                && missed.earliestEvent <= violation.lastEvent()
+                && partition.timeline().replicaReports().stream()
+                        .noneMatch(report -> missed.follows(report) && report.highWatermark() > offset);
     }
 
     /** Returns the facts of a broken invariant, if a broker had lost its offset at a restart, or its epoch in a move. */

@@ -384,6 +384,31 @@ class ShippedBaselineTest {
         assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
     }
 
+    /** Broker 1 acknowledges offset 0, misses epoch 1, and commits the offset in epoch 2, although broker 2 lacks it. */
+    @ParameterizedTest
+    @CsvSource({"1, 0, kafka-missed-epoch", "1, 1, new", "all, 0, new"})
+    void aMissedEpochExplainsAnEarlierAcknowledgementOnlyIfTheRecordWasUncommitted(
+            String acks, int earlierHighWatermark, String expected) {
+        observe("controller", "'leader':1,'epoch':0,'isr':[1,2]");
+        observe("replica", "'replica':1,'role':'leader','epoch':0,'leo':0,'hw':0");
+        add(1, "invoke", "send", "[['send','orders-0',1]],'acks':'" + acks + "'");
+        add(1, "ok", "send", "[['send','orders-0',[0,1]]]");
+        observe("replica", "'replica':1,'epoch':0,'leo':1,'hw':" + earlierHighWatermark);
+        observe("controller", "'leader':1,'epoch':0,'isr':[1,2]");
+        observe("controller", "'leader':2,'epoch':1,'isr':[1,2]");
+        observe("replica", "'replica':2,'role':'leader','epoch':1,'leo':0,'hw':0");
+        observe("controller", "'leader':1,'epoch':2,'isr':[1,2]");
+        observe("replica", "'replica':1,'role':'leader','epoch':2,'leo':1,'hw':0");
+        poll("[[0,1]]");
+        observe("controller", "'leader':1,'epoch':2,'isr':[1,2]");
+        observe("controller", "'leader':2,'epoch':3,'isr':[1,2]");
+        add(1, "invoke", "send", "[['send','orders-0',2]]");
+        add(1, "ok", "send", "[['send','orders-0',[0,2]]]");
+        poll("[[0,2]]");
+
+        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
+    }
+
     /** A batch is {@code value:producerEpoch}, with {@code COMMIT} or {@code ABORT} as the value of a marker. */
     private static DumpedBatch batch(long offset, String text) {
         String[] parts = text.split(":", -1);
