@@ -265,7 +265,7 @@ final class ReplicationFacts {
     /** Returns whether a leader may have returned an end offset before its high watermark reached its epoch. */
     private boolean mayHaveResponded(ReplicaReport start, EndOffsets.Response response) {
         // A last stable offset can be below the high watermark.
-        long lowest = partition.index().hasTransactions()
+        long lowest = mayStartTransaction(response.endOffset())
                 ? Math.min(start.highWatermark(), response.endOffset())
                 : start.highWatermark();
         return lowest <= response.endOffset()
@@ -280,6 +280,13 @@ final class ReplicationFacts {
                                 && (report.epoch() > start.epoch()
                                         || (report.epoch() == start.epoch()
                                                 && report.highWatermark() >= start.logEnd())));
+    }
+
+    private boolean mayStartTransaction(long offset) {
+        Records records = partition.records();
+        List<Integer> rows = records.rowsAt(offset);
+        return partition.index().hasTransactions()
+                && (rows.isEmpty() || rows.stream().anyMatch(records::inTransaction));
     }
 
     /** A leader that checks its high watermark too late returns a low offset only while it catches up, not before. */

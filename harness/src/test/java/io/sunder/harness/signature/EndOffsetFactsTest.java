@@ -54,6 +54,39 @@ class EndOffsetFactsTest {
                 endOffset(step);
             }
         }
+
+        assertThat(ticket(directory))
+                .as(name)
+                .isEqualTo(Optional.of("kafka-end-offset-race").filter(ticket -> known));
+    }
+
+    /** Broker 1 is elected during the request, and stays behind. It can return 89 only as a last stable offset. */
+    @ParameterizedTest
+    @CsvSource({"send, true", "txn, false"})
+    void aLeaderWithAHigherHighWatermarkReturnsOnlyTheOffsetOfATransaction(
+            String writer, boolean known, @TempDir Path directory) throws IOException {
+        observe("controller", "'leader':1,'epoch':0,'isr':[1,2]");
+        write("txn", 1);
+        write(writer, 89);
+        endOffset("95");
+        observe("controller", "'leader':2,'epoch':1,'isr':[1,2]");
+        observe("replica", "'replica':2,'role':'leader','epoch':1,'leo':97,'hw':89");
+        add("'process':1,'type':'invoke','f':'end-offsets','value':['orders-0']");
+        observe("controller", "'leader':1,'epoch':2,'isr':[1,2]");
+        observe("replica", "'replica':1,'role':'leader','epoch':2,'leo':99,'hw':97");
+        add("'process':1,'type':'ok','f':'end-offsets','value':{'orders-0':89}");
+        observe("replica", "'replica':1,'epoch':2,'leo':99,'hw':97");
+
+        assertThat(ticket(directory))
+                .isEqualTo(Optional.of("kafka-end-offset-race").filter(ticket -> known));
+    }
+
+    private void write(String f, int offset) {
+        add("'process':2,'type':'invoke','f':'%s','value':[['send','orders-0',%d]]".formatted(f, offset));
+        add("'process':2,'type':'ok','f':'%s','value':[['send','orders-0',[%d,%d]]]".formatted(f, offset, offset));
+    }
+
+    private Optional<String> ticket(Path directory) throws IOException {
         String text = (SyntheticRun.header("4.4.0") + String.join("", rows)).replace('\'', '"');
         CheckedHistory checked = HistoryCheck.examine(Files.writeString(directory.resolve("history.jsonl"), text));
 
@@ -63,8 +96,6 @@ class EndOffsetFactsTest {
                         "synthetic",
                         checked.verdict().provenance());
 
-        assertThat(groups.get(0).ticket())
-                .as(name)
-                .isEqualTo(Optional.of("kafka-end-offset-race").filter(ticket -> known));
+        return groups.get(0).ticket();
     }
 }
