@@ -40,6 +40,7 @@ final class TraceFacts {
     private @Nullable Function<String, TracedLog> logs;
     private @Nullable Function<String, ServedOffsets> servedOffsets;
     private @Nullable List<TruncatedCommit> truncatedCommits;
+    private @Nullable SharedEpochs sharedEpochs;
     private @Nullable UnlistedAborts unlistedAborts;
     private @Nullable Set<BatchSequence> skippedFirstBatches;
     private @Nullable List<OvertakenCommit> overtakenCommits;
@@ -208,6 +209,13 @@ final class TraceFacts {
                 .flatMap(found -> found.examples().stream())
                 .anyMatch(example -> example.partition().equals(partition)
                         && mechanism(example).equals(Optional.of(Mechanism.HIGH_WATERMARK_STILL_BEHIND)));
+    }
+
+    SharedEpochs sharedEpochs() {
+        if (sharedEpochs == null) {
+            sharedEpochs = SharedEpochs.in(trace);
+        }
+        return sharedEpochs;
     }
 
     SplitBatches splitBatches(String partition) {

@@ -87,10 +87,11 @@ final class TransactionFacts {
         } else if (next.isPresent() && isRepeated(next.get(), batch, transaction)) {
             facts.add(Fact.ENDED_BY_REPEATED_MARKER);
             boolean shared = Stream.concat(log.before(batch), log.after(batch))
-                    .anyMatch(other -> other.producerEpoch() == batch.producerEpoch()
-                            && transactionOf(other)
-                                    .filter(id -> id != transaction)
-                                    .isPresent());
+                            .anyMatch(other -> other.producerEpoch() == batch.producerEpoch()
+                                    && transactionOf(other)
+                                            .filter(id -> id != transaction)
+                                            .isPresent())
+                    || trace.sharedEpochs().contain(batch.producer(), batch.producerEpoch());
             facts.add(shared ? Fact.PRODUCER_EPOCH_SHARED : Fact.PRODUCER_EPOCH_PER_TRANSACTION);
         } else if (transactions.aborted(transaction)
                 && next.filter(marker -> !marker.commits()).isPresent()) {

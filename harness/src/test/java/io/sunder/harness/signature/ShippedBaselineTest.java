@@ -9,6 +9,7 @@ import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.trace.TraceBuilder;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TracedBatch;
+import io.sunder.histories.trace.TransactionApi;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -457,6 +458,23 @@ class ShippedBaselineTest {
         poll("[[0,1],[2,2]]");
 
         assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), dump(log)), name);
+    }
+
+    /** The aborted transaction is the only one of its producer epoch in this partition. */
+    @ParameterizedTest
+    @CsvSource({"4, 7, KAFKA-17754", "5, 7, new", "4, 8, new"})
+    void theVersionOfEndTxnShowsThatAnEpochIsShared(int version, long producerId, String expected) {
+        TraceBuilder trace = new TraceBuilder().version(version);
+        var commit = new TransactionApi.Step(TransactionApi.Action.COMMIT, "pay", producerId, 0, "", List.of());
+        trace.request(TraceBuilder.CLIENT, 1, new TransactionApi.Request("EndTxn", List.of(commit)));
+        trace.write(directory.resolve(TraceFile.NAME));
+        add(1, "invoke", "txn", "[['send','orders-1',1]]");
+        add(1, "ok", "txn", "[['send','orders-1',[0,1]]]");
+        add(1, "invoke", "txn", "[['send','orders-0',2]]");
+        add(1, "fail", "txn", "[['send','orders-0',2]]");
+        poll("[[0,2]]");
+
+        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), dump("2:0 COMMIT:0")));
     }
 
     /** Value 2 is read before its commit is requested. Its marker is at offset 3, and has the right outcome. */
