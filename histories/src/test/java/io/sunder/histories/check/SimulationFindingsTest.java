@@ -1,7 +1,11 @@
 package io.sunder.histories.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.rule.LossyElections;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
@@ -191,6 +195,31 @@ class SimulationFindingsTest extends HistoryCases {
                 """;
         expectOutcome(Outcome.VALID, history.formatted(true));
         expectOutcome(Outcome.INVALID, history.formatted(false));
+    }
+
+    @Test
+    void aLeaderThatRestartsBeforeItIsFencedHasNotLedAgain() throws IOException {
+        String history = """
+                header eligible-leader-replicas=false min-insync-replicas=1 replication-factor=3
+                observer: a 2 epoch=0 isr=2 reported-by=[1,2,3]
+                nemesis: wipe f1 begin 2
+                nemesis: wipe f1 witness gone
+                nemesis: wipe f1 end 2
+                @2s
+                observer: a 2 leader
+                observer: a 2 epoch=0 isr=2 reported-by=[1,2,3] as-of=5
+                observer: a -1 epoch=1 isr=2 reported-by=[1,2,3] as-of=6
+                observer: a 2 epoch=2 isr=2 reported-by=[1,2,3] as-of=7
+                """;
+        assertFalse(forbidsLossInEpoch2(history, "'role':'leader','epoch':0,'leo':0,'hw':0"));
+        assertTrue(forbidsLossInEpoch2(history, "'epoch':0,'leo':0,'hw':0,'as-of':4"));
+    }
+
+    /** Replaces the role change in a history with another report of that replica. */
+    private boolean forbidsLossInEpoch2(String history, String report) throws IOException {
+        Path file = HistoryText.write(directory, history);
+        Files.writeString(file, Files.readString(file).replace("\"role\":\"leader\"", report.replace('\'', '"')));
+        return LossyElections.forbidLoss(HistoryIndex.of(file), "a", 2);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.NodeTimeline;
 import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.history.HistoryHeader;
@@ -298,8 +299,23 @@ public final class LossyElections {
                         && !phase.state().hasLeader())
                 .mapToLong(phase -> phase.observedEvent())
                 .reduce(election.earliestEvent(), Math::min);
-        return election.afterOffline()
-                && earlier.after().epoch() >= 0
-                && timeline.reportedBy(earlier.to(), earlier) > offlineEvent;
+        return election.afterOffline() && earlier.after().epoch() >= 0 && ledBy(earlier) > offlineEvent;
+    }
+
+    /**
+     * A leader that only restarted had reported its epoch before, and its new process may take that role from old
+     * metadata without ever serving. Only a response of that process shows that it led.
+     */
+    private long ledBy(Election election) {
+        if (election.changesLeader() || election.afterOffline()) {
+            return timeline.reportedBy(election.to(), election);
+        }
+        return timeline.replicaReports().stream()
+                .filter(report -> report.isPolled()
+                        && report.broker() == election.to()
+                        && report.epoch() == election.after().epoch()
+                        && report.asOfEvent() >= election.observedEvent())
+                .mapToLong(ReplicaReport::event)
+                .reduce(EventIndex.NEVER, Math::min);
     }
 }
