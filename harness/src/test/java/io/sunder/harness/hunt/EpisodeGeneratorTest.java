@@ -142,6 +142,16 @@ class EpisodeGeneratorTest {
     }
 
     @Test
+    void membersWithSlowPollsReceiveSeveralRecordsAtOnce() {
+        EpisodeGenerator generator =
+                generator(RuntimeKind.SIMULATION, new FeatureChoice(Set.of("slow-polls"), Set.of()));
+        for (int i = 1; i <= 10; i++) {
+            assertThat(ScenarioWriter.text(generator.scenario(generator.draw(i, draws), "t", i)))
+                    .contains("max.poll.records: '50'");
+        }
+    }
+
+    @Test
     void anEpisodeEndsWithAtMostOneChain() {
         FeatureChoice choice = new FeatureChoice(Set.of("short-metadata-log", "broker-outage"), Set.of());
         EpisodeGenerator generator = generator(RuntimeKind.SIMULATION, choice);

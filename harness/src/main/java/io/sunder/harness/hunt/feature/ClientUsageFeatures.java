@@ -71,9 +71,13 @@ final class ClientUsageFeatures {
         episode.changeWorkload(load -> load.with(TxnWorkload.OFFSET_COMMITTERS, 2));
     }
 
-    /** The other members fetch the committed offsets during the pause. */
+    /**
+     * The other members fetch the committed offsets during the pause. With one record per poll, a member would fall behind,
+     * and leave before it has reached its second partition.
+     */
     private static void slowPolls(EpisodeBuilder episode, RandomDraws draws) {
         episode.changeWorkload(load -> load.with(GroupWorkload.POLL_PAUSE, Duration.ofMillis(300)))
-                .consumer("auto.commit.interval.ms", 50);
+                .consumer("auto.commit.interval.ms", 50)
+                .consumer("max.poll.records", 50);
     }
 }
