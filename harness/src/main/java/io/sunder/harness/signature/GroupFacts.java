@@ -59,7 +59,8 @@ final class GroupFacts {
         }
         return trace.hasTruncatedCommit(name, violation)
                 ? Optional.of(Set.of(Fact.ACKNOWLEDGED_AS_FOLLOWER))
-                : trace.ofObsoleteOffset(name, violation);
+                : trace.ofObsoleteOffset(name, violation)
+                        .or(() -> trace.skippedOffsetMarkers().ofLostCommit(name, violation));
     }
 
     /** Returns the highest leader epoch that the partition was observed to have by an event. */

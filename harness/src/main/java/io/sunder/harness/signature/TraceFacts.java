@@ -41,6 +41,7 @@ final class TraceFacts {
     private @Nullable Function<String, ServedOffsets> servedOffsets;
     private @Nullable List<TruncatedCommit> truncatedCommits;
     private @Nullable SharedEpochs sharedEpochs;
+    private @Nullable SkippedOffsetMarkers skippedOffsetMarkers;
     private @Nullable UnlistedAborts unlistedAborts;
     private @Nullable Set<BatchSequence> skippedFirstBatches;
     private @Nullable List<OvertakenCommit> overtakenCommits;
@@ -216,6 +217,13 @@ final class TraceFacts {
             sharedEpochs = SharedEpochs.in(trace);
         }
         return sharedEpochs;
+    }
+
+    SkippedOffsetMarkers skippedOffsetMarkers() {
+        if (skippedOffsetMarkers == null) {
+            skippedOffsetMarkers = SkippedOffsetMarkers.in(trace);
+        }
+        return skippedOffsetMarkers;
     }
 
     SplitBatches splitBatches(String partition) {

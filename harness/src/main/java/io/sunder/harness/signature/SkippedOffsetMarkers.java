@@ -1,0 +1,128 @@
+package io.sunder.harness.signature;
+
+import io.sunder.histories.check.timeline.ClusterTimeline;
+import io.sunder.histories.trace.GroupApi;
+import io.sunder.histories.trace.MessageBody;
+import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.TraceEntry;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TransactionApi;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/**
+ * Finds the committed transactions whose marker never reached the offsets topic, so that the marker of a later
+ * transaction decided their offsets (KAFKA-20734). Only transaction version 2 shows this, by the epoch of that marker.
+ */
+final class SkippedOffsetMarkers {
+    private final TracedIncarnations incarnations = new TracedIncarnations();
+    private final Set<String> leaderless = new HashSet<>();
+    private final Map<ProducerEpoch, Set<String>> sentOffsets = new HashMap<>();
+    private final Map<Long, TransactionApi.Request> markerRequests = new HashMap<>();
+    private final List<Commit> commits = new ArrayList<>();
+    private final List<Commit> withoutMarker = new ArrayList<>();
+    private final Map<Commit, Set<Fact>> skipped = new HashMap<>();
+
+    /** The partitions that had no leader while a commit waited for its marker. */
+    private final Map<Commit, Set<String>> outages = new HashMap<>();
+
+    private record ProducerEpoch(long producerId, int epoch) {}
+
+    private record Commit(ProducerEpoch producer, Set<String> partitions, long eventsBefore) {}
+
+    private SkippedOffsetMarkers() {}
+
+    /** Reads a trace. A damaged trace proves nothing. */
+    static SkippedOffsetMarkers in(TraceFile trace) {
+        return TraceSearch.run(trace, SkippedOffsetMarkers::new, SkippedOffsetMarkers::accept);
+    }
+
+    /** Returns the facts of a lost commit, if the last transaction that committed the partition's offset had no marker. */
+    Optional<Set<Fact>> ofLostCommit(String partition, Violation violation) {
+        return commits.stream()
+                .filter(commit ->
+                        commit.partitions.contains(partition) && commit.eventsBefore <= violation.firstEvent())
+                .reduce((earlier, later) -> later)
+                .map(skipped::get);
+    }
+
+    private void accept(TraceEntry entry) {
+        incarnations.accept(entry);
+        if (entry instanceof MetadataChange change && change.state() instanceof MetadataChange.Partition state) {
+            if (state.leader() < 0) {
+                leaderless.add(state.partition());
+                withoutMarker.forEach(commit -> outagesOf(commit).add(state.partition()));
+            } else {
+                leaderless.remove(state.partition());
+            }
+        } else if (entry instanceof TraceMessage message) {
+            onMessage(message);
+        }
+    }
+
+    private void onMessage(TraceMessage message) {
+        MessageBody body = message.body();
+        if (body instanceof GroupApi.Request request && request.api().equals(ApiKeys.TXN_OFFSET_COMMIT.name)) {
+            Set<String> partitions = sentOffsets.computeIfAbsent(
+                    new ProducerEpoch(request.producerId(), request.producerEpoch()), unused -> new HashSet<>());
+            request.partitions().forEach(sent -> partitions.add(incarnations.historyName(sent.partition())));
+        } else if (body instanceof TransactionApi.Request request) {
+            if (request.api().equals(ApiKeys.END_TXN.name)) {
+                request.transactions().forEach(step -> onEnd(step, message.eventsBefore()));
+            } else if (request.api().equals(ApiKeys.WRITE_TXN_MARKERS.name)) {
+                markerRequests.put(message.sequence(), request);
+            }
+        } else if (body instanceof TransactionApi.Response response) {
+            Optional.ofNullable(markerRequests.remove(message.request()))
+                    .ifPresent(request -> response.partitions().forEach(result -> onMarker(request, result)));
+        }
+    }
+
+    private void onEnd(TransactionApi.Step step, long eventsBefore) {
+        ProducerEpoch producer = new ProducerEpoch(step.producerId(), step.producerEpoch());
+        Set<String> partitions = sentOffsets.remove(producer);
+        if (partitions != null && step.action() == TransactionApi.Action.COMMIT) {
+            Commit commit = new Commit(producer, partitions, eventsBefore);
+            commits.add(commit);
+            withoutMarker.add(commit);
+            outagesOf(commit).addAll(leaderless);
+        }
+    }
+
+    private void onMarker(TransactionApi.Request request, TransactionApi.Result result) {
+        if (!result.error().equals(MessageBody.NO_ERROR)
+                || !result.partition().startsWith(ClusterTimeline.OFFSETS_TOPIC + "-")) {
+            return;
+        }
+        int epoch = request.transactions().stream()
+                .filter(step -> step.producerId() == result.producerId())
+                .mapToInt(TransactionApi.Step::producerEpoch)
+                .min()
+                .orElse(-1);
+        List<Commit> ended = withoutMarker.stream()
+                .filter(commit -> commit.producer.producerId == result.producerId() && commit.producer.epoch <= epoch)
+                .toList();
+        withoutMarker.removeAll(ended);
+        for (Commit commit : ended) {
+            // A marker has the epoch after that of its transaction.
+            if (epoch > commit.producer.epoch + 1) {
+                skipped.put(
+                        commit,
+                        outagesOf(commit).contains(result.partition())
+                                ? Set.of(Fact.MARKER_MISSING, Fact.PARTITION_WITHOUT_LEADER)
+                                : Set.of(Fact.MARKER_MISSING));
+            }
+        }
+    }
+
+    private Set<String> outagesOf(Commit commit) {
+        return outages.computeIfAbsent(commit, unused -> new HashSet<>());
+    }
+}

@@ -1,0 +1,85 @@
+package io.sunder.harness.signature;
+
+import static io.sunder.histories.trace.TraceBuilder.CLIENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.trace.GroupApi;
+import io.sunder.histories.trace.MessageBody;
+import io.sunder.histories.trace.TraceBuilder;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TransactionApi;
+import io.sunder.histories.trace.TransactionApi.Action;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Producer 7 commits an offset of {@code orders-0} in epoch 1, and that commit is later missing. */
+class SkippedOffsetMarkersTest {
+    private static final String OFFSETS = "__consumer_offsets-0";
+
+    private final TraceBuilder trace = new TraceBuilder().partition(OFFSETS);
+
+    @TempDir
+    private Path directory;
+
+    private void commit(int epoch) {
+        List<GroupApi.Offset> offsets = List.of(new GroupApi.Offset("orders-0", 3, 0));
+        trace.request(CLIENT, 1, new GroupApi.Request("TxnOffsetCommit", "g", "m", 1, "pay", 7, epoch, offsets));
+        trace.request(CLIENT, 2, request("EndTxn", Action.COMMIT, epoch));
+    }
+
+    private void marker(Action outcome, int epoch) {
+        var written = new TransactionApi.Result(OFFSETS, MessageBody.NO_ERROR, "", 7);
+        trace.respond(
+                trace.request(2, 1, request("WriteTxnMarkers", outcome, epoch)),
+                new TransactionApi.Response("WriteTxnMarkers", MessageBody.NO_ERROR, -1, -1, List.of(written)));
+    }
+
+    private static TransactionApi.Request request(String api, Action action, int epoch) {
+        return new TransactionApi.Request(api, List.of(new TransactionApi.Step(action, "", 7, epoch, "", List.of())));
+    }
+
+    private void outage() {
+        trace.state(-1, 1, 1);
+        trace.state(1, 2, 1);
+    }
+
+    private Optional<Set<Fact>> facts(String partition) {
+        return SkippedOffsetMarkers.in(trace.write(directory.resolve(TraceFile.NAME)))
+                .ofLostCommit(partition, new Violation(AnomalyKind.LOST_COMMIT, -1, Records.NONE, 100, 200));
+    }
+
+    @Test
+    void aMarkerOfALaterEpochShowsThatOneWasSkipped() {
+        commit(1);
+        outage();
+        marker(Action.ABORT, 3);
+
+        assertThat(facts("orders-0")).contains(Set.of(Fact.MARKER_MISSING, Fact.PARTITION_WITHOUT_LEADER));
+        assertThat(facts("orders-1")).isEmpty();
+    }
+
+    @Test
+    void anEarlierOutageDoesNotExplainTheMissingMarker() {
+        outage();
+        commit(1);
+        marker(Action.ABORT, 3);
+
+        assertThat(facts("orders-0")).contains(Set.of(Fact.MARKER_MISSING));
+    }
+
+    @Test
+    void aLaterCommitWithItsMarkerIsNotExplained() {
+        commit(1);
+        outage();
+        commit(2);
+        marker(Action.COMMIT, 3);
+
+        assertThat(facts("orders-0")).isEmpty();
+    }
+}
