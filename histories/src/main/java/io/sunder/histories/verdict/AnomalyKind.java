@@ -19,7 +19,7 @@ public enum AnomalyKind {
     PREMATURE_END_OFFSET("premature-end-offset", "a new leader treated its lagging high watermark as the end offset"),
     STALLED_HIGH_WATERMARK("stalled-high-watermark", "a leader did not commit waiting records when its ISR shrank"),
     PREMATURE_ISR_JOIN("premature-isr-join", "a replica joined the ISR without all committed records"),
-    INELIGIBLE_ISR_JOIN("ineligible-isr-join", "a broker joined the ISR although it was fenced or had restarted"),
+    INELIGIBLE_ISR_JOIN("ineligible-isr-join", "a broker joined the ISR while it was fenced, or by a stale request"),
     INCOMPLETE_LEADER("incomplete-leader", "an elected leader lacked committed records"),
     UNSAFE_TRUNCATION("unsafe-truncation", "a replica truncated records below a known high watermark"),
     MISSED_TRUNCATION("missed-truncation", "a follower kept a part of its log that diverges from the leader's"),

@@ -11,10 +11,12 @@ import io.sunder.histories.trace.MetadataChange.Status;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 
 /**
  * The invariants on the replicas that join the ISR. A proposal proves nothing by itself, because the controller rejects
@@ -26,7 +28,18 @@ final class IsrInvariants {
     /** A commit beyond the highest offset that a proposed member had fetched. */
     private record Overtaken(Commit commit, long fetchOffset) {}
 
+    /**
+     * A request that names a broker as a member. The controller accepts it only if both epochs are current.
+     *
+     * @param brokerEpoch {@link Long#MAX_VALUE} if the request has none, so that any registration matches
+     */
+    private record Nomination(TraceMessage message, int leaderEpoch, int partitionEpoch, long brokerEpoch) {
+        static final Comparator<Nomination> BY_EPOCHS =
+                Comparator.comparingInt(Nomination::partitionEpoch).thenComparingLong(Nomination::brokerEpoch);
+    }
+
     private final TracedPartition partition;
+    private final Map<Integer, Nomination> latestNominations = new HashMap<>();
     private final Map<Integer, Overtaken> overtaken = new HashMap<>();
     private Optional<Request> request = Optional.empty();
 
@@ -36,6 +49,13 @@ final class IsrInvariants {
 
     /** Remembers the first request for a change, which is the faulty step if the change turns out to be wrong. */
     void onProposal(TraceMessage message, Proposal proposal) {
+        for (int i = 0; i < proposal.isr().size(); i++) {
+            long epoch =
+                    i < proposal.brokerEpochs().size() ? proposal.brokerEpochs().get(i) : -1;
+            var nomination = new Nomination(
+                    message, proposal.leaderEpoch(), proposal.partitionEpoch(), epoch < 0 ? Long.MAX_VALUE : epoch);
+            latestNominations.merge(proposal.isr().get(i), nomination, BinaryOperator.maxBy(Nomination.BY_EPOCHS));
+        }
         if (proposal.partitionEpoch() != partition.partitionEpoch()) {
             return;
         }
@@ -148,6 +168,40 @@ final class IsrInvariants {
                         broker,
                         broker.state().status() == Status.SHUTTING_DOWN ? "it was shutting down" : "it was fenced"))
                 .findFirst();
+    }
+
+    /**
+     * Within a leader epoch, only a request adds a member. It must be based on the state that it replaces (KIP-497), and
+     * on the member's current registration (KIP-903). Must be called before the partition applies the record.
+     */
+    Optional<BrokenInvariant> ofStaleRequest(MetadataChange change, MetadataChange.Partition state) {
+        MetadataChange.Partition before = partition.logged();
+        return joiners(before.isr(), state.isr())
+                .filter(member -> state.leaderEpoch() == before.leaderEpoch())
+                .flatMap(member -> Optional.ofNullable(latestNominations.get(member))
+                        .filter(latest -> latest.leaderEpoch == before.leaderEpoch())
+                        .flatMap(latest -> staleness(latest, member, before.partitionEpoch())
+                                .map(reason -> BrokenInvariant.at(
+                                        change,
+                                        AnomalyKind.INELIGIBLE_ISR_JOIN,
+                                        partition,
+                                        "the controller added broker " + member + " to the ISR of " + partition.name()
+                                                + ", although the request " + reason,
+                                        latest.message.sequence())))
+                        .stream())
+                .findFirst();
+    }
+
+    private Optional<String> staleness(Nomination latest, int member, int partitionEpoch) {
+        if (latest.partitionEpoch < partitionEpoch) {
+            return Optional.of("had the partition epoch " + latest.partitionEpoch + " instead of " + partitionEpoch);
+        }
+        return partition
+                .run()
+                .registration(member)
+                .map(broker -> broker.state().brokerEpoch())
+                .filter(current -> latest.partitionEpoch == partitionEpoch && latest.brokerEpoch < current)
+                .map(current -> "had its broker epoch " + latest.brokerEpoch + " instead of " + current);
     }
 
     private BrokenInvariant ineligible(TraceEntry entry, int member, Registration broker, String reason) {

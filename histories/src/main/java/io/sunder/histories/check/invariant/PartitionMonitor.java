@@ -95,6 +95,7 @@ final class PartitionMonitor {
         report(epochs.ofLoggedState(change, state));
         report(isr.ofLoggedState(change, state));
         onState(change, state.leader(), state.leaderEpoch(), state.partitionEpoch(), state.isr());
+        report(isr.ofStaleRequest(change, state));
         partition.onLogged(state);
     }
 

@@ -197,6 +197,59 @@ class IsrInvariantsTest extends TracedRun {
         assertBroken(fetchOfThird(8, 0), "unsafe-truncation: broker 3 truncated the committed offsets 0-9 of orders-0");
     }
 
+    private void nominateThird(int partitionEpoch, long brokerEpoch) {
+        var proposal = new AlterPartitionApi.Proposal(
+                "orders-0", 0, partitionEpoch, List.of(1, 2, 3), List.of(1L, 2L, brokerEpoch), false);
+        trace.request(1, 101, new AlterPartitionApi.Request(1, 1, List.of(proposal)));
+    }
+
+    /** The third replica restarts, and has all records again before the controller receives the request. */
+    private void thirdRestartsAfterItsNomination(long nominatedEpoch) {
+        thirdCatchesUp(7);
+        nominateThird(0, nominatedEpoch);
+        register(8, Status.ACTIVE);
+        fetchOfThird(8, 10);
+    }
+
+    @Test
+    void aRequestForAnEarlierRegistrationIsRejectedEvenIfTheBrokerHasAllRecords() {
+        thirdRestartsAfterItsNomination(7);
+        assertBroken(
+                trace.state(1, 0, 1, 2, 3),
+                "ineligible-isr-join: the controller added broker 3 to the ISR of orders-0, although the request had"
+                        + " its broker epoch 7 instead of 8");
+    }
+
+    @Test
+    void aSecondRequestWithTheNewRegistrationMayBeAccepted() {
+        thirdRestartsAfterItsNomination(7);
+        nominateThird(0, 8);
+        trace.state(1, 0, 1, 2, 3);
+        assertLegal();
+    }
+
+    @Test
+    void aRequestWithoutABrokerEpochMayBeAcceptedAfterAStaleOne() {
+        thirdRestartsAfterItsNomination(-1);
+        nominateThird(0, 7);
+        trace.state(1, 0, 1, 2, 3);
+        assertLegal();
+    }
+
+    @Test
+    void aRequestForAnEarlierStateIsRejectedEvenIfTheBrokerHasAllRecords() {
+        thirdCatchesUp(7);
+        nominateThird(0, 7);
+        trace.state(1, 0, 1, 2, 3);
+        trace.state(1, 0, 1, 2);
+        assertLegal();
+
+        assertBroken(
+                trace.state(1, 0, 1, 2, 3),
+                "ineligible-isr-join: the controller added broker 3 to the ISR of orders-0, although the request had"
+                        + " the partition epoch 0 instead of 2");
+    }
+
     @Test
     void aRestartedBrokerJoinsAfterItHasFetchedAgain() {
         thirdCatchesUp(7);
