@@ -3,6 +3,9 @@ package io.sunder.harness.signature;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A statement about how a violation came about. A signature has a fact only if the evidence shows it. */
 public enum Fact {
@@ -152,6 +155,11 @@ public enum Fact {
     /** Returns the name in files and messages, such as {@code marker-missing}. */
     public String json() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the facts that all the sets have, or empty if there is no set. */
+    static Optional<Set<Fact>> common(Stream<Set<Fact>> sets) {
+        return sets.reduce((one, other) -> one.stream().filter(other::contains).collect(Collectors.toSet()));
     }
 
     /** Returns the fact with this {@link #json} name, if there is one. */

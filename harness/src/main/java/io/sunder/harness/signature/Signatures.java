@@ -316,7 +316,24 @@ public final class Signatures {
         if (violation.kind() == AnomalyKind.LOST_PROCESSING || violation.kind() == AnomalyKind.TWICE_PROCESSED) {
             return List.of(ofProcessing(violation));
         }
-        return List.of(violation.isLowEndOffset() ? ofEndOffset(violation) : transactions.of(violation));
+        return List.of(
+                violation.isLowEndOffset()
+                        ? ofEndOffset(violation)
+                        : ofSkippedAbort(violation).orElseGet(() -> transactions.of(violation)));
+    }
+
+    /**
+     * A torn transaction is reported where its record is missing. If it was rightly aborted there, the cause is in the
+     * partitions that returned its records. All of them must lack the marker for the same reason.
+     */
+    private Optional<Set<Fact>> ofSkippedAbort(Violation violation) {
+        if (violation.kind() != AnomalyKind.TORN_TXN || !violation.hasRecord()) {
+            return Optional.empty();
+        }
+        return transactions
+                .abortedByCoordinator(violation.row())
+                .flatMap(transaction -> Fact.common(outputs().flatMap(output -> output.ofReadBatches(transaction))))
+                .filter(facts -> facts.contains(Fact.MARKER_MISSING));
     }
 
     /** The history only suggests that a high watermark had caught up. The fetches in the trace can refute that. */

@@ -55,6 +55,25 @@ final class TransactionFacts {
                 .filter(facts -> facts.contains(Fact.MARKER_MISSING));
     }
 
+    /** Returns the facts for each batch of a transaction that a consumer has read. */
+    Stream<Set<Fact>> ofReadBatches(int transaction) {
+        return batchesOf(transaction)
+                .filter(batch -> partition.rowOf(batch).stream().anyMatch(partition.records()::wasRead))
+                .map(batch -> of(batch, transaction));
+    }
+
+    /** Returns the transaction of a record, if its client did not learn the outcome and the coordinator aborted it. */
+    Optional<Integer> abortedByCoordinator(int row) {
+        return log.withValue(partition.text(row))
+                .flatMap(batch -> transactionOf(batch)
+                        .filter(transactions::unknown)
+                        .filter(transaction -> firstAfter(batch, transaction)
+                                .filter(next -> next.isMarker()
+                                        && !next.commits()
+                                        && next.producerEpoch() == batch.producerEpoch() + 1)
+                                .isPresent()));
+    }
+
     private Stream<DumpedBatch> batchesOf(int transaction) {
         if (batchesByTransaction.isEmpty()) {
             log.transactional()

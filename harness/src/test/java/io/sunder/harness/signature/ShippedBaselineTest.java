@@ -548,6 +548,36 @@ class ShippedBaselineTest {
                 .containsExactly(expected);
     }
 
+    /** A transaction with an unknown outcome writes value 1 to orders-0, where it is read, and value 2 to orders-1. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            the abort marker was skipped | -1 | 1:0 3:2 COMMIT:3          | ABORT:1  | KAFKA-20734
+            there was a leader           | 1  | 1:0 3:2 COMMIT:3          | ABORT:1  | new
+            the markers disagree         | -1 | 1:0 COMMIT:1 3:2 COMMIT:3 | ABORT:1  | new
+            a committed record is hidden | -1 | 1:0 3:2 COMMIT:3          | COMMIT:1 | new
+            """)
+    void aSkippedAbortMarkerExplainsTheMissingRecordOfAnotherPartition(
+            String name, int leader, String log, String marker, String expected) throws IOException {
+        observe("controller", "'leader':1,'epoch':0,'isr':[1]");
+        add(1, "invoke", "txn", "[['send','orders-0',1],['send','orders-1',2]]");
+        observe("controller", "'leader':" + leader + ",'epoch':1,'isr':[1]");
+        add(1, "info", "txn", "[['send','orders-0',[0,1]],['send','orders-1',[0,2]]]");
+        observe("controller", "'leader':1,'epoch':2,'isr':[1]");
+        add(2, "invoke", "txn", "[['send','orders-1',4]]");
+        add(2, "ok", "txn", "[['send','orders-1',[2,4]]]");
+        add(20, "invoke", "assign", "['orders-0','orders-1'],'seek-to-beginning?':true");
+        add(20, "ok", "assign", "['orders-0','orders-1'],'seek-to-beginning?':true");
+        add(20, "invoke", "poll", "[['poll']]");
+        add(20, "ok", "poll", "[['poll',{'orders-0':[[0,1]],'orders-1':[[2,4]]}]]");
+        SyntheticRun.writeDump(directory, 1, "orders-1", dump("2:0 " + marker + " 4:2 COMMIT:3"));
+
+        assertThat(groups(SyntheticRun.header("4.4.0"), dump(log)))
+                .as(name)
+                .filteredOn(group -> group.signature().anomaly() == AnomalyKind.TORN_TXN)
+                .extracting(group -> group.ticket().orElse("new"))
+                .containsExactly(expected);
+    }
+
     /** A transaction with an unknown outcome and its successor consume the same record, and both outputs are read. */
     @ParameterizedTest
     @CsvSource({"-1, KAFKA-20734", "1, new"})

@@ -109,8 +109,12 @@ public final class SyntheticRun {
 
     /** Writes the batches that a broker has of {@code orders-0}. */
     static void writeDump(Path directory, int broker, List<DumpedBatch> log) throws IOException {
+        writeDump(directory, broker, "orders-0", log);
+    }
+
+    static void writeDump(Path directory, int broker, String partition, List<DumpedBatch> log) throws IOException {
         Path dump = Files.createDirectories(directory.resolve("replicas/broker-" + broker))
-                .resolve("orders-0.json.gz");
+                .resolve(partition + ".json.gz");
         long end = log.isEmpty() ? 0 : log.get(log.size() - 1).last() + 1;
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(dump))) {
             out.write(JsonMapper.shared().writeValueAsBytes(new ReplicaDump(0, end, end, List.of(), log, List.of())));
