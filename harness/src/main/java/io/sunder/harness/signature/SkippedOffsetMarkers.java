@@ -18,13 +18,13 @@ import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Finds the committed transactions whose marker never reached the offsets topic, so that the marker of a later
- * transaction decided their offsets (KAFKA-20734). Only transaction version 2 shows this, by the epoch of that marker.
+ * Finds the committed transactions whose marker never reached the offsets topic, so that the abort marker of a
+ * later transaction dropped their offsets (KAFKA-20734). Only transaction version 2 shows this, by the epoch of that marker.
  */
 final class SkippedOffsetMarkers {
     private final TracedIncarnations incarnations = new TracedIncarnations();
     private final Set<String> leaderless = new HashSet<>();
-    private final Map<ProducerEpoch, Set<String>> sentOffsets = new HashMap<>();
+    private final Map<ProducerEpoch, Map<String, Long>> sentOffsets = new HashMap<>();
     private final Map<Long, TransactionApi.Request> markerRequests = new HashMap<>();
     private final List<Commit> commits = new ArrayList<>();
     private final List<Commit> withoutMarker = new ArrayList<>();
@@ -35,7 +35,7 @@ final class SkippedOffsetMarkers {
 
     private record ProducerEpoch(long producerId, int epoch) {}
 
-    private record Commit(ProducerEpoch producer, Set<String> partitions, long eventsBefore) {}
+    private record Commit(ProducerEpoch producer, Map<String, Long> offsets, long eventsBefore) {}
 
     private SkippedOffsetMarkers() {}
 
@@ -48,9 +48,24 @@ final class SkippedOffsetMarkers {
     Optional<Set<Fact>> ofLostCommit(String partition, Violation violation) {
         return commits.stream()
                 .filter(commit ->
-                        commit.partitions.contains(partition) && commit.eventsBefore <= violation.firstEvent())
+                        commit.offsets.containsKey(partition) && commit.eventsBefore <= violation.firstEvent())
                 .reduce((earlier, later) -> later)
                 .map(skipped::get);
+    }
+
+    /**
+     * Returns the facts of a record that was processed twice. Every commit beyond the record must have been dropped,
+     * except for the last, which is that of the second transaction.
+     */
+    Optional<Set<Fact>> ofTwiceProcessed(String partition, Violation violation) {
+        List<Commit> beyond = commits.stream()
+                .filter(commit -> commit.offsets.getOrDefault(partition, -1L) > violation.offset()
+                        && commit.eventsBefore <= violation.lastEvent())
+                .toList();
+        return Fact.common(beyond.stream()
+                        .limit(Math.max(0, beyond.size() - 1))
+                        .map(commit -> skipped.getOrDefault(commit, Set.of())))
+                .filter(facts -> !facts.isEmpty());
     }
 
     private void accept(TraceEntry entry) {
@@ -70,9 +85,10 @@ final class SkippedOffsetMarkers {
     private void onMessage(TraceMessage message) {
         MessageBody body = message.body();
         if (body instanceof GroupApi.Request request && request.api().equals(ApiKeys.TXN_OFFSET_COMMIT.name)) {
-            Set<String> partitions = sentOffsets.computeIfAbsent(
-                    new ProducerEpoch(request.producerId(), request.producerEpoch()), unused -> new HashSet<>());
-            request.partitions().forEach(sent -> partitions.add(incarnations.historyName(sent.partition())));
+            Map<String, Long> offsets = sentOffsets.computeIfAbsent(
+                    new ProducerEpoch(request.producerId(), request.producerEpoch()), unused -> new HashMap<>());
+            request.partitions()
+                    .forEach(sent -> offsets.put(incarnations.historyName(sent.partition()), sent.offset()));
         } else if (body instanceof TransactionApi.Request request) {
             if (request.api().equals(ApiKeys.END_TXN.name)) {
                 request.transactions().forEach(step -> onEnd(step, message.eventsBefore()));
@@ -87,9 +103,9 @@ final class SkippedOffsetMarkers {
 
     private void onEnd(TransactionApi.Step step, long eventsBefore) {
         ProducerEpoch producer = new ProducerEpoch(step.producerId(), step.producerEpoch());
-        Set<String> partitions = sentOffsets.remove(producer);
-        if (partitions != null && step.action() == TransactionApi.Action.COMMIT) {
-            Commit commit = new Commit(producer, partitions, eventsBefore);
+        Map<String, Long> offsets = sentOffsets.remove(producer);
+        if (offsets != null && step.action() == TransactionApi.Action.COMMIT) {
+            Commit commit = new Commit(producer, offsets, eventsBefore);
             commits.add(commit);
             withoutMarker.add(commit);
             outagesOf(commit).addAll(leaderless);
@@ -106,13 +122,17 @@ final class SkippedOffsetMarkers {
                 .mapToInt(TransactionApi.Step::producerEpoch)
                 .min()
                 .orElse(-1);
+        boolean aborts = request.transactions().stream()
+                .anyMatch(step -> step.producerId() == result.producerId()
+                        && step.producerEpoch() == epoch
+                        && step.action() == TransactionApi.Action.ABORT);
         List<Commit> ended = withoutMarker.stream()
                 .filter(commit -> commit.producer.producerId == result.producerId() && commit.producer.epoch <= epoch)
                 .toList();
         withoutMarker.removeAll(ended);
         for (Commit commit : ended) {
             // A marker has the epoch after that of its transaction.
-            if (epoch > commit.producer.epoch + 1) {
+            if (aborts && epoch > commit.producer.epoch + 1) {
                 skipped.put(
                         commit,
                         outagesOf(commit).contains(result.partition())

@@ -64,6 +64,46 @@ class SkippedOffsetMarkersTest {
         assertThat(facts("orders-1")).isEmpty();
     }
 
+    private Optional<Set<Fact>> factsOfTwiceProcessed(long offset) {
+        return SkippedOffsetMarkers.in(trace.write(directory.resolve(TraceFile.NAME)))
+                .ofTwiceProcessed(
+                        "orders-0", new Violation(AnomalyKind.TWICE_PROCESSED, offset, Records.NONE, 100, 200));
+    }
+
+    @Test
+    void aDroppedCommitExplainsThatItsRecordsAreProcessedAgain() {
+        commit(1);
+        outage();
+        marker(Action.ABORT, 3);
+        commit(3);
+        marker(Action.COMMIT, 4);
+
+        assertThat(factsOfTwiceProcessed(2)).contains(Set.of(Fact.MARKER_MISSING, Fact.PARTITION_WITHOUT_LEADER));
+        assertThat(factsOfTwiceProcessed(3)).isEmpty();
+    }
+
+    @Test
+    void aDroppedCommitDoesNotExplainTwoLaterOnes() {
+        commit(1);
+        outage();
+        marker(Action.ABORT, 3);
+        commit(3);
+        marker(Action.COMMIT, 4);
+        commit(4);
+
+        assertThat(factsOfTwiceProcessed(2)).isEmpty();
+    }
+
+    @Test
+    void aLaterCommitMarkerDropsNoOffset() {
+        commit(1);
+        outage();
+        marker(Action.COMMIT, 3);
+        commit(3);
+
+        assertThat(factsOfTwiceProcessed(2)).isEmpty();
+    }
+
     @Test
     void anEarlierOutageDoesNotExplainTheMissingMarker() {
         outage();
