@@ -28,6 +28,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
+import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
@@ -246,11 +247,23 @@ final class RunTopics {
                 request.setTopicNames(List.of(topic));
             }
             var response = broker.send(new DeleteTopicsRequest.Builder(request), DeleteTopicsResponse.class);
-            response.data().responses().stream()
-                    .filter(result -> !ALREADY_DELETED.contains(Errors.forCode(result.errorCode())))
-                    .forEach(result -> require(result.errorCode(), result.errorMessage()));
+            for (DeletableTopicResult result : response.data().responses()) {
+                requireDeleted(result, hasId && current.equals(id));
+            }
             return true;
         });
+    }
+
+    /**
+     * A controller looks up the topic before it checks that it is active, and knows none just after its start. So an
+     * unknown topic counts as deleted only if the broker no longer describes it. Otherwise, the request is retried.
+     */
+    static void requireDeleted(DeletableTopicResult result, boolean stillDescribed) throws IOException {
+        if (!ALREADY_DELETED.contains(Errors.forCode(result.errorCode()))) {
+            require(result.errorCode(), result.errorMessage());
+        } else if (stillDescribed) {
+            throw new IOException("the controller does not know the topic, but a broker still describes it");
+        }
     }
 
     /** Returns each topic's effective configuration, or the scenario's if the cluster lacks DescribeConfigs. */
