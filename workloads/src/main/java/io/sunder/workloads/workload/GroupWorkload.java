@@ -2,6 +2,7 @@ package io.sunder.workloads.workload;
 
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.workloads.client.ClientDefaults;
+import io.sunder.workloads.client.ClientProgress;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.GroupProtocol;
 import io.sunder.workloads.client.MemberIdentity;
@@ -72,10 +73,22 @@ public final class GroupWorkload extends Workload {
 
     /** Returns the identity of a new member that has a number, or that replaces the member with it. */
     static MemberIdentity identity(Context run, int number, RandomGenerator random) {
-        List<GroupProtocol> protocols = run.get(PROTOCOLS);
-        return new MemberIdentity(
-                number,
-                protocols.isEmpty() ? Optional.empty() : Optional.of(protocols.get(random.nextInt(protocols.size()))));
+        return new MemberIdentity(number, protocol(run.get(PROTOCOLS), run.progress(), random));
+    }
+
+    /**
+     * Draws the protocol of a new member. Each conversion of a group restarts the session timeouts, so a group that is
+     * converted again and again never evicts a dead member. The conversions therefore end when the group has to make
+     * progress: it stays classic once its last member with the consumer protocol has left.
+     */
+    static Optional<GroupProtocol> protocol(
+            List<GroupProtocol> protocols, ClientProgress progress, RandomGenerator random) {
+        if (protocols.isEmpty()) {
+            return Optional.empty();
+        }
+        GroupProtocol drawn = protocols.get(random.nextInt(protocols.size()));
+        return Optional.of(
+                progress.isTracking() && protocols.contains(GroupProtocol.CLASSIC) ? GroupProtocol.CLASSIC : drawn);
     }
 
     @Override

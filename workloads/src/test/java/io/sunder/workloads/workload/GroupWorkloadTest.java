@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.workloads.client.ClientProgress;
 import io.sunder.workloads.client.ConsumerClient;
 import io.sunder.workloads.client.FakeClock;
+import io.sunder.workloads.client.GroupProtocol;
 import io.sunder.workloads.client.RecordedConsumer;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import io.sunder.workloads.client.RecordedRun;
@@ -21,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
@@ -333,5 +338,24 @@ class GroupWorkloadTest {
 
     private RecordedConsumer consumer(Member member) {
         return new RecordedConsumer(ConsumerClient.of(member), recording, records);
+    }
+
+    @Test
+    void theConversionsOfAGroupEndWhenItHasToMakeProgress() {
+        List<GroupProtocol> both = List.of(GroupProtocol.CONSUMER, GroupProtocol.CLASSIC);
+        ClientProgress progress = new ClientProgress();
+        assertEquals(Set.copyOf(both), drawProtocols(both, progress));
+
+        progress.start(List.of());
+        assertEquals(Set.of(GroupProtocol.CLASSIC), drawProtocols(both, progress));
+        assertEquals(Set.of(GroupProtocol.CONSUMER), drawProtocols(List.of(GroupProtocol.CONSUMER), progress));
+    }
+
+    private static Set<GroupProtocol> drawProtocols(List<GroupProtocol> protocols, ClientProgress progress) {
+        SplittableRandom random = new SplittableRandom(1);
+        return Stream.generate(() ->
+                        GroupWorkload.protocol(protocols, progress, random).orElseThrow())
+                .limit(20)
+                .collect(Collectors.toSet());
     }
 }
