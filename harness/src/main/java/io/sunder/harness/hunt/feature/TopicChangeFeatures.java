@@ -48,6 +48,8 @@ final class TopicChangeFeatures {
                             "recreated-topic",
                             15,
                             (episode, draws) -> episode.topicConfig("file.delete.delay.ms", draws.oneOf(100, 60_000)))
+                    // KAFKA-19154 is recognized from the metadata log, which the trace of combined nodes lacks.
+                    .excluding(COMBINED)
                     .providing(RECREATED_TOPIC)
                     // The built-in broker has KAFKA-19154 too, and no baseline.
                     .onlyOn(target -> target.supportsFault("recreate-topic") && !(target instanceof BuiltInBroker)));
