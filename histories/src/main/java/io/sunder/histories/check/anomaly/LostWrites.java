@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  *
  * <p>A reader that starts in the middle of the log proves nothing about earlier offsets. A reader has passed an offset only
  * if it started at the beginning, read on both sides of the offset, or read beyond it in a history that records no
- * assignments.
+ * assignments. What a reader found in a log that was discarded before the record was written proves nothing either.
  */
 public final class LostWrites {
     private final PartitionCheck partition;
@@ -107,7 +107,7 @@ public final class LostWrites {
 
     private void findSkips(int gap) {
         partition.forEachSkipped(gap, row -> {
-            if (isUnread(row)) {
+            if (isUnread(row) && !partition.losses().mayBeOfEarlierLog(gap, row)) {
                 Ruling deletion = partition.rules().cleanup().deletion(row, gaps.kind(gap), gaps.completed(gap));
                 Skip skip = new Skip(
                         gap, deletion, deletion.or(() -> partition.losses().ofSkippedRecord(row, gap)));
@@ -123,7 +123,10 @@ public final class LostWrites {
         Optional<PartitionFinalRead> end =
                 partition.finalRead().filter(read -> records.completed(row) < read.requestEvent());
         Optional<CompleteRead> complete = completeReadWithout(row);
-        if (rowAtOffset != Records.NONE && !records.wasRead(row) && records.wasRead(rowAtOffset)) {
+        if (rowAtOffset != Records.NONE
+                && !records.wasRead(row)
+                && records.wasRead(rowAtOffset)
+                && !partition.losses().mayPrecede(rowAtOffset, row)) {
             replaced(row, rowAtOffset);
         } else if (complete.isPresent()
                 && !(skips.containsKey(row) && skips.get(row).ruling.isForbidden())) {

@@ -79,7 +79,7 @@ public final class UnknownOutcomes {
     }
 
     private void skipped(int row, int gap, Gaps gaps) {
-        if (!found.reportedRecords().missing(row)) {
+        if (!found.reportedRecords().missing(row) && !partition.losses().mayBeOfEarlierLog(gap, row)) {
             missing(
                     row,
                     gaps.kind(gap),

@@ -115,6 +115,25 @@ public final class Losses {
         return removal.isStricterThan(restoration) ? removal : restoration;
     }
 
+    /** Returns whether a record that was read may have been removed before another was acknowledged at its offset. */
+    public boolean mayPrecede(int earlier, int row) {
+        return records.invoked(earlier) < records.completed(row)
+                && !partition.survived(earlier)
+                && !ofRecord(earlier, records.completed(row)).isForbidden();
+    }
+
+    /**
+     * Returns whether a reader may have skipped a record's offset in an earlier log, which an election discarded before
+     * the record was written. Such a gap does not show that the record is missing.
+     */
+    public boolean mayBeOfEarlierLog(int gap, int row) {
+        long positionEvent = partition.index().gaps().before(gap);
+        long writtenEvent = records.completed(row) == Records.NONE ? EventIndex.NEVER : records.completed(row);
+        return truncations.lossy().stream()
+                .anyMatch(truncation -> truncation.covers(offset(row), EventIndex.NONE, writtenEvent)
+                        && positionEvent < Math.min(writtenEvent, truncation.servedUntilEvent()));
+    }
+
     /** Rules on the removal of a record that may have been committed only after a later election restored it. */
     private Ruling beforeRestoration(int row, long detectedEvent, Stream<Truncation> reversed) {
         return Ruling.anyOf(reversed.filter(

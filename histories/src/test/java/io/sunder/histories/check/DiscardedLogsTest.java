@@ -1,0 +1,61 @@
+package io.sunder.histories.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a reader found in the log that an unclean election discarded says nothing about the records of the next log. */
+class DiscardedLogsTest extends HistoryCases {
+    private static final String UNCLEAN_ELECTION = """
+            observer: a 3 epoch=5 isr=3
+            observer: a 3 epoch=5 isr=2,3
+            """;
+
+    /** No consumer reads value 20, and the final read starts beyond it. */
+    private static final String HISTORY = """
+            header unclean-leader-election=true retention-ms=1000
+            observer: a 2 epoch=4 isr=2
+            1: send a 10 @ 0
+            1: send a 11 @ 1
+            1: send a 12 @ 2
+            @2s
+            2: assign-beginning a
+            2: read a %s
+            %s
+            @4s
+            %s
+            @%s
+            1: send a 21 @ 2
+            1: send a 22 @ 3
+            4: assign-beginning a
+            4: end a=4
+            4: read a 2=21 3=22
+            """;
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            another record had the offset          | 0=10 1=11 2=12 | true  | 6s   | 0
+            it was read, and ours has not expired  | 0=10 1=11 2=12 | true  | 4.5s | 1
+            it was read, and no log was discarded  | 0=10 1=11 2=12 | false | 6s   | 1
+            the offset had expired                 | 2=12           | true  | 6s   | 0
+            it had expired, but ours has not       | 2=12           | true  | 4.5s | 1
+            """)
+    void anUnreadRecordMayExpireAtAReusedOffset(String name, String read, boolean elected, String end, int lost) {
+        String history = HISTORY.formatted(read, elected ? UNCLEAN_ELECTION : "", "1: send a 20 @ 1", end);
+
+        assertEquals(lost, verdict(history).count(AnomalyKind.LOST_WRITE, AnomalyClass.VIOLATION), name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"commit, 6s, 0", "commit, 4.5s, 1", "doubt, 6s, 0", "doubt, 4.5s, 1"})
+    void aSkipInTheDiscardedLogTearsNoLaterTransaction(String outcome, String end, int torn) {
+        String transaction = "5: begin a 20 | b 30\n5: " + outcome + " a 20 @ 1 | b 30 @ 0\n6: read b 0=30";
+        String history = HISTORY.formatted("2=12", UNCLEAN_ELECTION, transaction, end)
+                .replace("header", "header isolation=read_committed");
+
+        assertEquals(torn, verdict(history).count(AnomalyKind.TORN_TXN, AnomalyClass.VIOLATION));
+    }
+}
