@@ -129,6 +129,34 @@ class ReusedOffsetsTest extends HistoryCases {
                         """));
     }
 
+    /** The ISR change that completes a reassignment can also elect a leader, from which the new member has not fetched. */
+    @TestFactory
+    Stream<DynamicTest> membersThatJoinWithAnElection() {
+        String history = """
+                header acks=1
+                observer: a 3 epoch=0 isr=1,3
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                observer: a 1 epoch=1 isr=%s
+                observer: a 1 epoch=1 isr=1,3,4
+                1: send a 12 @ 1
+                observer: a 1 epoch=1 isr=1,3,4
+                observer: a 4 epoch=2 isr=1,3,4
+                3: end a=2
+                4: assign-beginning a
+                4: read a 0=10 1=11
+                """;
+        return Stream.of(
+                historyCase(
+                        "the member may still have the old log",
+                        "valid legal-loss/allowed*1",
+                        history.formatted("1,4")),
+                historyCase(
+                        "a member that joined later has truncated that log",
+                        "invalid lost-write/violation*1",
+                        history.formatted("1")));
+    }
+
     @TestFactory
     Stream<DynamicTest> killedOldLeaders() {
         String history = """

@@ -37,7 +37,7 @@ final class DeposedLeaders {
 
     /** Returns the first event at which a replica had certainly fetched from the elected leader or a later one. */
     long fetchedBy(int node, Election election) {
-        long rejoined = timeline.rejoinedAfter(node, election.observedEvent() - 1);
+        long rejoined = timeline.rejoinedAfter(node, election);
         // A record that was sent once the new leader was in office is committed only after the whole ISR has fetched
         // it.
         long committed = prefix.firstCommitOfSendAfter(inOfficeBy(election));

@@ -120,7 +120,7 @@ final class Truncations {
         // An election is observed late, so a commit before that may already be the new leader's own.
         boolean followed = election.to() == earlier.to()
                 || deposed.fetchedBy(election.to(), earlier) < election.earliestEvent()
-                || timeline.rejoinedAfter(election.to(), earlier.observedEvent() - 1) < election.observedEvent();
+                || timeline.rejoinedAfter(election.to(), earlier) < election.observedEvent();
         return discards && (election.afterMissedEpochs() || !followed);
     }
 

@@ -267,11 +267,15 @@ public final class PartitionTimeline {
     }
 
     /**
-     * Returns the first event after the given one that shows a node rejoining the ISR of another leader, or
-     * {@link EventIndex#NEVER}. The node has then fetched all committed records from that leader.
+     * Returns the first event that shows a node rejoining the ISR of another leader after an election, or
+     * {@link EventIndex#NEVER}. The node has then fetched all committed records from the elected leader or a later one.
+     *
+     * <p>A node that is first reported in the ISR together with the election may have caught up with the previous leader,
+     * if there was one. In particular, the expansion that completes a reassignment can elect a leader in the same record.
      */
-    public long rejoinedAfter(int node, long event) {
-        return rejoinedAfter(node, event, EventIndex.NONE, false);
+    public long rejoinedAfter(int node, Election election) {
+        boolean withoutPreviousLeader = election.afterOffline() && !election.afterMissedEpochs();
+        return rejoinedAfter(node, election.observedEvent() - (withoutPreviousLeader ? 1 : 0), EventIndex.NONE, false);
     }
 
     /** Returns the first event that shows a node rejoining the ISR after a fault, or {@link EventIndex#NEVER}. */
@@ -308,7 +312,7 @@ public final class PartitionTimeline {
      */
     public long learnedBy(int node, Election election) {
         return Math.min(
-                Math.min(reportedBy(node, election), rejoinedAfter(node, election.observedEvent() - 1)),
+                Math.min(reportedBy(node, election), rejoinedAfter(node, election)),
                 nodes.deadUntilAfter(node, election.observedEvent()));
     }
 
