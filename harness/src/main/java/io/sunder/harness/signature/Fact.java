@@ -16,12 +16,16 @@ public enum Fact {
     FIRST_SEQUENCE_SKIPPED(
             "the producer's first batch in a leader's log had a sequence number above 0, and the producer had to resend"
                     + " an earlier one"),
+    LATER_SEQUENCE_SKIPPED(
+            "a leader appended a batch that did not follow its producer's previous batch in the log, and the producer had"
+                    + " to resend one in between"),
+    PREVIOUS_BATCH_DELETED("retention or a DeleteRecords request had deleted that previous batch"),
     RETRY_OLDER_THAN_FIVE_BATCHES(
             "the log had the batch that was resent first, and five or more later ones of its producer"),
     RETRY_AMONG_LAST_FIVE_BATCHES(
             "the log had the batch that was resent first, and fewer than five later ones of its producer"),
     PRODUCER_STATE_RELOADED("a leader of that time had restarted or truncated its log since it received that batch"),
-    FIRST_COPY_DELETED("a DeleteRecords request had covered the first copy before the second was acknowledged"),
+    FIRST_COPY_DELETED("retention or a DeleteRecords request had deleted the first copy when the second was committed"),
     PRODUCER_STATE_KEPT("no leader of that time had restarted or truncated its log since it received that batch"),
     DEPOSED_LEADER_ACTIVE("a deposed leader that lacked later records was still in its old leader epoch"),
     CLIENT_MAY_REBOOTSTRAP("the client's metadata.recovery.strategy was not set to none"),
@@ -84,7 +88,8 @@ public enum Fact {
     REOPENED_BY_TRUNCATION(
             "a broker regarded a completed transaction as open after it had truncated its log to an offset beyond the"
                     + " marker"),
-    PRODUCER_MAY_HAVE_EXPIRED("producer.id.expiration.ms may have passed between that marker and the truncation"),
+    PRODUCER_MAY_HAVE_EXPIRED(
+            "producer.id.expiration.ms may have passed since the producer's previous batch or marker"),
     TIERED_ABORT_NOT_LISTED(
             "a broker returned the aborted record of a tiered topic, but did not list its transaction as aborted"),
     READ_BELOW_STABLE_OFFSET("the record was below the last stable offset of that broker"),

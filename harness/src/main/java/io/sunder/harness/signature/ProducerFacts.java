@@ -5,7 +5,6 @@ import io.sunder.harness.signature.SkippedFirstBatches.BatchSequence;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.EventIndex;
-import io.sunder.histories.check.timeline.NodeIncarnations.Incarnation;
 import io.sunder.histories.check.timeline.ObservedState;
 import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.history.Event;
@@ -37,6 +36,7 @@ final class ProducerFacts {
     private final TraceFacts trace;
     private final Records records;
     private final FinalLog log;
+    private final ForgottenProducers forgotten;
 
     /** The facts on each epoch bump, by the first offset of the new producer epoch. */
     private final Map<Long, Set<Fact>> rejections = new HashMap<>();
@@ -46,6 +46,7 @@ final class ProducerFacts {
         this.partition = partition;
         this.records = partition.records();
         this.log = partition.log();
+        this.forgotten = new ForgottenProducers(partition);
     }
 
     /** Returns the facts for each copy of a record after the first. Each copy may have its own cause. */
@@ -140,7 +141,7 @@ final class ProducerFacts {
         }
         if (first.producerEpoch() == second.producerEpoch()) {
             if (first.sequence() == second.sequence()) {
-                return ofRepeatedSequence(first, second);
+                return forgotten.ofRepeatedSequence(first, second);
             }
             // Retention can remove the producer's state, and the leader then accepts the batch that it had rejected.
             return second.sequence() < first.sequence() && skippedFirstBatch(first.producer(), first.producerEpoch())
@@ -155,31 +156,6 @@ final class ProducerFacts {
                 .map(resent -> rejections.computeIfAbsent(
                         resent.first(), offset -> ofRejection(resent, first.producerEpoch())))
                 .ifPresent(facts::addAll);
-        return facts;
-    }
-
-    /** A broker that reloads its producer state cannot replay the batches below its log start offset. */
-    private Set<Fact> ofRepeatedSequence(DumpedBatch first, DumpedBatch second) {
-        Set<Fact> facts = EnumSet.of(Fact.APPENDED_WITH_SAME_SEQUENCE);
-        partition.rowOf(second).ifPresent(row -> {
-            long sentEvent = records.invoked(row);
-            long resentEvent = completedEvent(row);
-            if (first.last()
-                    < partition
-                            .history()
-                            .faults()
-                            .deletedBefore(partition.index().name(), resentEvent)) {
-                facts.add(Fact.FIRST_COPY_DELETED);
-                partition
-                        .startOf(second.epoch())
-                        .map(phase -> phase.state().leader())
-                        .filter(leader -> restarted(leader, sentEvent, resentEvent)
-                                || partition
-                                        .truncations(sentEvent, resentEvent)
-                                        .anyMatch(cut -> cut.broker() == leader))
-                        .ifPresent(leader -> facts.add(Fact.PRODUCER_STATE_RELOADED));
-            }
-        });
         return facts;
     }
 
@@ -209,15 +185,30 @@ final class ProducerFacts {
                 return facts;
             }
         }
-        DumpedBatch oldest = latestFirst.get(latestFirst.size() - 1);
-        if (log.isCompleteBefore(oldest)
-                && oldest.producerEpoch() == producerEpoch
-                && oldest.sequence() > 0
-                && partition.rowOf(oldest).stream()
-                        .anyMatch(other -> records.invoked(row.getAsInt()) < records.invoked(other))) {
-            facts.add(Fact.FIRST_SEQUENCE_SKIPPED);
+        return ofUnappended(row.getAsInt(), latestFirst, producerEpoch);
+    }
+
+    /** Returns the facts on a record that the log lacked in a producer epoch, if a later send skipped its sequence. */
+    private Set<Fact> ofUnappended(int row, List<DumpedBatch> latestFirst, int producerEpoch) {
+        int later = (int) latestFirst.stream()
+                .takeWhile(batch -> batch.producerEpoch() == producerEpoch
+                        && partition.rowOf(batch).stream()
+                                .anyMatch(other -> records.invoked(row) < records.invoked(other)))
+                .count();
+        if (later == 0) {
+            return Set.of();
         }
-        return facts;
+        DumpedBatch accepted = latestFirst.get(later - 1);
+        if (later == latestFirst.size()) {
+            return log.isCompleteBefore(accepted) && accepted.sequence() > 0
+                    ? Set.of(Fact.FIRST_SEQUENCE_SKIPPED)
+                    : Set.of();
+        }
+        DumpedBatch previous = latestFirst.get(later);
+        long nextSequence = previous.producerEpoch() == producerEpoch
+                ? previous.sequence() + previous.last() - previous.first() + 1
+                : 0;
+        return accepted.sequence() > nextSequence ? forgotten.ofSkippedSequence(previous, accepted) : Set.of();
     }
 
     private boolean skippedFirstBatch(long producer, int producerEpoch) {
@@ -238,20 +229,13 @@ final class ProducerFacts {
         boolean truncated = partition
                 .truncations(sentEvent, resentEvent)
                 .anyMatch(report -> leaders.contains(report.broker()) && report.truncatedTo() > original.last());
-        boolean restarted = leaders.stream().anyMatch(leader -> restarted(leader, sentEvent, resentEvent));
+        boolean restarted = leaders.stream().anyMatch(leader -> forgotten.restarted(leader, sentEvent, resentEvent));
         if (truncated || (restarted && laterBatches > 0)) {
             facts.add(Fact.PRODUCER_STATE_RELOADED);
         } else if (!restarted && !leaders.isEmpty()) {
             facts.add(Fact.PRODUCER_STATE_KEPT);
             addDeposedLeader(original, row, facts);
         }
-    }
-
-    private boolean restarted(int node, long fromEvent, long toEvent) {
-        List<Incarnation> all = partition.history().cluster().incarnations().of(node);
-        return IntStream.range(1, all.size())
-                .anyMatch(i ->
-                        all.get(i - 1).exitedEvent() > fromEvent && all.get(i).startedEvent() < toEvent);
     }
 
     /** A deposed leader rejects a batch if it lacks the previous one. */

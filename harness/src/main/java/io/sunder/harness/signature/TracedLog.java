@@ -23,6 +23,7 @@ final class TracedLog {
     private final String partition;
     private final NavigableMap<Long, TracedBatch> batches = new TreeMap<>();
     private final Map<TracedBatch, Long> firstFetchNanos = new HashMap<>();
+    private final Map<TracedBatch, Long> firstLogStarts = new HashMap<>();
     private final List<Hole> holes = new ArrayList<>();
 
     /** The latest leader epoch in which each batch was served. */
@@ -76,6 +77,11 @@ final class TracedLog {
         return firstFetchNanos.getOrDefault(batch, 0L);
     }
 
+    /** Returns the log start offset in the first Fetch response with an offset, or 0 if there is none. */
+    long logStartAtFirstFetch(long offset) {
+        return at(offset).map(firstLogStarts::get).orElse(0L);
+    }
+
     /** Returns the holes in the order of their responses. */
     List<Hole> holes() {
         return holes;
@@ -89,7 +95,7 @@ final class TracedLog {
         } else if (message.body() instanceof FetchApi.Response fetched) {
             fetched.partitions().stream()
                     .filter(result -> result.partition().equals(partition))
-                    .forEach(result -> onFetched(message, result.batches()));
+                    .forEach(result -> onFetched(message, result));
         }
     }
 
@@ -100,11 +106,13 @@ final class TracedLog {
         }
     }
 
-    private void onFetched(TraceMessage response, List<TracedBatch> fetched) {
+    private void onFetched(TraceMessage response, FetchApi.Result result) {
+        List<TracedBatch> fetched = result.batches();
         int epoch = requestedEpochs.getOrDefault(response.connection(), -1);
         fetched.stream()
                 .filter(TracedLog::isComplete)
-                .forEach(batch -> add(batch, Math.max(epoch, batch.leaderEpoch()), response.timeNanos()));
+                .forEach(batch -> add(
+                        batch, Math.max(epoch, batch.leaderEpoch()), response.timeNanos(), result.logStartOffset()));
         Long position = positions.get(response.connection());
         if (position == null) {
             return;
@@ -131,7 +139,7 @@ final class TracedLog {
     }
 
     /** Adds a batch, unless it contradicts one that was served in the same or a later leader epoch. */
-    private void add(TracedBatch batch, int servingEpoch, long timeNanos) {
+    private void add(TracedBatch batch, int servingEpoch, long timeNanos, long logStartOffset) {
         List<TracedBatch> contradicting = contradicting(batch);
         if (contradicting.stream().anyMatch(other -> servingEpochs.getOrDefault(other, -1) >= servingEpoch)) {
             return;
@@ -140,6 +148,7 @@ final class TracedLog {
         TracedBatch first = batches.computeIfAbsent(batch.baseOffset(), offset -> batch);
         servingEpochs.merge(first, servingEpoch, Math::max);
         firstFetchNanos.putIfAbsent(first, timeNanos);
+        firstLogStarts.putIfAbsent(first, logStartOffset);
     }
 
     /** Returns the batches that cannot be in one log with a batch, because leader epochs never decrease within a log. */

@@ -13,6 +13,12 @@ findings:
     anomalies: [nonmonotonic-send]
     facts: [appended-out-of-sequence, first-sequence-skipped]
 
+  - ticket: KAFKA-15591
+    about: A broker also accepts any sequence number from a producer whose state has expired.
+    versions: {kafka: ..4.4.0}
+    anomalies: [duplicate, nonmonotonic-send]
+    facts: [resent-in-new-producer-epoch, later-sequence-skipped, producer-may-have-expired]
+
   - ticket: KAFKA-12207
     about: A producer state snapshot has only the last batch of each producer, so the retry of an earlier one is rejected.
     versions: {kafka: ..4.4.0}
@@ -30,6 +36,12 @@ findings:
     versions: {kafka: ..4.4.0}
     anomalies: [duplicate]
     facts: [appended-with-same-sequence, first-copy-deleted, producer-state-reloaded]
+
+  - ticket: kafka-deleted-producer-state
+    about: That replica accepts any sequence number from the forgotten producer, and then rejects the retry of an earlier batch.
+    versions: {kafka: ..4.4.0}
+    anomalies: [duplicate, nonmonotonic-send]
+    facts: [resent-in-new-producer-epoch, later-sequence-skipped, previous-batch-deleted, producer-state-reloaded]
 
   - ticket: kafka-missed-epoch
     about: A re-elected leader that missed a leader epoch commits records that a member of its ISR has truncated.

@@ -7,6 +7,7 @@ import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.ScenarioRun;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.ProduceApi;
 import io.sunder.histories.trace.TraceBuilder;
 import io.sunder.histories.trace.TraceFile;
@@ -17,9 +18,11 @@ import io.sunder.histories.trace.TracedBatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +113,51 @@ class ProducerFactsTest {
         trace.write(directory.resolve(TraceFile.NAME));
 
         assertEquals(expected, tickets(new SyntheticRun("2:0:1 1:0:0").result(directory)));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            a skip within a producer epoch   | 1:0:0 3:0:2 2:1:0 3:1:1 | 1100 | KAFKA-15591
+            a skip at the start of an epoch  | 1:0:0 3:1:1 2:2:0       | 1100 | KAFKA-15591
+            the producer cannot have expired | 1:0:0 3:1:1 2:2:0       | 900  | new
+            no sequence was skipped          | 1:0:0 3:0:1 2:1:0       | 1100 | new
+            none in the new epoch            | 1:0:0 3:1:0 2:2:0       | 1100 | new
+            """)
+    void anExpiredProducerMaySkipASequence(String name, String log, long idleMs, String expected) {
+        assertEquals(
+                expected,
+                tickets(new SyntheticRun(log).idleAfterFirstSend(idleMs).result(directory)),
+                name);
+    }
+
+    /** The leader serves offset 0, and then the other batches with the given log start offset. */
+    @ParameterizedTest
+    @CsvSource({
+        "1:0:0 1:0:0, 1, 1, kafka-deleted-producer-state",
+        "1:0:0 1:0:0, 0, 1, new",
+        "1:0:0 1:0:0, 1, 2, new",
+        "1:0:0 3:0:2 2:1:0 3:1:1, 1, 1, kafka-deleted-producer-state",
+        "1:0:0 3:0:2 2:1:0 3:1:1, 0, 1, new",
+        "1:0:0 3:0:2 2:1:0 3:1:1, 1, 2, new"
+    })
+    void aLeaderForgetsAProducerIfItReloadsAfterRetention(String log, long logStart, int truncated, String expected) {
+        List<TracedBatch> batches = new ArrayList<>();
+        for (String batch : log.split(" ", -1)) {
+            int[] parts =
+                    Stream.of(batch.split(":", -1)).mapToInt(Integer::parseInt).toArray();
+            int offset = batches.size();
+            batches.add(new TracedBatch(offset, offset, 0, 0, 1, 7, parts[1], parts[2], TracedBatch.Kind.DATA));
+        }
+        TraceBuilder trace = new TraceBuilder();
+        trace.fetched(trace.fetch(2, 1, 0, 0, -1), 0, batches.remove(0));
+        var rest = new FetchApi.Result("orders-0", "NONE", 1, 1, logStart, -1, -1, -1, -1, -1, 100, batches, List.of());
+        trace.respond(trace.fetch(2, 1, 1, 0, 0), new FetchApi.Response("NONE", 0, List.of(rest)));
+        trace.write(directory.resolve(TraceFile.NAME));
+        SyntheticRun run = new SyntheticRun(log)
+                .withEmptyDump()
+                .observe("replica", "{'orders-0':{'replica':" + truncated + ",'truncated-to':1}}");
+
+        assertEquals(expected, tickets(run.result(directory)));
     }
 
     private static TracedBatch batch(int sequence) {

@@ -41,6 +41,8 @@ public final class SyntheticRun {
     private String version = "4.4.0";
     private String headerFields = "";
     private long omittedOffset = -1;
+    private boolean emptyDump;
+    private long idleMs;
 
     /** Describes the final log by batches of one record, each as {@code value:producerEpoch:sequence[:leaderEpoch]}. */
     public SyntheticRun(String log) {
@@ -74,6 +76,19 @@ public final class SyntheticRun {
         return this;
     }
 
+    /** Lets time pass after the send of value 1, with a {@code producer.id.expiration.ms} of one second. */
+    SyntheticRun idleAfterFirstSend(long millis) {
+        headerFields = "'contract':{'producer-id-expiration-ms':1000},";
+        idleMs = millis;
+        return this;
+    }
+
+    /** Leaves the replica dump without batches, as after retention, so that only the trace has them. */
+    SyntheticRun withEmptyDump() {
+        emptyDump = true;
+        return this;
+    }
+
     SyntheticRun omitFromDump(long offset) {
         omittedOffset = offset;
         return this;
@@ -90,7 +105,9 @@ public final class SyntheticRun {
         return write(
                 directory,
                 history(),
-                batches.stream().filter(batch -> batch.first() != omittedOffset).toList());
+                batches.stream()
+                        .filter(batch -> !emptyDump && batch.first() != omittedOffset)
+                        .toList());
     }
 
     /** Writes any history, and the batches of {@code orders-0}. */
@@ -155,7 +172,8 @@ public final class SyntheticRun {
     }
 
     private void add(String fields) {
-        rows.add("{'index':" + rows.size() + ",'time':" + rows.size() * 1_000_000L + "," + fields + "}\n");
+        long millis = rows.size() + (rows.size() > 1 ? idleMs : 0);
+        rows.add("{'index':" + rows.size() + ",'time':" + millis * 1_000_000L + "," + fields + "}\n");
     }
 
     private static long value(DumpedBatch batch) {
