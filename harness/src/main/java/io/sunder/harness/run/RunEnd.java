@@ -44,7 +44,7 @@ final class RunEnd {
     private final Interruption stop;
     private final Clock clock;
 
-    /** The maximum time for the final read. */
+    /** The maximum time for which the final read may not advance. */
     private final Duration timeout;
 
     private final Duration drainTimeout;
@@ -243,7 +243,7 @@ final class RunEnd {
 
     private void abortReadOnStop() {
         try {
-            if (stop.await(timeout)) {
+            if (stop.await(timeout.multipliedBy(FinalReader.MAX_TIMEOUTS))) {
                 clock.sleep(STOP_TIMEOUT.toNanos());
                 workload.close();
             }

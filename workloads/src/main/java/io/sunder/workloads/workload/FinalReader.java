@@ -17,9 +17,13 @@ import org.apache.kafka.common.errors.WakeupException;
 
 /**
  * Performs the final read: requests the end offsets, then reads every partition from the beginning up to them. After an
- * error it starts again with a new consumer, until the timeout expires.
+ * error it starts again with a new consumer, until the timeout expires. The timeout starts again whenever the read
+ * gets further than before: with small fetches, each request returns only one batch.
  */
 public final class FinalReader {
+    /** The maximum duration of a read that keeps advancing, as a multiple of its timeout. */
+    public static final int MAX_TIMEOUTS = 5;
+
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
 
@@ -63,6 +67,30 @@ public final class FinalReader {
         }
     }
 
+    /** The time at which a read gives up, unless it advances. */
+    private final class Deadline {
+        private final long timeoutNanos;
+        private final long latestNanos;
+        private long nanos;
+        private long furthest;
+
+        Deadline(Duration timeout) {
+            long now = clock.nanoTime();
+            this.timeoutNanos = timeout.toNanos();
+            this.latestNanos = now + MAX_TIMEOUTS * timeoutNanos;
+            this.nanos = now + timeoutNanos;
+        }
+
+        void extendIfAdvanced(Map<String, PartitionExtent> partitions) {
+            long reached = partitions.values().stream().mapToLong(PartitionExtent::reached).sum();
+            if (reached > furthest) {
+                long now = clock.nanoTime();
+                furthest = reached;
+                nanos = now + Math.min(timeoutNanos, latestNanos - now);
+            }
+        }
+    }
+
     /** {@code lastAcknowledged} supplies the highest acknowledged offset of each partition. */
     FinalReader(
             Function<WorkloadRecords, RecordedConsumer> consumers,
@@ -83,17 +111,17 @@ public final class FinalReader {
     }
 
     Extent read(Duration timeout) {
-        long deadline = clock.nanoTime() + timeout.toNanos();
+        Deadline deadline = new Deadline(timeout);
         Map<String, PartitionExtent> partitions = Map.of();
         Optional<String> lastError = Optional.empty();
         int attempts = 0;
         try {
-            while (shouldContinue(deadline) && !complete(partitions)) {
+            while (shouldContinue(deadline.nanos) && !complete(partitions)) {
                 attempts++;
                 Map<String, PartitionExtent> reached = new LinkedHashMap<>();
                 lastError = attempt(reached, deadline);
                 partitions = reached;
-                if (lastError.isPresent() && shouldContinue(deadline)) {
+                if (lastError.isPresent() && shouldContinue(deadline.nanos)) {
                     clock.sleep(RETRY_BACKOFF.toNanos());
                 }
             }
@@ -104,12 +132,12 @@ public final class FinalReader {
     }
 
     /** Makes one attempt with a new consumer. Updates the progress, and returns the error that ended it, if any. */
-    private Optional<String> attempt(Map<String, PartitionExtent> partitions, long deadline)
+    private Optional<String> attempt(Map<String, PartitionExtent> partitions, Deadline deadline)
             throws InterruptedException {
         RecordedConsumer consumer = consumers.apply(records);
         current = Optional.of(consumer);
         try {
-            settledEndOffsets(consumer, deadline)
+            settledEndOffsets(consumer, deadline.nanos)
                     .forEach((partition, end) -> partitions.put(partition, new PartitionExtent(0, end)));
             consumer.assignFromBeginning();
             readToTheEnd(consumer, partitions, deadline);
@@ -147,8 +175,8 @@ public final class FinalReader {
         return ends.entrySet().stream().anyMatch(end -> end.getValue() <= acknowledged.getOrDefault(end.getKey(), -1L));
     }
 
-    private void readToTheEnd(RecordedConsumer consumer, Map<String, PartitionExtent> partitions, long deadline) {
-        while (!complete(partitions) && shouldContinue(deadline)) {
+    private void readToTheEnd(RecordedConsumer consumer, Map<String, PartitionExtent> partitions, Deadline deadline) {
+        while (!complete(partitions) && shouldContinue(deadline.nanos)) {
             try {
                 consumer.poll(POLL_TIMEOUT);
             } catch (KafkaException e) {
@@ -166,6 +194,7 @@ public final class FinalReader {
                                         Math.max(known.reached(), consumer.position(index, POSITION_TIMEOUT)),
                                         known.endOffset()));
             }
+            deadline.extendIfAdvanced(partitions);
         }
     }
 

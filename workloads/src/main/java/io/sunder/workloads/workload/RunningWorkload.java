@@ -281,7 +281,7 @@ public final class RunningWorkload implements AutoCloseable {
      * healing and {@link #stopProducing}. The result is incomplete if the workload is closed or the thread is
      * interrupted; the interrupt flag stays set.
      *
-     * @param timeout the maximum duration, including retries
+     * @param timeout the maximum duration without progress, including retries
      * @param deleted partitions that no longer exist; including one would fail the requests for all partitions
      */
     public FinalReader.Extent finalRead(Duration timeout, Set<String> deleted) {

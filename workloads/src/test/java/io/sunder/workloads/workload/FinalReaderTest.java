@@ -22,6 +22,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -84,6 +85,30 @@ class FinalReaderTest {
         assertEquals(new PartitionExtent(2, 2), read.partitions().get("orders-0"));
         assertEquals(new PartitionExtent(1, 4), read.partitions().get("orders-1"));
         assertEquals(Optional.empty(), read.lastError());
+    }
+
+    @Test
+    void continuesBeyondTheTimeoutWhileItAdvances() {
+        consumers.add(slowConsumer(4, LIMIT.dividedBy(2)));
+        assertTrue(reader().read(LIMIT).complete());
+    }
+
+    @Test
+    void endsAfterFiveTimeoutsEvenIfItAdvances() {
+        consumers.add(slowConsumer(20, LIMIT.dividedBy(2)));
+        assertEquals(new PartitionExtent(10, 20), reader().read(LIMIT).partitions().get("orders-0"));
+    }
+
+    /** Returns a consumer whose polls each take some time, and return one record. */
+    private ScriptedConsumer slowConsumer(int count, Duration perPoll) {
+        ScriptedConsumer consumer = new ScriptedConsumer(records)
+                .holding(orders(0), LongStream.range(0, count).toArray())
+                .ending(ends(count, 0));
+        consumer.setMaxPollRecords(1);
+        for (int i = 0; i < count; i++) {
+            consumer.schedulePollTask(() -> clock.advance(perPoll.toNanos()));
+        }
+        return consumer;
     }
 
     @Test
