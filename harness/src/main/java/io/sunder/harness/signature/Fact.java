@@ -105,6 +105,9 @@ public enum Fact {
     MARKER_CLEANED_BEFORE_FETCH(
             "a follower had records of a transaction, and fetched the offset of its marker only after the leader's cleaner"
                     + " had removed it"),
+    EPOCH_START_COMPACTED(
+            "a follower kept diverging offsets at the start of a leader epoch, which its leader had fetched or moved only"
+                    + " after they were compacted"),
     TOMBSTONE_CLEANED_BEFORE_FETCH(
             "a follower fetched the offset of a tombstone only after the leader's cleaner had removed it"),
 

@@ -120,6 +120,7 @@ public final class Signatures {
             for (AnomalyExample example : found.examples()) {
                 Set<Fact> facts = TraceFacts.ofInvariant(example)
                         .or(() -> trace.ofReadAfterMove(checked.history(), example))
+                        .or(() -> trace.ofCompactedEpochStart(checked.history(), found.kind(), example))
                         .or(() -> ReplicationFacts.ofInvariant(checked.history(), found.kind(), example))
                         .or(() -> trace.ofForgottenExpansion(checked.history(), example))
                         .or(() -> trace.ofForgottenProducerId(found.kind(), example))
@@ -301,7 +302,9 @@ public final class Signatures {
         Optional<Set<Fact>> early = trace.ofReadAfterMove(
                         partition.history(), partition.index().name(), violation)
                 .or(() -> trace.ofForgottenExpansion(
-                        partition.history(), partition.index().name(), violation.offset(), violation.lastEvent()));
+                        partition.history(), partition.index().name(), violation.offset(), violation.lastEvent()))
+                .or(() -> trace.ofCompactedEpochStart(
+                        partition.history(), partition.index().name(), violation));
         if (early.isPresent()) {
             return List.of(early.get());
         }

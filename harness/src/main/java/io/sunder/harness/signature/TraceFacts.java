@@ -1,5 +1,6 @@
 package io.sunder.harness.signature;
 
+import io.sunder.harness.signature.CompactedEpochStarts.KeptOffsets;
 import io.sunder.harness.signature.ObsoleteOffsets.ObsoleteOffset;
 import io.sunder.harness.signature.OvertakenCommits.OvertakenCommit;
 import io.sunder.harness.signature.ReadsAfterMoves.UncommittedRead;
@@ -48,6 +49,7 @@ final class TraceFacts {
     private @Nullable List<ObsoleteOffset> obsoleteOffsets;
     private @Nullable List<UncommittedRead> readsAfterMoves;
     private @Nullable ForgottenExpansions forgottenExpansions;
+    private @Nullable Function<String, List<KeptOffsets>> keptOffsets;
 
     TraceFacts(List<Findings> invariants, Optional<Path> run) {
         this.invariants = invariants;
@@ -193,6 +195,39 @@ final class TraceFacts {
         // The faulty step of a join is the proposal, which precedes the commit.
         return ofForgottenExpansion(
                 history, example.partition(), example.offset().orElse(-1), EventIndex.NEVER);
+    }
+
+    /** Returns the facts of a broken invariant, if its faulty step is a fetch that missed a compacted epoch start. */
+    Optional<Set<Fact>> ofCompactedEpochStart(HistoryIndex history, AnomalyKind kind, AnomalyExample example) {
+        return example.step()
+                .filter(step -> kind == AnomalyKind.MISSED_TRUNCATION || kind == AnomalyKind.WRONG_EPOCH_END)
+                .flatMap(step -> ofCompactedEpochStart(
+                        history,
+                        example.partition(),
+                        kept -> step.messages().contains(kept.response().sequence())
+                                && example.offset().stream().allMatch(kept::contains)));
+    }
+
+    /** Returns the facts of a violation, if a follower had kept its offset because of a compacted epoch start. */
+    Optional<Set<Fact>> ofCompactedEpochStart(HistoryIndex history, String partition, Violation violation) {
+        return ofCompactedEpochStart(
+                history,
+                partition,
+                kept -> kept.contains(violation.offset()) && kept.response().eventsBefore() <= violation.lastEvent());
+    }
+
+    private Optional<Set<Fact>> ofCompactedEpochStart(
+            HistoryIndex history, String partition, Predicate<KeptOffsets> explains) {
+        if (!CompactedEpochStarts.mayAffect(history, partition)) {
+            return Optional.empty();
+        }
+        if (keptOffsets == null) {
+            keptOffsets = CompactedEpochStarts.in(trace, history, this::log);
+        }
+        return keptOffsets.apply(partition).stream()
+                .filter(explains)
+                .findFirst()
+                .map(kept -> Set.of(Fact.EPOCH_START_COMPACTED));
     }
 
     /** Returns the facts of a forgotten producer id. The first message of its faulty step has assigned that id. */

@@ -292,6 +292,12 @@ findings:
     anomalies: [replica-divergence, lost-write, vanished-read, torn-txn, int-poll-skip]
     facts: [tombstone-cleaned-before-fetch]
 
+  - ticket: kafka-compacted-epoch-start
+    about: A copy of a compacted log has too high a start offset for a leader epoch, so a follower keeps records that diverge.
+    versions: {kafka: ..4.4.0}
+    anomalies: [missed-truncation, wrong-epoch-end, replica-divergence, inconsistent-offsets, vanished-read, lost-write]
+    facts: [epoch-start-compacted]
+
   - ticket: KAFKA-17375
     about: A follower stops fetching when a response exceeds a segment size that was lowered meanwhile.
     versions: {kafka: ..4.4.0}

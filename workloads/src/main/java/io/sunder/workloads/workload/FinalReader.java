@@ -82,7 +82,9 @@ public final class FinalReader {
         }
 
         void extendIfAdvanced(Map<String, PartitionExtent> partitions) {
-            long reached = partitions.values().stream().mapToLong(PartitionExtent::reached).sum();
+            long reached = partitions.values().stream()
+                    .mapToLong(PartitionExtent::reached)
+                    .sum();
             if (reached > furthest) {
                 long now = clock.nanoTime();
                 furthest = reached;

@@ -96,7 +96,8 @@ class FinalReaderTest {
     @Test
     void endsAfterFiveTimeoutsEvenIfItAdvances() {
         consumers.add(slowConsumer(20, LIMIT.dividedBy(2)));
-        assertEquals(new PartitionExtent(10, 20), reader().read(LIMIT).partitions().get("orders-0"));
+        assertEquals(
+                new PartitionExtent(10, 20), reader().read(LIMIT).partitions().get("orders-0"));
     }
 
     /** Returns a consumer whose polls each take some time, and return one record. */
