@@ -8,6 +8,7 @@ import static io.sunder.harness.nemesis.Precondition.DELETED_RECORDS;
 import static io.sunder.harness.nemesis.Precondition.GROWING_TOPIC;
 import static io.sunder.harness.nemesis.Precondition.RECREATED_TOPIC;
 import static io.sunder.harness.nemesis.Precondition.SPARE_BROKER;
+import static io.sunder.harness.nemesis.Precondition.TIERED;
 import static io.sunder.harness.nemesis.Precondition.UNREPLICATED_TOPIC;
 
 import io.sunder.harness.target.BuiltInBroker;
@@ -50,6 +51,8 @@ final class TopicChangeFeatures {
                             (episode, draws) -> episode.topicConfig("file.delete.delay.ms", draws.oneOf(100, 60_000)))
                     // KAFKA-19154 is recognized from the metadata log, which the trace of combined nodes lacks.
                     .excluding(COMBINED)
+                    // Deleting a tiered topic can block a broker for two minutes, so that the fault is not healed.
+                    .excluding(TIERED)
                     .providing(RECREATED_TOPIC)
                     // The built-in broker has KAFKA-19154 too, and no baseline.
                     .onlyOn(target -> target.supportsFault("recreate-topic") && !(target instanceof BuiltInBroker)));
