@@ -71,6 +71,24 @@ class RecreatedTopicTest extends HistoryCases {
     }
 
     @Test
+    void aTopicIsUnavailableOnlyUntilItIsDeleted() {
+        String history = """
+                header max-unavailable-ms=4000
+                1: send t-0 10 @ 0
+                1: send t-0 11
+                @%ds
+                nemesis: recreate-topic f1 begin t effects topic-deletion=t-0
+                nemesis: recreate-topic f1 witness deleted
+                @10s
+                1: fail
+                nemesis: recreate-topic f1 end t
+                3: send t~2-0 20 @ 0
+                """ + finalRead(1, "0=20");
+        expect("valid legal-loss/allowed*1", history.formatted(3));
+        expect("invalid unavailable/violation*1 legal-loss/allowed*1", history.formatted(5));
+    }
+
+    @Test
     void aDelayedSendMayReachTheNewTopicButNoOldRecordMaySurvive() {
         String history = OLD_TOPIC + "4: send t-0 12\n4: info\n" + RECREATION + "3: send t~2-0 20 @ 1\n";
         expectOutcome(Verdict.Outcome.VALID, history + finalRead(2, "0=12 1=20"));

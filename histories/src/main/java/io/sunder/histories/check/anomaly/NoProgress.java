@@ -4,6 +4,7 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict.Availability;
@@ -55,24 +56,32 @@ public final class NoProgress {
         return blocked ? partition.rules().commits().lossOfMarker(stall.lastEvent()) : Ruling.FORBIDDEN;
     }
 
-    /** The time before the run's first acknowledgement does not count, because it includes the start of the clients. */
+    /**
+     * The time before the run's first acknowledgement does not count, because it includes the start of the clients.
+     * Nor does the time after a fault has deleted the topic.
+     */
     private static void unavailable(PartitionFindings found, long limitMs) {
         PartitionCheck partition = found.partition();
         HistoryIndex history = partition.history();
         long startMs = TimeUnit.NANOSECONDS.toMillis(history.progress().firstAcknowledgementNanos());
+        long deletion = history.faults().topicDeletionEvent(partition.name());
+        long endMs = deletion == EventIndex.NEVER
+                ? Long.MAX_VALUE
+                : TimeUnit.NANOSECONDS.toMillis(history.times().time(deletion));
         Availability availability = partition
                 .index()
                 .windows()
                 .availability(limitMs, history.faults().notes().harnessPauses());
         for (Availability.Window window : availability.windows()) {
             long fromMs = Math.max(window.fromMs(), startMs);
-            if (window.toMs() - fromMs > limitMs) {
+            long toMs = Math.min(window.toMs(), endMs);
+            if (toMs - fromMs > limitMs) {
                 String text = String.format(
                         Locale.ROOT,
                         "%s acknowledged no send from %.1f s to %.1f s, although the limit is %,d ms",
                         partition.name(),
                         fromMs / 1e3,
-                        window.toMs() / 1e3,
+                        toMs / 1e3,
                         limitMs);
                 found.addAnomaly(
                         AnomalyKind.UNAVAILABLE,
