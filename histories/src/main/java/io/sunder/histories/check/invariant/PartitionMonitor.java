@@ -187,6 +187,9 @@ final class PartitionMonitor {
                     report(logs.ofAcceptedFetch(leadership, follower, request, response, result.logStartOffset()));
                 }
                 leadership.onAccepted(follower.id(), new Sighting(position.fetchOffset(), request.sequence()));
+                if (response.handling() != Handling.DROPPED) {
+                    follower.onServed(response.fromNode(), epoch, result.batches());
+                }
                 leadership.onServed(position.fetchOffset());
                 result.batches().forEach(batch -> leadership.onServed(batch.lastOffset() + 1));
             }

@@ -154,6 +154,7 @@ final class TracedPartition {
             continued.get().onState(newLeaderEpoch, isr);
             return;
         }
+        leaderships.forEach(replica::admitLateResponse);
         leaderships.add(new LeaderTenure(replica, entry, newLeaderEpoch, isr, clean));
         if (leaderships.size() > MAX_LEADERSHIPS) {
             LeaderTenure oldest = leaderships.remove(0);
@@ -186,6 +187,7 @@ final class TracedPartition {
                 follower.admitHighWatermark(Math.min(own.permittedOffset(), position.fetchOffset()));
             }
         }
+        leaderships.forEach(follower::admitLateResponse);
         follower.onFetch(request, position);
     }
 

@@ -5,6 +5,9 @@ import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TracedBatch;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What the trace proves about one replica of a partition, in any role. */
@@ -18,9 +21,15 @@ final class TracedReplica {
         }
     }
 
+    /** The batches of a response, and the leader epoch of its request. */
+    private record Served(int leaderEpoch, List<TracedBatch> batches) {}
+
     private final int id;
     private final LogBound log = new LogBound();
     private final Deque<Divergence> divergences = new ArrayDeque<>();
+    /** For each leader, the last response that no further fetch from that leader has followed. */
+    private final Map<Integer, Served> unconfirmed = new HashMap<>();
+
     private long highWatermarkBound;
     private int fetchEpoch = -1;
     private long fetchConnection = -1;
@@ -69,6 +78,7 @@ final class TracedReplica {
     void onFetch(TraceMessage request, FetchApi.Position position) {
         fetchEpoch = position.currentLeaderEpoch();
         fetchConnection = request.connection();
+        unconfirmed.remove(request.toNode());
         lastFetch = new Sighting(position.fetchOffset(), request.sequence());
         if (position.fetchOffset() > log.endOffsetUpTo(fetchEpoch)) {
             log.addUnknown(fetchEpoch, position.fetchOffset());
@@ -94,6 +104,22 @@ final class TracedReplica {
             log.add(batch.leaderEpoch(), batch.lastOffset() + 1);
         }
         admitHighWatermark(result.highWatermark());
+    }
+
+    /** Records the batches that a leader has sent in response to a fetch in a leader epoch. */
+    void onServed(int leader, int leaderEpoch, List<TracedBatch> batches) {
+        unconfirmed.put(leader, new Served(leaderEpoch, batches));
+    }
+
+    /**
+     * Admits the last response of a leader again, if that leader was elected anew since. Before the fix of KAFKA-18991,
+     * a follower then appends the batches, although its log has been shown to end before them in the meantime.
+     */
+    void admitLateResponse(LeaderTenure leadership) {
+        Served served = unconfirmed.get(leadership.leader().id());
+        if (served != null && served.leaderEpoch < leadership.firstEpoch()) {
+            served.batches.forEach(batch -> log.add(batch.leaderEpoch(), batch.lastOffset() + 1));
+        }
     }
 
     /** Returns the offset of the latest fetch. */

@@ -256,6 +256,46 @@ class LogInvariantsTest extends TracedRun {
                         + " differ on leader 2");
     }
 
+    /** Broker 3 leads epoch 1 without offsets 10-14, which are in a response from broker 1 that is still held. */
+    private void leadWhileAResponseIsHeld() {
+        commitOnAll();
+        trace.fetched(trace.fetch(2, 1, 10, 0, 0), 10, batch(10, 14, 0));
+        TraceMessage fetch = trace.fetch(3, 1, 10, 0, 0);
+        trace.next(Handling.HELD).fetched(fetch, 10, batch(10, 14, 0));
+        trace.state(3, 1, 1, 2, 3);
+        trace.diverged(trace.fetch(2, 3, 15, 1, 0), 10, 0, 10);
+    }
+
+    @Test
+    void aFollowerMayAppendALateResponseOfALeaderThatHasReturned() {
+        leadWhileAResponseIsHeld();
+        trace.state(1, 2, 1, 2, 3);
+        trace.fetched(trace.fetch(3, 1, 15, 2, 0), 10);
+        assertLegal();
+    }
+
+    @Test
+    void aLeaderMayHaveAppendedALateResponseOfALeaderThatHadReturned() {
+        leadWhileAResponseIsHeld();
+        trace.state(1, 2, 1, 2, 3);
+        trace.state(3, 3, 1, 2, 3);
+        trace.fetched(trace.fetch(1, 3, 15, 3, 0), 10);
+        assertLegal();
+    }
+
+    @Test
+    void aLateResponseOfALeaderThatHasNotReturnedExplainsNoRecords() {
+        leadWhileAResponseIsHeld();
+        trace.state(2, 2, 1, 2, 3);
+        trace.state(3, 3, 1, 2, 3);
+        TraceMessage fetch = trace.fetch(1, 3, 15, 3, 0);
+        trace.fetched(fetch, 10);
+        assertBroken(
+                fetch,
+                "missed-truncation: broker 1 continued to replicate orders-0 without truncating offsets 10-14, which"
+                        + " differ on leader 3");
+    }
+
     private TraceMessage divergentFetchIsServedFrom(long logStartOffset) {
         commitOnAll();
         trace.state(2, 1, 1, 2, 3);
