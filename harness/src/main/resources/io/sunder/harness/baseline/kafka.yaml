@@ -70,21 +70,21 @@ findings:
     versions: {kafka: ..4.4.0}
     anomalies: [node-exit]
     facts: [after-data-loss]
-    error: Expected to be Follower, but the current state is UnattachedState
+    error: Expected to be Follower, but the current state is Unattached
 
   - ticket: kafka-observer-crash-loop
     about: The broker has lost the voter set because log recovery deleted its metadata log (kafka-recovery-deletes-log).
     versions: {kafka: 4.0.0..4.4.0}
     anomalies: [node-exit]
     facts: [segment-deleted-after-disk-error]
-    error: Expected to be Follower, but the current state is UnattachedState
+    error: Expected to be Follower, but the current state is Unattached
 
   - ticket: kafka-observer-crash-loop
     about: The leader that a restarted broker knows is not in the broker's voter set, because it was added or removed.
     versions: {kafka: ..4.4.0}
     anomalies: [node-exit]
     facts: [after-voter-change]
-    error: Expected to be Follower, but the current state is UnattachedState
+    error: Expected to be Follower, but the current state is Unattached
 
   - ticket: kafka-recovery-deletes-log
     about: Log recovery treats an I/O error as corruption, and deletes an intact segment and all later ones.

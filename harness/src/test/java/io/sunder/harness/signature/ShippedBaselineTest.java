@@ -726,7 +726,9 @@ class ShippedBaselineTest {
         String fault = "{'id':'f','targets':['broker-2'],'phase':'%s','effects':{'data-loss':[2]},'witness':'lost'}";
         add("'nemesis'", "info", "power-loss", fault.formatted("begin"));
         add("'nemesis'", "info", "power-loss", fault.formatted("end"));
-        List<String> errors = List.of(unattached.formatted(1), unattached.formatted(12), "Unknown topic id");
+        String inKafka390 = "Expected to be Follower, but the current state is Unattached(epoch=1, votedKey=null)";
+        List<String> errors =
+                List.of(unattached.formatted(1), unattached.formatted(12), inKafka390, "Unknown topic id");
         for (int i = 0; i < errors.size(); i++) {
             String exit =
                     "{'node':2,'incarnation':%d,'state':'exited','role':'broker','cause':'self','exception':'%s'}";
@@ -734,7 +736,7 @@ class ShippedBaselineTest {
         }
 
         assertEquals(
-                List.of("2 kafka-observer-crash-loop", "1 new"),
+                List.of("2 kafka-observer-crash-loop", "1 kafka-observer-crash-loop", "1 new"),
                 groups(SyntheticRun.header("4.4.0"), List.of()).stream()
                         .map(group -> group.count() + " " + group.ticket().orElse("new"))
                         .toList());
