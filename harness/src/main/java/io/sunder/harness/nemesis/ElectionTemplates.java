@@ -3,7 +3,6 @@ package io.sunder.harness.nemesis;
 import static io.sunder.harness.nemesis.EventTemplates.hold;
 import static io.sunder.harness.nemesis.EventTemplates.holdAll;
 import static io.sunder.harness.nemesis.EventTemplates.id;
-import static io.sunder.harness.nemesis.FaultTemplates.BROKERS;
 import static io.sunder.harness.nemesis.Precondition.ANY;
 import static io.sunder.harness.nemesis.Precondition.PLAIN;
 
@@ -69,32 +68,37 @@ final class ElectionTemplates {
     }
 
     /**
-     * Elects a lagging follower, and holds its instruction to truncate until the other follower has led for a moment.
-     * Writes wait too, because a follower discards the response if its log has grown meanwhile.
+     * Elects a follower that has missed a write, and holds its instruction to truncate until the other follower has led
+     * and committed that write. This needs a fetch by both other replicas, so the hold lasts almost as long as the
+     * socket timeout permits. Writes to that follower wait, because it discards the response if its log has grown.
      */
     private static FaultChain returnAtTruncation(FaultDraw d) {
         Replicas replicas = Replicas.draw(d);
+        EventFilter write =
+                EventFilter.request("Produce").on(replicas.partition).with(Role.RECEIVER, id(replicas.leader));
         EventFilter truncation = EventFilter.of(Kind.TRUNCATION)
+                .on(replicas.partition)
                 .with(Role.LEADER, id(replicas.lagging))
                 .with(Role.BROKER, id(replicas.caughtUp));
         return FaultChain.of(replicas.lag())
-                .lasting(400)
-                .and(LinkFault.fromClients(holdAll("Produce"), Direction.REQUEST, BROKERS))
-                .delayed(280)
-                .lasting(1_200)
+                .at(write)
+                .lasting(700)
                 .and(replicas.elect(replicas.lagging))
-                .delayed(300)
+                .delayed(200)
                 .lasting(100)
                 .and(hold("Fetch", Direction.RESPONSE, replicas.caughtUp, replicas.lagging))
                 .at(truncation)
-                .lasting(850)
+                .lasting(1_750)
+                .and(LinkFault.fromClients(holdAll("Produce"), Direction.REQUEST, replicas.caughtUp))
+                .at(truncation)
+                .lasting(1_750)
                 .and(replicas.elect(replicas.caughtUp))
                 .at(truncation)
-                .delayed(100)
+                .delayed(50)
                 .lasting(100)
                 .and(replicas.elect(replicas.lagging))
                 .at(truncation)
-                .delayed(550)
+                .delayed(1_300)
                 .lasting(100);
     }
 }
