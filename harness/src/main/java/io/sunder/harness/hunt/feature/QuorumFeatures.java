@@ -17,6 +17,8 @@ import java.util.function.Predicate;
 /** The controller quorum of an episode's cluster. */
 final class QuorumFeatures {
     private static final Predicate<Target> KAFKA = Features.kafkaSince("3.9.0");
+    private static final String ELECTION_TIMEOUT = "controller.quorum.election.timeout.ms";
+    private static final int ELECTION_TIMEOUT_MS = 200;
 
     static final List<Feature> ALL = List.of(
             Feature.of(
@@ -35,6 +37,10 @@ final class QuorumFeatures {
                     .excluding(QUORUM)
                     .providing(QUORUM)
                     .onlyOn(KAFKA),
+            Feature.of(CLUSTER, "first-candidate", 100, (episode, draws) -> firstCandidate(episode))
+                    .needing(QUORUM)
+                    .excluding(COMBINED)
+                    .onlyOn(KAFKA.and(Features.kafkaSince("4.0.0").negate())),
             Feature.of(CLUSTER, "partial-bootstrap", 30, (episode, draws) -> partialBootstrap(episode))
                     .needing(QUORUM)
                     .excluding(COMBINED),
@@ -49,8 +55,17 @@ final class QuorumFeatures {
     private static EpisodeBuilder controllers(EpisodeBuilder episode, int count) {
         return episode.changeCluster(cluster -> cluster.withControllers(count))
                 .nodeProperty("controller.quorum.fetch.timeout.ms", 700)
-                .nodeProperty("controller.quorum.election.timeout.ms", 200)
+                .nodeProperty(ELECTION_TIMEOUT, ELECTION_TIMEOUT_MS)
                 .nodeProperty("controller.quorum.election.backoff.max.ms", 100);
+    }
+
+    /**
+     * Lets one controller stand alone in the first election. Without pre-votes (KIP-996), a second candidate can depose
+     * the winner before it has committed the voter set, and a broker that has fetched that then never registers
+     * (kafka-voters-lost).
+     */
+    private static void firstCandidate(EpisodeBuilder episode) {
+        episode.nodeProperty(ELECTION_TIMEOUT, 500).nodeProperty(ELECTION_TIMEOUT + "@101", ELECTION_TIMEOUT_MS);
     }
 
     /** Whichever controller leads, one of the brokers can reach it only through the endpoint that another one returns. */

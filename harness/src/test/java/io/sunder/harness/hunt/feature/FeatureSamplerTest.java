@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class FeatureSamplerTest {
-    private final FeatureSampler sampler = new FeatureSampler(Target.parse("kafka"), true, FeatureChoice.RANDOM);
     private final RandomDraws draws = new RandomDraws(new SplittableRandom(1));
 
-    private List<FeatureSet> sample(int count) {
+    private List<FeatureSet> sample(String target, int count) {
+        FeatureSampler sampler = new FeatureSampler(Target.parse(target), true, FeatureChoice.RANDOM);
         return Stream.generate(() -> sampler.draw(draws))
                 .limit(count)
                 .flatMap(Optional::stream)
@@ -28,7 +28,8 @@ class FeatureSamplerTest {
 
     @Test
     void everyFeatureIsInSomeEpisodesAndMissingFromOthers() {
-        List<FeatureSet> episodes = sample(3_000);
+        List<FeatureSet> episodes = Stream.concat(sample("kafka", 2_500).stream(), sample("kafka:3.9.0", 500).stream())
+                .toList();
 
         assertThat(Features.ALL)
                 .allSatisfy(feature -> assertThat(episodes.stream()
@@ -36,5 +37,15 @@ class FeatureSamplerTest {
                                 .count())
                         .as(feature.name())
                         .isBetween(3L, 2_900L));
+    }
+
+    @Test
+    void onlyAQuorumWithoutPreVotesHasAFirstCandidate() {
+        assertThat(sample("kafka:3.9.0", 200))
+                .filteredOn(episode -> episode.names().contains("three-controllers"))
+                .isNotEmpty()
+                .allMatch(episode -> episode.names().contains("first-candidate"));
+        assertThat(sample("kafka:4.0.0", 200))
+                .noneMatch(episode -> episode.names().contains("first-candidate"));
     }
 }
