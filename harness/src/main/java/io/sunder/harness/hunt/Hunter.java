@@ -2,6 +2,8 @@ package io.sunder.harness.hunt;
 
 import io.sunder.harness.cluster.InstrumentedJar;
 import io.sunder.harness.hunt.Hunt.Disposition;
+import io.sunder.harness.nemesis.Anchor;
+import io.sunder.harness.nemesis.EventCondition;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.run.FailedStartException;
 import io.sunder.harness.run.RunDirectory;
@@ -283,7 +285,7 @@ final class Hunter implements TrialSource {
         List<FaultSpec> faults = candidate.faults().stream()
                 .flatMap(kept -> full.faults().stream()
                         .filter(fault -> fault.id().equals(kept.id()))
-                        .map(fault -> fault.withAnchor(kept.anchor())))
+                        .map(fault -> fault.withAnchor(withEventOf(fault, kept.anchor()))))
                 .toList();
         Optional<TrialResult> result = runner.sample(trial(full.withFaults(faults)), (trial, created) -> {
             RunDirectory directory = startRun(created);
@@ -298,6 +300,18 @@ final class Hunter implements TrialSource {
             cluster.close();
         }
         return result.map(rerun -> other.isPresent() ? rerun.withRunPath("") : rerun.deleteRun());
+    }
+
+    /** Returns the anchor with the event for which a fault waits, since that can name a partition of the new topic. */
+    private static Anchor withEventOf(FaultSpec fault, Anchor anchor) {
+        if (anchor instanceof Anchor.On on
+                && on.condition() instanceof EventCondition old
+                && fault.anchor() instanceof Anchor.On own
+                && own.condition() instanceof EventCondition event) {
+            var condition = new EventCondition(event.filter(), old.nth(), old.after(), old.maxWait());
+            return new Anchor.On(condition, on.notBefore(), on.delay(), on.within());
+        }
+        return anchor;
     }
 
     /** Saves a rerun that showed a violation which the original episode did not have. It is not shrunk in turn. */

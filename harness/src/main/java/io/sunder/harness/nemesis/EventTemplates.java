@@ -32,7 +32,7 @@ import java.util.Set;
 
 /**
  * The faults of a hunt that wait for protocol events. A step of the protocol takes milliseconds, so a fault at a random
- * time seldom meets one. No event names a partition of the episode's topic, whose name changes in a rerun.
+ * time seldom meets one.
  */
 public final class EventTemplates {
     static final String OFFSETS = "__consumer_offsets-0";

@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,7 @@ class HuntTest {
     private final Console console =
             new Console(new PrintStream(output, true, StandardCharsets.UTF_8), false, false, 200);
     private final List<Scenario> executed = new ArrayList<>();
+    private FeatureChoice features = FeatureChoice.RANDOM;
     private boolean firstOnly;
     private RuntimeKind runtime = RuntimeKind.PROCESS;
     private Baseline baseline = Baseline.NONE;
@@ -75,7 +77,7 @@ class HuntTest {
                 List.of(),
                 properties,
                 List.of(),
-                FeatureChoice.RANDOM,
+                features,
                 budget,
                 1,
                 1,
@@ -195,6 +197,18 @@ class HuntTest {
         assertThat(finding.resolve("slice.jsonl")).exists();
         assertThat(results.get(0).details().get(0)).contains("reproduced on a fresh cluster", "shrunk to 1 of");
         assertThat(executed).map(scenario -> scenario.topics().get(0).name()).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void theEventsOfARerunNameItsOwnTopic() throws IOException, InterruptedException {
+        features = new FeatureChoice(Set.of("leader-returns-at-truncation"), Set.of());
+        hunt(1, scenario -> scenario.faults().size() == executed.get(0).faults().size() ? DUPLICATE : VALID);
+
+        assertThat(ScenarioWriter.text(executed.get(0))).containsPattern("is: truncation,?\\s+partition: orders1-");
+        assertThat(executed.subList(1, executed.size()))
+                .hasSizeGreaterThan(2)
+                .map(ScenarioWriter::text)
+                .noneMatch(text -> text.matches("(?s).*orders1?-\\d.*"));
     }
 
     @Test
