@@ -154,7 +154,7 @@ final class TracedPartition {
             continued.get().onState(newLeaderEpoch, isr);
             return;
         }
-        leaderships.forEach(replica::admitLateResponse);
+        admitLateResponses(replica);
         leaderships.add(new LeaderTenure(replica, entry, newLeaderEpoch, isr, clean));
         if (leaderships.size() > MAX_LEADERSHIPS) {
             LeaderTenure oldest = leaderships.remove(0);
@@ -187,8 +187,12 @@ final class TracedPartition {
                 follower.admitHighWatermark(Math.min(own.permittedOffset(), position.fetchOffset()));
             }
         }
-        leaderships.forEach(follower::admitLateResponse);
+        admitLateResponses(follower);
         follower.onFetch(request, position);
+    }
+
+    private void admitLateResponses(TracedReplica replica) {
+        leaderships.forEach(each -> replica.admitLateResponse(each.leader().id(), each.firstEpoch()));
     }
 
     /** Returns the highest high watermark that a leader can have had when it was elected. */

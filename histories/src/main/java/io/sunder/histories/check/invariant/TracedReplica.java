@@ -112,12 +112,12 @@ final class TracedReplica {
     }
 
     /**
-     * Admits the last response of a leader again, if that leader was elected anew since. Before the fix of KAFKA-18991,
+     * Admits the last response of a leader again, if that leader was elected again since. Before the fix of KAFKA-18991,
      * a follower then appends the batches, although its log has been shown to end before them in the meantime.
      */
-    void admitLateResponse(LeaderTenure leadership) {
-        Served served = unconfirmed.get(leadership.leader().id());
-        if (served != null && served.leaderEpoch < leadership.firstEpoch()) {
+    void admitLateResponse(int leader, int electedInEpoch) {
+        Served served = unconfirmed.get(leader);
+        if (served != null && served.leaderEpoch < electedInEpoch) {
             served.batches.forEach(batch -> log.add(batch.leaderEpoch(), batch.lastOffset() + 1));
         }
     }
