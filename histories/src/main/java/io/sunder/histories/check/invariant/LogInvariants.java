@@ -66,7 +66,8 @@ final class LogInvariants {
     Optional<BrokenInvariant> ofLatestFetch(
             LeaderTenure leadership, TracedReplica follower, TraceMessage request, FetchApi.Position position) {
         Commit held = partition.held(follower, leadership);
-        if (position.fetchOffset() >= held.offset() || partition.mayHaveLostData(follower, request)) {
+        if (Math.max(position.fetchOffset(), partition.highestLogStart()) >= held.offset()
+                || partition.mayHaveLostData(follower, request)) {
             return Optional.empty();
         }
         return Optional.of(truncation(

@@ -27,7 +27,7 @@ final class TracedPartition {
     private int leaderEpoch;
     private int partitionEpoch = -1;
     private int minReplicas;
-    private boolean logStartMoved;
+    private long highestLogStart;
     private boolean uncleanElection;
 
     /** Creates a partition from its first state, which {@link #onState} must then receive. */
@@ -67,7 +67,12 @@ final class TracedPartition {
 
     /** Records the log start offset of any replica. */
     void onLogStart(long offset) {
-        logStartMoved |= offset > 0;
+        highestLogStart = Math.max(highestLogStart, offset);
+    }
+
+    /** Returns the offset below which some replica has deleted the records so far, so that none has to keep them. */
+    long highestLogStart() {
+        return highestLogStart;
     }
 
     /**
@@ -75,7 +80,7 @@ final class TracedPartition {
      * the trace shows that only afterwards, so the answer is final only at its end.
      */
     boolean keepsAllOffsets() {
-        return !logStartMoved && run.hasUnlimitedRetention(name());
+        return highestLogStart == 0 && run.hasUnlimitedRetention(name());
     }
 
     /** Returns whether any leader so far may have lacked committed records. */

@@ -48,6 +48,29 @@ class LogInvariantsTest extends TracedRun {
         assertLegal();
     }
 
+    private void deleteBefore(long offset) {
+        var result = new FetchApi.Result(
+                "orders-0", MessageBody.NO_ERROR, 10, 10, offset, -1, -1, -1, -1, -1, 0, List.of(), List.of());
+        trace.respond(trace.fetch(3, 1, 10, 0, 0), new FetchApi.Response(MessageBody.NO_ERROR, 0, List.of(result)));
+    }
+
+    @Test
+    void aFollowerMayTruncateRecordsThatAreDeleted() {
+        commitOnAll();
+        deleteBefore(10);
+        trace.fetch(3, 1, 6, 0, -1);
+        assertLegal();
+    }
+
+    @Test
+    void aFollowerKeepsTheCommittedRecordsAfterTheDeletedOnes() {
+        commitOnAll();
+        deleteBefore(9);
+        assertBroken(
+                trace.fetch(3, 1, 6, 0, -1),
+                "unsafe-truncation: broker 3 truncated the committed offsets 6-9 of orders-0");
+    }
+
     @Test
     void aHeldFetchOfAnEarlierEpochSaysNothingAboutThePresentLog() {
         commitOnAll();
