@@ -1,7 +1,7 @@
 name: kafka-20961
 about: >
   A leader moves its replica to another log directory before it has appended a record in its epoch. The new log lacks
-  that epoch, so the leader cannot tell its predecessor where their logs diverge.
+  that epoch, so the leader cannot report to its predecessor where their logs diverge.
 target: kafka:4.4.0
 brokers: 2
 # Both replicas stay in the ISR, and the held fetches do not time out.
