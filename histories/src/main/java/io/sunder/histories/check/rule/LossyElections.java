@@ -85,9 +85,11 @@ public final class LossyElections {
                 .filter(phase -> phase.state().hasLeader())
                 .map(phase -> phase.state().isr())
                 .orElse(List.of());
+        boolean allCandidates = isr.size() >= contract.replicationFactor()
+                && !timeline.mayHaveBeenReassigned(unobserved.earliestEvent(), unobserved.observedEvent());
         boolean inSync =
                 !affectedNodes(unobserved, Effect.DATA_LOSS, Effect.CORRUPTION).containsAll(isr)
-                        && (!mayElectUncleanly() || isr.size() >= contract.replicationFactor());
+                        && (!mayElectUncleanly() || allCandidates);
         return inSync ? unobserved.earliestEvent() : EventIndex.NONE;
     }
 

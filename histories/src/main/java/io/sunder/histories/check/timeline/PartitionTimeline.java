@@ -113,9 +113,13 @@ public final class PartitionTimeline {
     public boolean mayHaveLostLog(int node, long fromEvent, long toEvent) {
         return nodes.diskFault(node, fromEvent, toEvent).isPresent()
                 || mayHaveBeenRecreated(fromEvent, toEvent)
-                || nodes.faults().stream()
-                        .anyMatch(fault ->
-                                fault.effects().on(name, Effect.REASSIGNMENT) && fault.overlaps(fromEvent, toEvent));
+                || mayHaveBeenReassigned(fromEvent, toEvent);
+    }
+
+    /** Returns whether a fault may have added or removed replicas between two events. A removed replica deletes its log. */
+    public boolean mayHaveBeenReassigned(long fromEvent, long toEvent) {
+        return nodes.faults().stream()
+                .anyMatch(fault -> fault.effects().on(name, Effect.REASSIGNMENT) && fault.overlaps(fromEvent, toEvent));
     }
 
     /** Returns whether a replica may have lost data to a fault, and had not rejoined the ISR, between two events. */
@@ -248,7 +252,8 @@ public final class PartitionTimeline {
 
     /**
      * Returns an event index such that a node had all records that were committed before it, when an election took
-     * place; or {@link EventIndex#NONE}. The node was then in the ISR or an eligible leader replica.
+     * place; or {@link EventIndex#NONE}. The node was then in the ISR or an eligible leader replica, and no
+     * reassignment can have removed it since: it would have returned with an empty log.
      */
     public long inSyncUntil(int node, Election election) {
         long untilEvent = EventIndex.NONE;
@@ -263,7 +268,7 @@ public final class PartitionTimeline {
                 untilEvent = Math.max(ledEvent, phase.confirmedEvent());
             }
         }
-        return untilEvent;
+        return mayHaveBeenReassigned(untilEvent, election.observedEvent()) ? EventIndex.NONE : untilEvent;
     }
 
     /**
