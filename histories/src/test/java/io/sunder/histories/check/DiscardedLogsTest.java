@@ -58,4 +58,31 @@ class DiscardedLogsTest extends HistoryCases {
 
         assertEquals(torn, verdict(history).count(AnomalyKind.TORN_TXN, AnomalyClass.VIOLATION));
     }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            only the next log has another record there | 5: begin a 20 | 1: send a 12 @ 2 | 0
+            the same log has another record there      | 5: begin a 20 | 1: send a 11 @ 1 | 1
+            no transaction had begun                   | 2: assign a   | 1: send a 12 @ 2 | 1
+            """)
+    void aTransactionMayHoldBackTheEndOffsetOfADiscardedLog(String name, String begin, String send, int stale) {
+        String history = """
+                header unclean-leader-election=true isolation=read_committed
+                observer: a 2 epoch=4 isr=2
+                1: send a 10 @ 0
+                %s
+                %s
+                3: end a=1
+                observer: a 2 epoch=4 isr=2 reported-by=[2,3] as-of=9
+                %s
+                1: send a 30 @ 0
+                1: send a 31 @ 1
+                6: whole a 32 @ 2
+                4: assign-beginning a
+                4: end a=4
+                4: read a 0=30 1=31 2=32
+                """.formatted(begin, send, UNCLEAN_ELECTION);
+
+        assertEquals(stale, verdict(history).count(AnomalyKind.STALE_END_OFFSET, AnomalyClass.VIOLATION), name);
+    }
 }

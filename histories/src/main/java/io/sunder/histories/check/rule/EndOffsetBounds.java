@@ -49,7 +49,7 @@ public final class EndOffsetBounds {
         long sentByEvent = before(response, losses.scope(Level.REPLICATED, endOffset, response.event()))
                 .map(Commitment::event)
                 .orElse(response.event());
-        Ruling held = mayHoldBack(endOffset, sentByEvent, response.event());
+        Ruling held = mayHoldBack(endOffset, sentByEvent, response.requestEvent(), response.event());
         Level level = held.isPermitted() ? Level.VISIBLE : Level.REPLICATED;
         Optional<Commitment> first = before(response, Scope.all(level));
         if (first.isEmpty()) {
@@ -89,7 +89,7 @@ public final class EndOffsetBounds {
     public Ruling regression(EndOffsets.Regression regression) {
         EndOffsets.Response previous = regression.previous();
         EndOffsets.Response response = regression.response();
-        boolean held = mayHoldBack(response.endOffset(), previous.event(), response.event())
+        boolean held = mayHoldBack(response.endOffset(), previous.event(), response.requestEvent(), response.event())
                 .isPermitted();
         boolean unfenced =
                 response.leaderEpoch() != EndOffsets.UNKNOWN_EPOCH && response.leaderEpoch() < previous.leaderEpoch();
@@ -119,7 +119,7 @@ public final class EndOffsetBounds {
         Scope scope = losses.scope(Level.VISIBLE, Event.UNKNOWN_OFFSET, read.responseEvent());
         return partition.index().hasTransactions()
                         && prefix.firstEvent(read.targetOffset(), scope) > read.requestEvent()
-                ? mayHoldBack(read.targetOffset(), read.responseEvent(), read.responseEvent())
+                ? mayHoldBack(read.targetOffset(), read.responseEvent(), read.requestEvent(), read.responseEvent())
                 : Ruling.FORBIDDEN;
     }
 
@@ -129,7 +129,7 @@ public final class EndOffsetBounds {
                 .filter(commitment -> commitment.event() < requestEvent);
     }
 
-    private Ruling mayHoldBack(long endOffset, long sentByEvent, long responseEvent) {
+    private Ruling mayHoldBack(long endOffset, long sentByEvent, long requestEvent, long responseEvent) {
         boolean possible = partition.contract().isolation() == Isolation.READ_COMMITTED
                 && (partition.index().hasTransactions()
                         || (!partition.history().expectations().complete()
@@ -138,8 +138,8 @@ public final class EndOffsetBounds {
             return Ruling.FORBIDDEN;
         }
         if (stable == null) {
-            stable = new StableOffsets(partition, cleanup);
+            stable = new StableOffsets(partition, losses, cleanup);
         }
-        return stable.mayHoldBack(endOffset, sentByEvent, responseEvent);
+        return stable.mayHoldBack(endOffset, sentByEvent, requestEvent, responseEvent);
     }
 }

@@ -134,6 +134,18 @@ public final class Losses {
                         && positionEvent < Math.min(writtenEvent, truncation.servedUntilEvent()));
     }
 
+    /**
+     * Returns whether the log that answered a request may have had something else at a record's offset: a lossy election
+     * had removed the record, or discarded that log before the record was committed.
+     */
+    boolean mayBeOfAnotherLog(int row, long requestEvent, long responseEvent) {
+        return truncations.lossy().stream()
+                .anyMatch(truncation -> mayRemove(truncation, row, responseEvent)
+                        ? !truncation.removalOf(partition.committedEvent(row)).isForbidden()
+                        : truncation.covers(offset(row), EventIndex.NONE, partition.committedEvent(row))
+                                && requestEvent < truncation.servedUntilEvent());
+    }
+
     /** Rules on the removal of a record that may have been committed only after a later election restored it. */
     private Ruling beforeRestoration(int row, long detectedEvent, Stream<Truncation> reversed) {
         return Ruling.anyOf(reversed.filter(

@@ -8,6 +8,7 @@ import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.ints.IntList;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -21,6 +22,7 @@ import java.util.stream.IntStream;
 final class StableOffsets {
 
     private final PartitionEvidence partition;
+    private final Losses losses;
     private final Cleanup cleanup;
     private final Records records;
     private final Transactions transactions;
@@ -37,7 +39,8 @@ final class StableOffsets {
     /** The smallest offset of each transaction in this partition. */
     private final Int2LongOpenHashMap firstOffsets = new Int2LongOpenHashMap(0);
 
-    StableOffsets(PartitionEvidence partition, Cleanup cleanup) {
+    StableOffsets(PartitionEvidence partition, Losses losses, Cleanup cleanup) {
+        this.losses = losses;
         this.cleanup = cleanup;
         this.partition = partition;
         this.records = partition.records();
@@ -72,8 +75,11 @@ final class StableOffsets {
     }
 
     /** Rules on whether a transaction may have started at an offset, with a record that was sent by the given event. */
-    Ruling mayHoldBack(long endOffset, long sentByEvent, long responseEvent) {
-        return startsAt(endOffset, sentByEvent).or(() -> startsInDeletedPrefix(endOffset, sentByEvent, responseEvent));
+    Ruling mayHoldBack(long endOffset, long sentByEvent, long requestEvent, long responseEvent) {
+        IntPredicate inLog = row -> !losses.mayBeOfAnotherLog(row, requestEvent, responseEvent);
+        return startsAt(endOffset, sentByEvent)
+                .or(() -> startsUnseenAt(endOffset, sentByEvent, inLog))
+                .or(() -> startsInDeletedPrefix(endOffset, sentByEvent, responseEvent));
     }
 
     /** The last stable offset is the log start offset while a transaction that started below it is open. */
@@ -91,16 +97,25 @@ final class StableOffsets {
     }
 
     private Ruling startsAt(long endOffset, long sentByEvent) {
-        IntList rowsAtEnd = records.rowsAt(endOffset);
-        if (rowsByOffset.containsKey(endOffset)) {
-            return Ruling.anyOf(rowsByOffset
-                    .get(endOffset)
-                    .intStream()
-                    .filter(row -> firstOffsets.get(records.operation(row)) == endOffset
-                            && records.invoked(row) <= sentByEvent)
-                    .mapToObj(this::clause));
-        }
-        if (rowsAtEnd.intStream().anyMatch(row -> partition.committedEvent(row) != EventIndex.NEVER)) {
+        return Ruling.anyOf(transactionalRowsAt(endOffset)
+                .filter(row ->
+                        firstOffsets.get(records.operation(row)) == endOffset && records.invoked(row) <= sentByEvent)
+                .mapToObj(this::clause));
+    }
+
+    private IntStream transactionalRowsAt(long offset) {
+        return rowsByOffset.getOrDefault(offset, IntList.of()).intStream();
+    }
+
+    /**
+     * Rules on a transaction whose offsets are unknown. Another record at the offset rules it out.
+     *
+     * @param inLog selects the records that cannot belong to another log than the one that returned the end offset
+     */
+    private Ruling startsUnseenAt(long endOffset, long sentByEvent, IntPredicate inLog) {
+        IntStream committed =
+                records.rowsAt(endOffset).intStream().filter(row -> partition.committedEvent(row) != EventIndex.NEVER);
+        if (IntStream.concat(transactionalRowsAt(endOffset), committed).anyMatch(inLog)) {
             return Ruling.FORBIDDEN;
         }
         if (!partition.history().expectations().complete()) {
@@ -109,14 +124,14 @@ final class StableOffsets {
         }
         int sent = sentBy(sentByEvent);
         int candidate = sent == 0 ? Records.NONE : openLongest.getInt(sent - 1);
-        return sent > 0 && end(candidate) > sentBefore(endOffset) ? clause(candidate) : Ruling.FORBIDDEN;
+        return sent > 0 && end(candidate) > sentBefore(endOffset, inLog) ? clause(candidate) : Ruling.FORBIDDEN;
     }
 
     /** Returns the invocation index of the last record below an offset. A transaction that ended earlier wrote nothing after it. */
-    private long sentBefore(long endOffset) {
+    private long sentBefore(long endOffset, IntPredicate inLog) {
         return records.rowsBelow(endOffset)
                 .intStream()
-                .mapToLong(records::invoked)
+                .mapToLong(row -> inLog.test(row) ? records.invoked(row) : EventIndex.NONE)
                 .min()
                 .orElse(EventIndex.NONE);
     }
