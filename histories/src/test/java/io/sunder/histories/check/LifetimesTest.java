@@ -180,6 +180,39 @@ class LifetimesTest extends HistoryCases {
     }
 
     @TestFactory
+    Stream<DynamicTest> producerIdsWithALateReader() {
+        String history = """
+                header producer-id-expiration-ms=5000
+                1: send a 10 by 1
+                1: ok 0
+                @%s
+                1: send a 11 by 1
+                1: ok 1
+                @%s
+                2: send a 12 by 2
+                2: ok 3
+                @20s
+                """ + finalRead(4, "0=10 1=11 2=11 3=12");
+        return Stream.of(
+                historyCase(
+                        "a later acknowledgement shows that the copy was written before the expiry",
+                        "invalid duplicate/violation*1",
+                        history.formatted("1s", "2s")),
+                historyCase(
+                        "the first copy renews the producer",
+                        "invalid duplicate/violation*1",
+                        history.formatted("4s", "8s")),
+                historyCase(
+                        "the producer may have expired between the copies",
+                        "valid duplicate/allowed*1",
+                        history.formatted("1s", "7s")),
+                historyCase(
+                        "the producer may have expired before the first copy",
+                        "valid duplicate/allowed*1",
+                        history.formatted("6s", "7s")));
+    }
+
+    @TestFactory
     Stream<DynamicTest> committedOffsets() {
         String history = """
                 header assignment=subscribe offsets-retention-ms=60000

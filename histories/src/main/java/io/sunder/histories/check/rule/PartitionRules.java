@@ -14,13 +14,14 @@ public record PartitionRules(
         CommittedPrefix prefix = new CommittedPrefix(partition);
         DeposedLeaders deposed = new DeposedLeaders(partition, prefix);
         Retention retention = new Retention(partition, deposed);
-        Losses losses = new Losses(partition, prefix, new Truncations(partition, prefix, deposed), retention);
+        Truncations truncations = new Truncations(partition, prefix, deposed);
+        Losses losses = new Losses(partition, prefix, truncations, retention);
         Cleanup cleanup = new Cleanup(partition, retention);
         return new PartitionRules(
                 losses,
                 new EndOffsetBounds(partition, prefix, deposed, losses, cleanup),
                 cleanup,
-                new Retries(partition),
+                new Retries(partition, new ProducerExpiry(partition, prefix, truncations)),
                 new CommittedOffsets(partition),
                 new ShareDeliveries(partition, deposed),
                 new ReplicaCopies(partition));

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.rule;
 
-import io.sunder.histories.check.index.PartitionIndex.SendAttributes;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
@@ -16,9 +15,11 @@ import org.jspecify.annotations.Nullable;
 public final class Retries {
     private final PartitionEvidence partition;
     private final Records records;
+    private final ProducerExpiry expiry;
     private @Nullable Map<Long, NavigableSet<Integer>> abandonedSends;
 
-    Retries(PartitionEvidence partition) {
+    Retries(PartitionEvidence partition, ProducerExpiry expiry) {
+        this.expiry = expiry;
         this.partition = partition;
         this.records = partition.records();
     }
@@ -38,7 +39,7 @@ public final class Retries {
                                         + partition.history().times().describe(records.completed(earlier))
                                         + "), and may resend the records that were in flight after it (KAFKA-14034)"))
                         .orElse(Ruling.FORBIDDEN))
-                .or(() -> forgottenProducer(row, detectedEvent));
+                .or(() -> expiry.ofDuplicate(row, detectedEvent));
     }
 
     /** Rules on a record that was written after a record that its producer sent later. */
@@ -47,27 +48,7 @@ public final class Retries {
                 .or(() -> Ruling.permittedIf(
                         (!records.acked(row) || partition.acks(row) == Acks.NONE) && !isIdempotent(row),
                         "idempotence=false: a request without a response may arrive after later ones"))
-                .or(() -> forgottenProducer(row, records.firstSeen(row)));
-    }
-
-    /**
-     * A broker accepts any sequence number from a producer whose id has expired. The id expires by the timestamp of the
-     * producer's last batch, which is at least as new as the last record that was acknowledged before this one was sent.
-     */
-    private Ruling forgottenProducer(int row, long writtenEvent) {
-        SendAttributes sends = partition.index().sendAttributes();
-        int previous = records.original(row) - 1;
-        while (previous >= 0
-                && !(sends.producer(previous) == sends.producer(records.original(row))
-                        && records.acked(previous)
-                        && records.completed(previous) < records.invoked(row))) {
-            previous--;
-        }
-        long expirationMs = partition.contract().lifetimes().producerIdMs();
-        long activeEvent = records.invoked(previous < 0 ? row : previous);
-        return Ruling.permittedIf(
-                new Ages(partition.history()).mayReach(expirationMs, activeEvent, writtenEvent),
-                "producer.id.expiration.ms=" + expirationMs + ": the broker may have forgotten the producer");
+                .or(() -> expiry.ofOvertaken(row));
     }
 
     private Ruling retried(int row, String effect) {
