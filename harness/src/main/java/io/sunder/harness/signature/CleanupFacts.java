@@ -6,6 +6,7 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.trace.TracedBatch;
 import io.sunder.histories.trace.TracedBatch.Kind;
+import io.sunder.histories.verdict.AnomalyKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * follower fetched its offset. The facts hold only if the removal kept to {@code delete.retention.ms}.
  */
 final class CleanupFacts {
+    private static final Set<AnomalyKind> MISSING_RECORD =
+            Set.of(AnomalyKind.LOST_WRITE, AnomalyKind.VANISHED_READ, AnomalyKind.POLL_SKIP, AnomalyKind.INT_POLL_SKIP);
+
     private final ViolatedPartition partition;
     private final TracedLog log;
     private final long retentionNanos;
@@ -48,16 +52,38 @@ final class CleanupFacts {
         if (row != Records.NONE && missedDeletion(row, violation)) {
             return Set.of(Fact.TOMBSTONE_CLEANED_BEFORE_FETCH);
         }
-        // The transaction stays open up to its producer's next marker, and gets that outcome. That affects the offsets
-        // in between, and the values that it replaces.
         return missedMarkers().stream()
-                        .filter(missed -> missed.hole.event() <= violation.lastEvent())
-                        .anyMatch(missed -> violation.offset() < 0
-                                || (missed.batch.baseOffset() <= violation.offset()
-                                        && violation.offset() <= nextMarkerOffset(missed))
-                                || (row != Records.NONE && mayReplace(missed.batch, row)))
+                        .anyMatch(missed ->
+                                missed.hole.event() <= violation.lastEvent() && explains(missed, violation, row))
                 ? Set.of(Fact.MARKER_CLEANED_BEFORE_FETCH)
                 : Set.of();
+    }
+
+    /**
+     * The transaction stays open up to its producer's next marker, and gets that outcome. That affects the offsets in
+     * between, and the values that it replaces. It can stop a reader before a plain record, but not make it skip one.
+     */
+    private boolean explains(MissedMarker missed, Violation violation, int row) {
+        if (isSkippedPlainRecord(violation)) {
+            return violation.offset() < missed.batch.baseOffset() && mayReplace(missed.batch, row);
+        }
+        return violation.offset() < 0
+                || (missed.batch.baseOffset() <= violation.offset() && violation.offset() <= nextMarkerOffset(missed))
+                || (row != Records.NONE && mayReplace(missed.batch, row));
+    }
+
+    /** Returns whether a record outside any transaction is missing, although a reader then received a later one. */
+    private boolean isSkippedPlainRecord(Violation violation) {
+        Records records = partition.records();
+        return MISSING_RECORD.contains(violation.kind())
+                && violation.hasRecord()
+                && violation.offset() >= 0
+                && !records.inTransaction(violation.row())
+                && records.firstBetween(
+                                violation.offset() + 1,
+                                Long.MAX_VALUE,
+                                later -> records.lastRead(later) >= violation.lastEvent())
+                        != Records.NONE;
     }
 
     /** Returns the offset of the producer's next marker that the follower has not missed, or {@link Long#MAX_VALUE}. */
@@ -86,10 +112,15 @@ final class CleanupFacts {
                         .anyMatch(sentNanos -> hole.timeNanos() - sentNanos >= retentionNanos));
     }
 
+    /** If no client has seen a record of the batch, that may be any record of a transaction. */
     private boolean mayReplace(TracedBatch batch, int row) {
+        Records records = partition.records();
         return LongStream.rangeClosed(batch.baseOffset(), batch.lastOffset())
-                .mapToInt(offset -> RestoredBatches.rowAt(partition.records(), offset))
-                .anyMatch(other -> other == Records.NONE || haveOneKey(row, other));
+                .mapToInt(offset -> RestoredBatches.rowAt(records, offset))
+                .flatMap(other -> other == Records.NONE
+                        ? IntStream.range(0, records.size()).filter(records::inTransaction)
+                        : IntStream.of(other))
+                .anyMatch(other -> haveOneKey(row, other));
     }
 
     private boolean haveOneKey(int row, int other) {

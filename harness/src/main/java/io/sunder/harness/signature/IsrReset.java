@@ -67,9 +67,11 @@ final class IsrReset {
 
     /** A leader proposes a follower at the fetch that reaches the high watermark, but may send the request much later. */
     void onFetch(TraceMessage request, FetchApi.Position position, long arrivalNanos) {
-        if (request.toNode() == state.leader() && position.currentLeaderEpoch() == state.leaderEpoch()) {
+        if (request.toNode() == state.leader() && position.currentLeaderEpoch() >= state.leaderEpoch()) {
+            // The broker may also lead later epochs, in which the follower keeps up.
             fetchOffsets.put(request.fromNode(), position.fetchOffset());
-            if (position.fetchOffset() >= reset.highWatermark()) {
+            if (position.currentLeaderEpoch() == state.leaderEpoch()
+                    && position.fetchOffset() >= reset.highWatermark()) {
                 onCandidate(request.fromNode(), arrivalNanos);
             }
         } else if (request.fromNode() == state.leader()) {

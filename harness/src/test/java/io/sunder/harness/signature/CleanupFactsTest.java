@@ -103,6 +103,36 @@ class CleanupFactsTest {
                         """)).containsExactly("kafka-marker-cleaned", "new");
     }
 
+    /** The aborted value 11 of x stays open on broker 2. A consumer then skips one of the plain records around it. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            the aborted value may have replaced it | x | z | 3=12 4=13 | kafka-marker-cleaned
+            it has another key                     | z | w | 3=12 4=13 | new
+            it follows the aborted value           | z | x | 0=10 4=13 | new
+            """)
+    void aMissedMarkerExplainsTheLossOfAPlainRecordOnlyByCompaction(
+            String name, String earlierKey, String laterKey, String read, String expected) {
+        List<TracedBatch> log = List.of(
+                batch(0, 0, 0, Kind.DATA),
+                batch(1, 0, 0, Kind.TRANSACTIONAL),
+                batch(2, 1, -1, Kind.ABORT),
+                batch(3, 0, 1, Kind.DATA),
+                batch(4, 0, 2, Kind.DATA));
+        fetch(3, 10, 0, log, "0 1 2 3 4");
+        fetch(2, 5000, 2, log, "3 4");
+
+        assertThat(tickets("""
+                        1: send orders-0 10 of %s @ 0
+                        2: txn orders-0 11 of x
+                        2: fail 1
+                        1: send orders-0 12 of %s @ 3
+                        1: send orders-0 13 of y @ 4
+                        3: end orders-0=5
+                        3: assign-beginning orders-0
+                        3: read orders-0 %s
+                        """.formatted(earlierKey, laterKey, read))).containsExactly(expected);
+    }
+
     /** A consumer receives the value of x, but not the record at offset 1 that replaced it. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """

@@ -2,9 +2,12 @@ package io.sunder.harness.signature;
 
 import static io.sunder.histories.trace.TraceBuilder.batch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.TraceBuilder;
 import io.sunder.histories.trace.TraceFile;
@@ -42,14 +45,19 @@ class ForgottenExpansionsTest {
         trace.fetched(trace.at(300, 0).fetch(2, 1, 20, 0, 0), 20);
     }
 
-    /** Returns each anomaly with its ticket, if the leader logged that it applied a partition epoch again. */
-    private String tickets(int resetMs, int partitionEpoch, int highWatermark) {
+    /** Checks a run in which the leader logged that it applied a partition epoch again. */
+    private CheckedHistory check(int resetMs, int partitionEpoch, int highWatermark) {
         trace.write(directory.resolve(TraceFile.NAME));
         String history = SyntheticRun.header("4.4.0")
                 + "{'index':0,'time':400000000,'process':'observer','type':'info','f':'replica','value':{'orders-0':"
                 + "{'replica':1,'at':%d000000,'reapplied':%d,'hw':%d}}}\n"
                         .formatted(resetMs, partitionEpoch, highWatermark);
-        CheckedHistory checked = SyntheticRun.write(directory, history.replace('\'', '"'), List.of());
+        return SyntheticRun.write(directory, history.replace('\'', '"'), List.of());
+    }
+
+    /** Returns each anomaly of such a run with its ticket. */
+    private String tickets(int resetMs, int partitionEpoch, int highWatermark) {
+        CheckedHistory checked = check(resetMs, partitionEpoch, highWatermark);
         return Baseline.kafka()
                 .classify(
                         Signatures.of(checked, Optional.of(directory)),
@@ -83,6 +91,22 @@ class ForgottenExpansionsTest {
         commitWithoutTheThird();
 
         assertEquals("premature-commit kafka-forgotten-expansion", tickets(250, 1, 10));
+    }
+
+    @Test
+    void aResetExplainsNoOffsetThatTheNewMemberHadFetchedInALaterEpoch() {
+        trace.at(260, 0).state(1, 0, 1, 2, 3);
+        commitWithoutTheThird();
+        trace.at(350, 0).state(1, 1, 1, 2, 3);
+        trace.fetch(3, 1, 30, 1, 1);
+        trace.fetched(trace.fetch(2, 1, 30, 1, 1), 30);
+
+        ForgottenExpansions expansions = ForgottenExpansions.in(
+                TraceFile.at(directory.resolve(TraceFile.NAME)),
+                check(250, 1, 10).history().cluster().replicas());
+
+        assertTrue(expansions.explain("orders-0", 19, EventIndex.NEVER));
+        assertFalse(expansions.explain("orders-0", 20, EventIndex.NEVER));
     }
 
     @Test
