@@ -77,6 +77,9 @@ final class EpisodeGenerator {
     /** Bounds the search for features that can be combined. */
     private static final int MAX_FEATURE_DRAWS = 20_000;
 
+    /** Bounds the search for required faults that can be combined. */
+    private static final int MAX_PLAN_DRAWS = 200;
+
     private static final int MAX_TEMPLATES_PER_EPISODE = 6;
 
     private final HuntSettings settings;
@@ -101,6 +104,9 @@ final class EpisodeGenerator {
         RandomDraws draws = new RandomDraws(Clock.system().random(0, 0));
         FeatureSet features = firstComplete(() -> sampler.draw(draws));
         requireRunnable(new EpisodePlan(features, List.of()), settings);
+        if (!settings.features().required().isEmpty()) {
+            draw(1, draws);
+        }
         for (CustomFault fault : customFaults) {
             fault.validate(planned -> requireRunnable(new EpisodePlan(features, List.of(planned)), settings));
         }
@@ -188,8 +194,24 @@ final class EpisodeGenerator {
                 && templates.stream().anyMatch(template -> template.huntWeight() > 0);
     }
 
-    /** Draws the plan of the episode with this number. */
+    /** Draws the plan of the episode with this number. It has all required templates, although some faults conflict. */
     EpisodePlan draw(int episode, RandomDraws draws) {
+        return Stream.generate(() -> drawCandidate(episode, draws))
+                .limit(MAX_PLAN_DRAWS)
+                .filter(this::hasRequiredTemplates)
+                .findFirst()
+                .orElseThrow(
+                        () -> new UsageException("no episode can have all fault templates of --with: a loss of data is"
+                                + " never combined with another crash, and only one chain can end an episode"));
+    }
+
+    private boolean hasRequiredTemplates(EpisodePlan plan) {
+        Set<String> names = new HashSet<>(plan.features().names());
+        plan.faults().forEach(fault -> names.add(fault.template()));
+        return names.containsAll(settings.features().required());
+    }
+
+    private EpisodePlan drawCandidate(int episode, RandomDraws draws) {
         FeatureSet features = drawFeatures(episode, draws);
         // Some plans take twice as long, so that a fault can hit a node that was restarted. A group or a transaction
         // takes fewer steps per second than replication, at a lower cost.

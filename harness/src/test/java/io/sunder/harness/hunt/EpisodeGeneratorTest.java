@@ -191,6 +191,23 @@ class EpisodeGeneratorTest {
     }
 
     @Test
+    void requiredTemplatesThatConflictAreNotDropped() {
+        assertThatThrownBy(
+                        () -> generator(RuntimeKind.PROCESS, new FeatureChoice(Set.of("wipe", "kill-two"), Set.of())))
+                .isInstanceOf(UsageException.class)
+                .hasMessageContaining("a loss of data");
+
+        // A power loss may be combined with a crash of a broker only if it hits a controller.
+        EpisodeGenerator generator =
+                generator(RuntimeKind.SIMULATION, new FeatureChoice(Set.of("power-loss", "kill-two"), Set.of()));
+        for (int i = 1; i <= 10; i++) {
+            assertThat(generator.draw(i, draws).faults())
+                    .map(PlannedFault::template)
+                    .contains("power-loss", "kill-two");
+        }
+    }
+
+    @Test
     void consecutiveEpisodesOnProcessesCanShareACluster() {
         for (int block = 0; block < 10; block++) {
             int first = block * ReusedClusterExecutor.MAX_EPISODES_PER_CLUSTER + 1;
