@@ -35,6 +35,7 @@ jobs:
       - if: runner.environment == 'github-hosted'
         run: unshare -rm true || sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || echo "::warning::User namespaces are not available"
       # Seeds derive from the workflow run number, because shards that start around midnight could see different dates.
+      # For a hunt, replace everything from "campaign" to the seeds with: hunt --runtime simulation --seed "$GITHUB_RUN_NUMBER"
       # Exit codes 1 and 2 are reported by the merge job, so that this job succeeds and saves its cache.
       - run: >-
           sunder-source/sunder campaign quickstart leader-restart network-partition isr-flapping

@@ -38,11 +38,12 @@ spec:
           env:
             - name: SHARDS
               value: "10"
+            # The hunt is simulated only if the image has a JDK 25. Without --jobs, it would count all cores of the node.
             - name: WORK # or: campaign quickstart leader-restart --seeds 1..100
-              value: hunt --budget 2h
+              value: hunt --jobs 2 --budget 2h
           resources:
             requests: {cpu: "2", memory: 4Gi}
-            limits: {memory: 4Gi}
+            limits: {memory: 6Gi} # two simulations, and two clusters that confirm their findings
           volumeMounts: [{name: results, mountPath: /results}]
       containers:
         - name: upload

@@ -43,7 +43,8 @@ spec:
           env:
             - name: SHARDS
               value: "10"
-            - name: WORK # or: hunt --budget 2h
+            # Or: hunt --runtime simulation --jobs 2 --budget 2h. That needs an image with a JDK 25, and a limit of 6Gi.
+            - name: WORK
               value: campaign quickstart leader-restart network-partition isr-flapping --seeds 1..100
           resources:
             requests: {cpu: "2", memory: 3Gi}

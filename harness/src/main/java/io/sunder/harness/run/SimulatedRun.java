@@ -42,6 +42,9 @@ public final class SimulatedRun {
 
     private static final long WORKER_MEMORY_BYTES = 1_500_000_000L;
 
+    /** The memory of this JVM, with the launcher's heap of 512 MB. */
+    private static final long OWN_MEMORY_BYTES = 700_000_000L;
+
     private SimulatedRun() {}
 
     /**
@@ -62,8 +65,12 @@ public final class SimulatedRun {
     public static int parallelism() {
         int cores = Runtime.getRuntime().availableProcessors();
         return ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system
-                ? (int) Math.max(1, Math.min(cores, system.getTotalMemorySize() / WORKER_MEMORY_BYTES))
+                ? parallelism(cores, system.getTotalMemorySize())
                 : cores;
+    }
+
+    static int parallelism(int cores, long memoryBytes) {
+        return (int) Math.max(1, Math.min(cores, (memoryBytes - OWN_MEMORY_BYTES) / WORKER_MEMORY_BYTES));
     }
 
     /** Throws a {@link ScenarioException} that names the faults which only a simulation can inject, if there are any. */
