@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +62,14 @@ final class RunWorkload {
                     "'tombstone-percent' needs records with keys; set 'record-keys', or give a topic"
                             + " 'cleanup.policy: compact'");
         }
+    }
+
+    /** Returns why a run cannot test its kind of workload, if the consumers that distinguish it are missing. */
+    static Optional<String> untested(Scenario scenario) {
+        Workload kind = scenario.workload().kind();
+        return kind.needsConsumers() && scenario.workload().get(Workload.CONSUMERS) == 0
+                ? Optional.of("the workload " + kind.name() + " has no consumers")
+                : Optional.empty();
     }
 
     /** Returns the longest stall after the last heal that the scenario's timeouts and backoffs explain. */

@@ -117,6 +117,8 @@ final class WorkloadPhase {
                         .record(listener.workloadScenario(scenario), admin::supports);
                 admin.agedIds().missingWitness().ifPresent(problem -> journal.note("untested", List.of(problem)));
             }
+            RunWorkload.untested(listener.workloadScenario(scenario))
+                    .ifPresent(problem -> journal.note("untested", List.of(problem)));
             BrokerComparison.record(run, bed.cluster(), controllers, journal);
             listener.conclude().forEach(problem -> journal.note("client", List.of(problem)));
             end.recordStopDuringFinalRead();

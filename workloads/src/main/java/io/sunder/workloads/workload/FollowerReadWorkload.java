@@ -14,6 +14,11 @@ final class FollowerReadWorkload extends LogWorkload {
     }
 
     @Override
+    public boolean needsConsumers() {
+        return true;
+    }
+
+    @Override
     Optional<String> rack(List<String> racks, int consumer) {
         List<String> different =
                 racks.stream().filter(rack -> !rack.isEmpty()).distinct().toList();

@@ -54,6 +54,11 @@ public final class GroupWorkload extends Workload {
                 MISBEHAVE);
     }
 
+    @Override
+    public boolean needsConsumers() {
+        return true;
+    }
+
     /** Returns the {@code misbehave} setting, which selects a deliberate client mistake. */
     static Setting<Optional<Mistake>> mistakes(String clients, Mistake... known) {
         List<Mistake> all = List.of(known);

@@ -23,6 +23,11 @@ final class ShareWorkload extends Workload {
     }
 
     @Override
+    public boolean needsConsumers() {
+        return true;
+    }
+
+    @Override
     public boolean needsBuiltInClient() {
         return true;
     }

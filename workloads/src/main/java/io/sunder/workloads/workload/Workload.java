@@ -135,6 +135,11 @@ public abstract class Workload {
         return name;
     }
 
+    /** Returns whether the workload differs from {@code log} only in its consumers. */
+    public boolean needsConsumers() {
+        return false;
+    }
+
     /** Returns a one-line description. */
     public final String description() {
         return description;
