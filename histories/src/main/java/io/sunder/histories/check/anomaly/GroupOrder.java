@@ -1,10 +1,10 @@
 package io.sunder.histories.check.anomaly;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.index.Commits;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.GroupProgress.CommitAhead;
-import io.sunder.histories.check.index.GroupProgress.Commits;
 import io.sunder.histories.check.index.GroupProgress.Move;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Ruling;

@@ -1,7 +1,7 @@
 package io.sunder.histories.check.finding;
 
 import io.sunder.histories.check.index.GroupProgress;
-import io.sunder.histories.check.index.GroupProgress.OffsetRanges;
+import io.sunder.histories.check.index.OffsetRanges;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import java.util.BitSet;
 import java.util.HashMap;

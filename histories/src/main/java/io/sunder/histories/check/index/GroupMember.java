@@ -1,6 +1,5 @@
 package io.sunder.histories.check.index;
 
-import io.sunder.histories.check.index.GroupProgress.Commits;
 import io.sunder.histories.check.index.GroupProgress.Move;
 import io.sunder.histories.check.timeline.Faults;
 import io.sunder.histories.history.Event;

@@ -1,7 +1,6 @@
 package io.sunder.histories.check.index;
 
 import io.sunder.histories.check.index.GroupProgress.CommitAhead;
-import io.sunder.histories.check.index.GroupProgress.Commits;
 import io.sunder.histories.check.index.GroupProgress.Consumption;
 import io.sunder.histories.check.index.GroupProgress.HighFetch;
 import io.sunder.histories.check.index.GroupProgress.LowFetch;
