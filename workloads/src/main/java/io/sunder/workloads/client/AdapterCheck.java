@@ -14,16 +14,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.CreateTopicsResult;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -32,10 +28,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
@@ -90,8 +83,7 @@ public final class AdapterCheck implements AutoCloseable {
     private final WorkloadRecords records;
 
     private final UnknownRequests unknownRequests;
-    private Optional<Admin> admin = Optional.empty();
-    private Optional<CreateTopicsResult> creation = Optional.empty();
+    private final TemporaryTopics topics = new TemporaryTopics(TIMEOUT);
     private Optional<AdapterHello> hello = Optional.empty();
 
     /** Tracks the partitions that a group member reports as assigned. */
@@ -195,15 +187,7 @@ public final class AdapterCheck implements AutoCloseable {
     private void createTopics() throws InterruptedException {
         String bootstrap = cluster.get();
         try {
-            admin = Optional.of(Admin.create(
-                    Map.of("bootstrap.servers", bootstrap, "default.api.timeout.ms", (int) TIMEOUT.toMillis())));
-            CreateTopicsResult result = admin.get()
-                    .createTopics(records.topics().stream()
-                            .map(name -> new NewTopic(name, Optional.of(2), Optional.empty())
-                                    .configs(Map.of("max.message.bytes", String.valueOf(MAX_MESSAGE_BYTES))))
-                            .toList());
-            creation = Optional.of(result);
-            result.all().get();
+            topics.create(bootstrap, records.topics(), Map.of("max.message.bytes", String.valueOf(MAX_MESSAGE_BYTES)));
             stored(input); // waits for the leader
         } catch (ExecutionException | KafkaException e) {
             throw new IllegalArgumentException(
@@ -396,21 +380,6 @@ public final class AdapterCheck implements AutoCloseable {
     @Override
     public void close() {
         programs.close();
-        admin.ifPresent(open -> {
-            creation.ifPresent(result -> records.topics().forEach(name -> delete(open, name, result.topicId(name))));
-            open.close(Duration.ofSeconds(3));
-        });
-    }
-
-    /** Deletes a topic only if this check created it, and by its id unless the cluster has no topic ids. */
-    private static void delete(Admin admin, String name, KafkaFuture<Uuid> createdId) {
-        CompletableFuture<Uuid> created = createdId.toCompletionStage().toCompletableFuture();
-        if (created.isDone() && !created.isCompletedExceptionally()) {
-            Uuid id = created.join();
-            admin.deleteTopics(
-                    id.equals(Uuid.ZERO_UUID)
-                            ? TopicCollection.ofTopicNames(List.of(name))
-                            : TopicCollection.ofTopicIds(List.of(id)));
-        }
+        topics.close();
     }
 }
