@@ -49,6 +49,7 @@ import java.util.stream.Collectors;
  * nemesis: kill f1 begin 1 ?               an optional fault
  * nemesis: recovery recovery note x; y     a note with problems
  * observer: a 2 epoch=5 isr=2,3            leader, epoch and ISR of partition a
+ * controller: a 2 epoch=5 isr=2,3          the same from the controller; the brokers may not know it yet
  * observer: a 2 follower                   a role change that the broker reports
  * observer: a 2 resigned-in=5              the broker has unloaded its coordinator
  * node: 2 started | node: 2 exited self    the start of a node, or its exit with the cause
@@ -141,6 +142,8 @@ public final class HistoryText {
             row("\"observer\"", "info", who, what, "");
         } else if (who.equals("observer")) {
             observer(verb, rest);
+        } else if (who.equals("controller")) {
+            partitionState(who, verb, rest);
         } else {
             operation(who, verb, rest);
         }
@@ -431,6 +434,10 @@ public final class HistoryText {
             row("\"observer\"", "info", "replica", value, "");
             return;
         }
+        partitionState("cluster", key, rest);
+    }
+
+    private void partitionState(String source, String key, String rest) {
         String[] parts = rest.split(" +", -1);
         StringBuilder row = new StringBuilder("{\"" + key + "\":{\"leader\":" + parts[0]);
         for (int i = 1; i < parts.length; i++) {
@@ -443,7 +450,7 @@ public final class HistoryText {
                         default -> field[1];
                     });
         }
-        row("\"observer\"", "info", "cluster", row + "}}", "");
+        row("\"observer\"", "info", source, row + "}}", "");
     }
 
     private void row(String process, String type, String f, String value, String extra) {

@@ -42,12 +42,20 @@ public final class IsrMembers {
         return found;
     }
 
-    /** A replica that loses its disk stays in the ISR until the controller notices, so it counts only after it has rejoined. */
+    /**
+     * A replica that loses its disk stays in the ISR until the controller notices, so it counts only after it has rejoined.
+     * One that enters the ISR by an unclean election counts only after it has learned of that.
+     */
     private static boolean isIncomplete(PartitionCheck partition, LogEnd log, Commitment commitment) {
         PartitionTimeline timeline = partition.timeline();
         return timeline.wasInIsr(log.replica(), log.requestEvent(), log.event())
                 && !timeline.mayHaveBeenRecreated(commitment.event(), log.event())
-                && !timeline.mayBeRecovering(log.replica(), log.requestEvent(), log.event());
+                && !timeline.mayBeRecovering(log.replica(), log.requestEvent(), log.event())
+                && partition
+                        .rules()
+                        .losses()
+                        .ofElectedReplica(log.replica(), commitment.event(), log.requestEvent())
+                        .isForbidden();
     }
 
     /** Returns whether the first record that a log lacks is lost for all consumers, which is a violation of its own. */

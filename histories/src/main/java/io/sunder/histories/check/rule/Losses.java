@@ -163,6 +163,22 @@ public final class Losses {
                 .map(truncation -> truncation.removalOf(Math.min(observedEvent, partition.committedEvent(row)))));
     }
 
+    /**
+     * Rules on a replica that lacks committed data after its own election, but may not have learned of that yet. The
+     * controller puts it into the ISR at once, while it goes on fetching from the previous leader. So the data may still
+     * reach it, and survive the election.
+     *
+     * @param committedEvent index of the first event that shows the data committed
+     * @param requestEvent index of the request for the replica's log end offset
+     */
+    public Ruling ofElectedReplica(int replica, long committedEvent, long requestEvent) {
+        return Ruling.anyOf(truncations.lossy().stream()
+                .filter(truncation -> truncation.election().to() == replica
+                        && truncation.election().observedEvent() <= requestEvent
+                        && requestEvent <= partition.timeline().learnedBy(replica, truncation.election()))
+                .map(truncation -> truncation.removalOf(committedEvent)));
+    }
+
     /** Rules on a record that consumers do not receive. For a transaction, the loss of its commit marker suffices. */
     public Ruling ofVisibleRecord(int row, long detectedEvent) {
         return ofRecord(row, detectedEvent)
