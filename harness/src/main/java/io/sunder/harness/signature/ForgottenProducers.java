@@ -3,18 +3,15 @@ package io.sunder.harness.signature;
 import io.sunder.harness.evidence.ReplicaDump.DumpedBatch;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.EventIndex;
-import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.NodeIncarnations.Incarnation;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
  * Derives why a leader did not know a producer that had written to the partition before. It then accepts any sequence
- * number. The state of a producer expires, and a broker that reloads it cannot replay the batches below its log start
- * offset.
+ * number. A broker that reloads the state of its producers cannot replay the batches below its log start offset.
  */
 final class ForgottenProducers {
     private final ViolatedPartition partition;
@@ -39,9 +36,6 @@ final class ForgottenProducers {
 
     /** Returns the facts of a batch that was appended although it does not follow its producer's previous one. */
     Set<Fact> ofSkippedSequence(DumpedBatch previous, DumpedBatch accepted) {
-        if (mayHaveExpired(previous, accepted)) {
-            return Set.of(Fact.LATER_SEQUENCE_SKIPPED, Fact.PRODUCER_MAY_HAVE_EXPIRED);
-        }
         return wasDeleted(previous, accepted) && wasReloaded(previous, accepted)
                 ? Set.of(Fact.LATER_SEQUENCE_SKIPPED, Fact.PREVIOUS_BATCH_DELETED, Fact.PRODUCER_STATE_RELOADED)
                 : Set.of(Fact.LATER_SEQUENCE_SKIPPED);
@@ -53,20 +47,6 @@ final class ForgottenProducers {
         return IntStream.range(1, all.size())
                 .anyMatch(i ->
                         all.get(i - 1).exitedEvent() > fromEvent && all.get(i).startedEvent() < toEvent);
-    }
-
-    /** The expiry is measured from the timestamp of the last batch, which its producer assigns during the send. */
-    private boolean mayHaveExpired(DumpedBatch earlier, DumpedBatch later) {
-        EventTimes times = partition.history().times();
-        long expirationMs = partition
-                .history()
-                .contract(partition.index().name())
-                .lifetimes()
-                .producerIdMs();
-        return hasSends(earlier, later)
-                && completedEvent(later) != EventIndex.NEVER
-                && times.latestNanos(completedEvent(later)) - times.earliestNanos(sentEvent(earlier))
-                        >= TimeUnit.MILLISECONDS.toNanos(expirationMs);
     }
 
     /** The history has the requested deletions. Only the trace shows how far retention had advanced. */

@@ -13,12 +13,6 @@ findings:
     anomalies: [nonmonotonic-send]
     facts: [appended-out-of-sequence, first-sequence-skipped]
 
-  - ticket: KAFKA-15591
-    about: A broker also accepts any sequence number from a producer whose state has expired.
-    versions: {kafka: ..4.4.0}
-    anomalies: [duplicate, nonmonotonic-send]
-    facts: [resent-in-new-producer-epoch, later-sequence-skipped, producer-may-have-expired]
-
   - ticket: KAFKA-12207
     about: A producer state snapshot has only the last batch of each producer, so the retry of an earlier one is rejected.
     versions: {kafka: ..4.4.0}

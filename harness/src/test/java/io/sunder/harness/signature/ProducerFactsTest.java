@@ -115,21 +115,6 @@ class ProducerFactsTest {
         assertEquals(expected, tickets(new SyntheticRun("2:0:1 1:0:0").result(directory)));
     }
 
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', textBlock = """
-            a skip within a producer epoch   | 1:0:0 3:0:2 2:1:0 3:1:1 | 1100 | KAFKA-15591
-            a skip at the start of an epoch  | 1:0:0 3:1:1 2:2:0       | 1100 | KAFKA-15591
-            the producer cannot have expired | 1:0:0 3:1:1 2:2:0       | 900  | new
-            no sequence was skipped          | 1:0:0 3:0:1 2:1:0       | 1100 | new
-            none in the new epoch            | 1:0:0 3:1:0 2:2:0       | 1100 | new
-            """)
-    void anExpiredProducerMaySkipASequence(String name, String log, long idleMs, String expected) {
-        assertEquals(
-                expected,
-                tickets(new SyntheticRun(log).idleAfterFirstSend(idleMs).result(directory)),
-                name);
-    }
-
     /** The leader serves offset 0, and then the other batches with the given log start offset. */
     @ParameterizedTest
     @CsvSource({
@@ -137,6 +122,9 @@ class ProducerFactsTest {
         "1:0:0 1:0:0, 0, 1, new",
         "1:0:0 1:0:0, 1, 2, new",
         "1:0:0 3:0:2 2:1:0 3:1:1, 1, 1, kafka-deleted-producer-state",
+        "1:0:0 3:1:1 2:2:0, 1, 1, kafka-deleted-producer-state",
+        "1:0:0 3:0:1 2:1:0, 1, 1, new",
+        "1:0:0 3:1:0 2:2:0, 1, 1, new",
         "1:0:0 3:0:2 2:1:0 3:1:1, 0, 1, new",
         "1:0:0 3:0:2 2:1:0 3:1:1, 1, 2, new"
     })

@@ -42,7 +42,6 @@ public final class SyntheticRun {
     private String headerFields = "";
     private long omittedOffset = -1;
     private boolean emptyDump;
-    private long idleMs;
 
     /** Describes the final log by batches of one record, each as {@code value:producerEpoch:sequence[:leaderEpoch]}. */
     public SyntheticRun(String log) {
@@ -73,13 +72,6 @@ public final class SyntheticRun {
 
     SyntheticRun withoutRetries() {
         headerFields = "'contract':{'idempotence':false,'retries':false},";
-        return this;
-    }
-
-    /** Lets time pass after the send of value 1, with a {@code producer.id.expiration.ms} of one second. */
-    SyntheticRun idleAfterFirstSend(long millis) {
-        headerFields = "'contract':{'producer-id-expiration-ms':1000},";
-        idleMs = millis;
         return this;
     }
 
@@ -172,8 +164,7 @@ public final class SyntheticRun {
     }
 
     private void add(String fields) {
-        long millis = rows.size() + (rows.size() > 1 ? idleMs : 0);
-        rows.add("{'index':" + rows.size() + ",'time':" + millis * 1_000_000L + "," + fields + "}\n");
+        rows.add("{'index':" + rows.size() + ",'time':" + rows.size() * 1_000_000L + "," + fields + "}\n");
     }
 
     private static long value(DumpedBatch batch) {

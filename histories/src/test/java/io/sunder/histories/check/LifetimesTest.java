@@ -179,6 +179,31 @@ class LifetimesTest extends HistoryCases {
                 historyCase("an earlier retry is not", "invalid duplicate/violation*1", history.formatted("4s")));
     }
 
+    /** Value 11 is written twice, two seconds after it was sent. */
+    @TestFactory
+    Stream<DynamicTest> producerIdsWithoutAnAcknowledgement() {
+        String history = """
+                header producer-id-expiration-ms=5000
+                1: send a 10 by %d
+                @4s
+                2: send a 11 by 1
+                @6s
+                1: ok 0
+                2: ok 2
+                """;
+        String read = finalRead(4, "0=10 1=11 2=11 3=12");
+        String later = "3: send a 12 by 1\n3: ok 3\n";
+        return Stream.of(
+                historyCase(
+                        "the id may expire by an earlier send that is still in flight",
+                        "valid duplicate/allowed*1",
+                        history.formatted(1) + later + read),
+                historyCase(
+                        "but not by that of another producer",
+                        "invalid duplicate/violation*1",
+                        history.formatted(2) + later + read));
+    }
+
     @TestFactory
     Stream<DynamicTest> producerIdsWithALateReader() {
         String history = """

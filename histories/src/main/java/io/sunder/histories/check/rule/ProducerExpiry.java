@@ -67,14 +67,20 @@ final class ProducerExpiry {
         return Math.min(detectedEvent, prefix.firstEvent(offset, Scope.all(Level.REPLICATED)));
     }
 
-    /** Returns the producer's last record that was acknowledged before a record was sent, or else that record. */
+    /**
+     * Returns the producer's last record that was acknowledged before a record was sent. Without one, the broker's last
+     * batch may be any earlier send, so the result is the first.
+     */
     private int lastAcknowledgedBefore(int row) {
         return IntStream.iterate(records.original(row) - 1, other -> other >= 0, other -> other - 1)
                 .filter(other -> haveOneProducer(other, row)
                         && records.acked(other)
                         && records.completed(other) < records.invoked(row))
                 .findFirst()
-                .orElse(row);
+                .orElseGet(() -> IntStream.range(0, records.original(row))
+                        .filter(other -> records.sent(other) && haveOneProducer(other, row))
+                        .findFirst()
+                        .orElse(row));
     }
 
     /** Returns the producer's first record that was in flight when a record was sent, or else that record. */
