@@ -155,6 +155,17 @@ public enum Fact {
         return circumstance;
     }
 
+    /** Returns whether this fact describes the controller quorum during the whole run, rather than one violation. */
+    boolean concernsQuorum() {
+        return switch (this) {
+            case CONTROLLER_DELETED_SEGMENT,
+                    VOTERS_IN_TRUNCATED_RANGE,
+                    QUORUM_LEADER_NOT_FETCHED,
+                    LED_WITH_STALE_VOTERS -> true;
+            default -> false;
+        };
+    }
+
     /** Returns a clause in lower case, without a final period. */
     public String description() {
         return description;

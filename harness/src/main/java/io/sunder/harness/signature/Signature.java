@@ -36,9 +36,14 @@ public record Signature(AnomalyKind anomaly, Set<Fact> facts, Optional<String> e
         return error.isPresent() || !mechanism().isEmpty();
     }
 
-    /** Returns the facts that are more than circumstances. */
+    /**
+     * Returns the facts that are more than circumstances. An error says more about an exit than the state of the quorum
+     * does, so that state is then only a circumstance.
+     */
     public Set<Fact> mechanism() {
-        return facts.stream().filter(fact -> !fact.isCircumstance()).collect(Collectors.toUnmodifiableSet());
+        return facts.stream()
+                .filter(fact -> !fact.isCircumstance() && !(error.isPresent() && fact.concernsQuorum()))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns whether another signature differs at most in its circumstances. */

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,6 +114,32 @@ class ShippedBaselineTest {
                         + " (Endpoints(endpoints={})) after request or response with leader (102)'}");
 
         assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Unexpected acknowledgement from non-voter 102 | LED_WITH_STALE_VOTERS | kafka-removed-voter-ack
+            Expected to be Follower, but the current state is Unattached | LED_WITH_STALE_VOTERS | kafka-observer-crash-loop
+            The leader requested truncation to offset 7, which is below the current high watermark | LED_WITH_STALE_VOTERS | kafka-voters-lost
+            The leader requested truncation to offset 7, which is below the current high watermark | AFTER_CRASH | new
+            Unexpected acknowledgement from non-voter 102 | FLUSH_FAILED_AFTER_MOVE | new
+            An error that no entry has | LED_WITH_STALE_VOTERS | new
+            """)
+    void theStateOfTheQuorumDoesNotHideAnExitWithAKnownError(String error, Fact fact, String expected) {
+        Signature signature = new Signature(
+                AnomalyKind.NODE_EXIT,
+                Set.of(Fact.AFTER_VOTER_CHANGE, Fact.VOTERS_IN_TRUNCATED_RANGE, fact),
+                Optional.of(error));
+        ViolationGroup exit = new ViolationGroup(signature, 1, List.of("broker-2"), Optional.empty());
+        CheckedHistory checked = new SyntheticRun("1:0:0").writeTo(directory);
+
+        assertEquals(
+                expected,
+                Baseline.kafka()
+                        .classify(List.of(exit), "synthetic", checked.verdict().provenance())
+                        .get(0)
+                        .ticket()
+                        .orElse("new"));
     }
 
     /** The record at offset 1, the only one of its key, is acknowledged. A poll after a power failure skips it. */
