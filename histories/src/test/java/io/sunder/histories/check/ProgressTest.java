@@ -220,6 +220,18 @@ class ProgressTest {
     }
 
     @Test
+    void aPermittedHangingTransactionExcusesTheRecordsBehindIt() throws Exception {
+        String transaction = "2: whole a 1 @ 1\n";
+        String finalRead = FAULT + "1: send a 2 @ 2\n3: end a=1\n3: assign-beginning a\n3: read a 0=0\n";
+        String permitted = uncleanElection(transaction, "__transaction_state-0", finalRead);
+        String[] orphan = described("1 false", "1 false");
+        assertEquals("", check(permitted, orphan));
+        assertEquals("unread-records", check(permitted));
+        assertEquals("unread-records", check(permitted, described("2 false", "2 false")));
+        assertEquals("hanging-transaction unread-records", check(uncleanElection(transaction, "b", finalRead), orphan));
+    }
+
+    @Test
     void aPermittedLossInTheOffsetsTopicExcusesALowerCommittedOffset() throws Exception {
         String committed = "2: subscribe a\n2: read a 0=0\n2: commits a=1\n";
         String[] fetch = {

@@ -11,6 +11,7 @@ import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -21,29 +22,50 @@ import java.util.stream.IntStream;
  */
 public final class HangingTransactions {
     private final PartitionCheck partition;
-    private final PartitionFindings found;
     private final Records records;
     private final StableOffsetProgress progress;
+    private final List<Hanging> hanging = new ArrayList<>(0);
+
+    /** A transaction that is open from an offset on, with its first record or {@link Records#NONE}. */
+    private record Hanging(long offset, int row, String text, long firstEvent, long lastEvent) {}
 
     private HangingTransactions(PartitionCheck partition) {
         this.partition = partition;
-        this.found = new PartitionFindings(partition);
         this.records = partition.records();
         this.progress = partition.history().progress().stableOffsets();
     }
 
     public static PartitionFindings check(PartitionCheck partition) {
         HangingTransactions checker = new HangingTransactions(partition);
-        List<Orphan> orphans = checker.progress.orphans(partition.name());
-        orphans.forEach(checker::orphaned);
+        PartitionFindings found = new PartitionFindings(partition);
+        for (Hanging open : checker.find()) {
+            found.addAnomaly(
+                    AnomalyKind.HANGING_TRANSACTION,
+                    checker.lossOfMarker(open.offset, open.lastEvent),
+                    () -> found.evidence(open.offset, open.row, open.text, open.firstEvent, open.lastEvent));
+        }
+        return found;
+    }
+
+    /** Returns the most lenient ruling on the hanging transactions that hide all records from an offset on. */
+    static Ruling hiding(PartitionCheck partition, long offset) {
+        HangingTransactions checker = new HangingTransactions(partition);
+        return Ruling.anyOf(checker.find().stream()
+                .filter(open -> open.offset <= offset)
+                .map(open -> checker.lossOfMarker(open.offset, open.lastEvent)));
+    }
+
+    private List<Hanging> find() {
+        List<Orphan> orphans = progress.orphans(partition.name());
+        orphans.forEach(this::orphaned);
         if (orphans.isEmpty()
                 && partition.transactions().any()
                 && partition.history().requiresProgress()
                 && partition.history().progress().knowsLastHeal()
                 && partition.contract().isolation() == Isolation.READ_COMMITTED) {
-            checker.progress.lastEndOffset(partition.number()).ifPresent(checker::heldBack);
+            progress.lastEndOffset(partition.number()).ifPresent(this::heldBack);
         }
-        return checker.found;
+        return hanging;
     }
 
     private void orphaned(Orphan orphan) {
@@ -51,7 +73,7 @@ public final class HangingTransactions {
         String text = "the transaction of producer id " + orphan.transaction().producerId() + " is open in "
                 + partition.name() + " from offset " + offset + " (" + partition.at(orphan.secondEvent())
                 + "), although its coordinator will write no marker there (" + partition.at(orphan.firstEvent()) + ")";
-        report(offset, Records.NONE, text, orphan.firstEvent(), orphan.secondEvent());
+        hanging.add(new Hanging(offset, Records.NONE, text, orphan.firstEvent(), orphan.secondEvent()));
     }
 
     private void heldBack(EndOffset end) {
@@ -66,7 +88,7 @@ public final class HangingTransactions {
                     + partition.at(end.responseEvent()) + "), although the transaction of value "
                     + partition.value(holder)
                     + " ended long before (" + partition.at(endedEvent) + ")";
-            report(end.offset(), holder, text, endedEvent, end.responseEvent());
+            hanging.add(new Hanging(end.offset(), holder, text, endedEvent, end.responseEvent()));
         }
     }
 
@@ -103,13 +125,6 @@ public final class HangingTransactions {
             }
         }
         return hidden;
-    }
-
-    private void report(long offset, int row, String text, long firstEvent, long lastEvent) {
-        found.addAnomaly(
-                AnomalyKind.HANGING_TRANSACTION,
-                lossOfMarker(offset, lastEvent),
-                () -> found.evidence(offset, row, text, firstEvent, lastEvent));
     }
 
     /** Rules on the loss of the marker of the transaction that starts at an offset, or of its coordinator's state. */

@@ -32,6 +32,7 @@ public final class LostWrites {
     private final Records records;
     private final Gaps gaps;
     private final PartitionFindings found;
+    private final HeldBackRecords heldBack;
     private final boolean ofDuplicates;
 
     /** For each unread row, the first gap with the strictest ruling in which a reader skipped it. */
@@ -44,6 +45,7 @@ public final class LostWrites {
         this.records = partition.records();
         this.gaps = partition.index().gaps();
         this.found = new PartitionFindings(partition);
+        this.heldBack = new HeldBackRecords(found);
         this.ofDuplicates = ofDuplicates;
     }
 
@@ -209,8 +211,8 @@ public final class LostWrites {
                     read.responseEvent(),
                     notFound(partition, read));
         } else if (!ofDuplicates) {
-            found.note(
-                    AnomalyKind.UNSEEN,
+            heldBack.report(
+                    read,
                     pending.clause(),
                     () -> evidence(
                             row,

@@ -7,7 +7,6 @@ import io.sunder.histories.check.index.RowsByOffset;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Event;
-import io.sunder.histories.verdict.AnomalyKind;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -25,11 +24,13 @@ public final class UnknownOutcomes {
     private final PartitionCheck partition;
     private final Records records;
     private final PartitionFindings found;
+    private final HeldBackRecords heldBack;
 
     private UnknownOutcomes(PartitionCheck partition) {
         this.partition = partition;
         this.records = partition.records();
         this.found = new PartitionFindings(partition);
+        this.heldBack = new HeldBackRecords(found);
     }
 
     public static PartitionFindings check(PartitionCheck partition) {
@@ -153,11 +154,11 @@ public final class UnknownOutcomes {
                         && !records.wasRead(other));
     }
 
-    /** Notes a record that must eventually become visible. The note makes the verdict unknown. */
+    /** Reports a record that must eventually become visible. */
     private void notYetVisible(int row, PartitionFinalRead read) {
         long seen = partition.scope().visible().firstSeen(records.operation(row));
-        found.note(
-                AnomalyKind.UNSEEN,
+        heldBack.report(
+                read,
                 Optional.of("its transaction's marker may not have reached " + partition.name() + " yet"),
                 () -> found.evidence(
                         records.claimedOffset(row),

@@ -1,0 +1,39 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.history.Contract.Isolation;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports the records that may lie beyond the end of a partition's final read as {@code unseen}. That is a note, which
+ * makes the verdict unknown, because a later read could still find them. No read_committed consumer will pass a hanging
+ * transaction, so the clause that permits one also permits the unseen records behind it.
+ */
+final class HeldBackRecords {
+    private final PartitionFindings found;
+    private @Nullable Ruling hanging;
+
+    HeldBackRecords(PartitionFindings found) {
+        this.found = found;
+    }
+
+    /** Reports a record, with the reason why the final read may have ended before it. */
+    void report(PartitionFinalRead read, Optional<String> reason, Supplier<AnomalyEvidence> evidence) {
+        PartitionCheck partition = found.partition();
+        if (hanging == null) {
+            hanging = partition.contract().isolation() == Isolation.READ_COMMITTED
+                    ? HangingTransactions.hiding(partition, read.targetOffset())
+                    : Ruling.FORBIDDEN;
+        }
+        if (hanging.isPermitted()) {
+            found.addAnomaly(AnomalyKind.UNSEEN, hanging, evidence);
+        } else {
+            found.note(AnomalyKind.UNSEEN, reason, evidence);
+        }
+    }
+}
