@@ -74,6 +74,8 @@ public final class Event {
     private int groups;
     private int[] groupPartitions = new int[4];
     private int[] groupEnds = new int[4];
+    private int[] groupSizes = new int[4];
+    private long[] groupLastOffsets = new long[4];
     private int records;
     private long[] recordOffsets = new long[INITIAL_RECORD_CAPACITY];
     private long[] recordValues = new long[INITIAL_RECORD_CAPACITY];
@@ -311,6 +313,16 @@ public final class Event {
         return groupEnds[group];
     }
 
+    /** Returns the number of records that a group had in the history, even if a {@link PackedHistory} omits them. */
+    public int groupSize(int group) {
+        return groupSizes[group];
+    }
+
+    /** Returns the offset of the last of these records. */
+    public long groupLastOffset(int group) {
+        return groupLastOffsets[group];
+    }
+
     /** Returns the total number of records in all polled groups, or in all logs of a replica read. */
     public int records() {
         return records;
@@ -430,16 +442,20 @@ public final class Event {
     /** Ends a group with the records added since the previous group. Does nothing if there are none. */
     void endGroup(int partition) {
         if (records > groupStart(groups)) {
-            addGroup(partition);
+            addGroup(partition, records - groupStart(groups), recordOffsets[records - 1]);
         }
     }
 
-    void addGroup(int partition) {
+    void addGroup(int partition, int size, long lastOffset) {
         if (groups == groupPartitions.length) {
             groupPartitions = Arrays.copyOf(groupPartitions, 2 * groups);
             groupEnds = Arrays.copyOf(groupEnds, 2 * groups);
+            groupSizes = Arrays.copyOf(groupSizes, 2 * groups);
+            groupLastOffsets = Arrays.copyOf(groupLastOffsets, 2 * groups);
         }
         groupPartitions[groups] = partition;
+        groupSizes[groups] = size;
+        groupLastOffsets[groups] = lastOffset;
         groupEnds[groups++] = records;
     }
 

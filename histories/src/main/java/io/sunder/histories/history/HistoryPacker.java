@@ -17,8 +17,8 @@ import tools.jackson.databind.JsonNode;
  * partitions much faster than it was parsed. Pieces are independent, so they can be packed in parallel.
  *
  * <p>The output is a sequence of blocks. Each block has an outline with the process, operation, partitions and time of
- * every event, and one column of offsets and values per partition. The format is temporary and valid only within one
- * check.
+ * every event, the offsets of its sends and the extent of its polls, and one column of the other offsets and the values per
+ * partition. The format is temporary and valid only within one check.
  */
 @SuppressWarnings("EnumOrdinal") // the same build writes and reads the ordinals
 public final class HistoryPacker implements Rows.Handler {
@@ -201,6 +201,8 @@ public final class HistoryPacker implements Rows.Handler {
         outline.put(event.groups());
         for (int group = 0; group < event.groups(); group++) {
             records(selectPartition(event.groupPartition(group)), event.groupStart(group), event.groupEnd(group));
+            outline.put(event.groupSize(group));
+            outline.put(event.groupLastOffset(group));
         }
         if (rare) {
             rareFields();
@@ -218,11 +220,7 @@ public final class HistoryPacker implements Rows.Handler {
         for (int i = 0; i < event.sends(); i++) {
             PackedPartition partition = selectPartition(event.sendPartition(i));
             partition.sent += event.type == EventType.INVOKE ? 1 : 0;
-            long offset = event.sendOffset(i);
-            partition.column.put(offset == Event.UNKNOWN_OFFSET ? 0 : 1);
-            if (offset != Event.UNKNOWN_OFFSET) {
-                offset(partition, offset);
-            }
+            outline.put(event.sendOffset(i));
             value(partition, event.sendValue(i));
             if (more) {
                 partition.column.put(

@@ -22,7 +22,8 @@ import tools.jackson.databind.JsonNode;
 /**
  * Replays the output of {@link HistoryPacker}. The visitor receives every event, including all times, faults,
  * assignments and group memberships, but only the records of the selected partitions. For other partitions, a send has
- * the value {@link Event#OMITTED}, polls and replica reads have no records, and other offsets are undefined.
+ * the value {@link Event#OMITTED}, polls and replica reads have no records, and only the offsets of sends and
+ * {@link Event#groupLastOffset} are defined.
  */
 public final class PackedHistory {
     private static final OperationKind[] KINDS = OperationKind.values();
@@ -156,7 +157,7 @@ public final class PackedHistory {
         event.inSlice = (flags & HistoryPacker.IN_SLICE) != 0;
         sends((flags & HistoryPacker.SEND_DETAILS) != 0);
         for (int groups = outline.integer(); groups > 0; groups--) {
-            event.addGroup(records());
+            event.addGroup(records(), outline.integer(), outline.number());
         }
         if ((flags & HistoryPacker.RARE_FIELDS) != 0) {
             rareFields();
@@ -169,15 +170,13 @@ public final class PackedHistory {
         long[] recordKeys = hasDetails ? sendDetails(sends) : null;
         for (int i = 0; i < sends; i++) {
             int partition = outline.integer();
+            long offset = outline.number();
             PackedColumn column = columns[partition];
             if (column == null) {
-                event.addSend(ids[partition], Event.UNKNOWN_OFFSET, Event.OMITTED);
+                event.addSend(ids[partition], offset, Event.OMITTED);
                 continue;
             }
-            event.addSend(
-                    ids[partition],
-                    column.number() == 0 ? Event.UNKNOWN_OFFSET : offset(partition),
-                    value(partition, column));
+            event.addSend(ids[partition], offset, value(partition, column));
             if (recordKeys != null) {
                 long keyed = column.number();
                 recordKeys[i] = keyed == 0 ? Event.NO_RECORD_KEY : value(partition, column);

@@ -143,6 +143,37 @@ class ProgressTest {
                         + rounds(20, "2: poll\n2: ok\n2: read a #=#\n")));
     }
 
+    /** Writes and reads the records 1 to 50 of partition a, and one of b, in a process that is not under test. */
+    private static String backlog() {
+        return START
+                + IntStream.rangeClosed(1, 50)
+                        .mapToObj(i -> SEND_A.replace("#", Integer.toString(i)))
+                        .collect(Collectors.joining())
+                + "1: send b 1 @ 1\n8: read b 1=1\n";
+    }
+
+    @Test
+    void aPollThatAnotherPartitionFillsIsNoChanceToAdvance() throws Exception {
+        for (String joins : List.of("2: assign-beginning a b\n", "2: subscribe a b\n2: rebalanced a=0 b=0\n")) {
+            String slow = backlog() + joins + "2: read b 0=0\n2: read a 0=0\n";
+            assertEquals("stalled", check(slow + rounds(20, "2: read a #=#\n")), joins);
+            assertEquals("no-progress", check(slow + rounds(20, "2: poll\n2: ok\n2: read a #=#\n")), joins);
+            String withRoom = backlog() + joins + "2: read a 0=0, b 0=0\n";
+            assertEquals("no-progress", check(withRoom + rounds(20, "2: read a #=#\n")), joins);
+        }
+    }
+
+    @Test
+    void membersThatLeaveWhileTheyAreBusyAreNotStuck() throws Exception {
+        String member = "10#: subscribe a b\n10#: rebalanced a=# b=1\n10#: poll\n10#: ok\n10#: read a #=#\n";
+        String start =
+                backlog() + "2: subscribe a b\n2: rebalanced a=0 b=0\n2: read a 0=0, b 0=0\n2: rebalanced -a -b\n";
+        for (String leaves : List.of("10#: rebalanced -a -b\n", "10#: crash\n")) {
+            assertEquals("stalled", check(start + rounds(20, member + leaves)), leaves);
+            assertEquals("no-progress", check(start + rounds(20, member + "10#: poll\n10#: ok\n" + leaves)), leaves);
+        }
+    }
+
     @Test
     void aClientThatTheRunAwaitedInVainMakesTheVerdictUnknown() throws Exception {
         assertEquals("stalled", check(START + "nemesis: progress progress note consumer 2 (a)\n"));

@@ -21,7 +21,8 @@ import tools.jackson.databind.node.MissingNode;
  * {@code progress} lists the clients that did not advance while the run waited for them. A run with an outage
  * writes both twice: before and after it heals the outage.
  *
- * <p>The results for a partition depend on the offsets of that partition alone, as a multi-pass check requires.
+ * <p>Of other partitions, the results for a partition use only the offsets of sends and the size and last offset of polls,
+ * which every pass of a multi-pass check has.
  */
 public final class ProgressTracker implements HistoryVisitor {
     private static final Set<String> RESTARTING_NOTES = Set.of("recovered", "harness");

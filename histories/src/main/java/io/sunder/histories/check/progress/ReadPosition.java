@@ -16,7 +16,7 @@ final class ReadPosition {
     /** The polls while a record at or beyond the position had been acknowledged. */
     private final Attempts whileAcknowledged;
 
-    /** The polls of the owner while such a record was also known to be available to consumers. */
+    /** The polls of the owner while such a record was also known to be available, unless they were busy. */
     private final Attempts whileAvailable;
 
     /** The polls of any member since the group last assigned the partition, while it had such a record and no owner. */
@@ -25,6 +25,7 @@ final class ReadPosition {
     private long nextOffset = Event.UNKNOWN_OFFSET;
     private boolean known;
     private long owner = NO_OWNER;
+    private long assignedEvent;
 
     ReadPosition(String reader, PartitionActivity partition, QuietPeriod period) {
         this.reader = reader;
@@ -48,13 +49,20 @@ final class ReadPosition {
         known = true;
     }
 
-    void assignedTo(long process, long nanos) {
-        owner = process;
-        whileUnassigned.advanced(nanos);
+    void assignedBy(Event rebalance) {
+        owner = rebalance.process();
+        assignedEvent = rebalance.index();
+        whileUnassigned.advanced(rebalance.time());
     }
 
-    void revokedFrom(long process) {
-        owner = owner == process ? NO_OWNER : owner;
+    /** An owner that was busy throughout had no chance to advance, so the polls around the rebalances prove nothing. */
+    void revokedFrom(long process, PollLoad load) {
+        if (owner == process) {
+            owner = NO_OWNER;
+            if (load.wasAlwaysBusySince(assignedEvent)) {
+                whileAvailable.advanced(load.busyNanos());
+            }
+        }
     }
 
     /** Records a delivery. The members of a share group receive records in any order. */
@@ -75,8 +83,9 @@ final class ReadPosition {
      * Records a poll, before its deliveries.
      *
      * @param assignmentsRecorded whether the history records the rebalances of the group
+     * @param busy whether the backlog of a partition filled the poll; see {@link PollLoad}
      */
-    void polled(Event event, long invokeNanos, boolean assignmentsRecorded) {
+    void polled(Event event, long invokeNanos, boolean assignmentsRecorded, boolean busy) {
         if (nextOffset == Event.UNKNOWN_OFFSET) {
             nextOffset = partition.highestOffset() + 1; // the consumer may start at the end of the log
         }
@@ -92,7 +101,10 @@ final class ReadPosition {
             whileUnassigned.failed(event.time(), event);
         }
         boolean certain = known && (nextOffset > 0 || partition.startsAtZero());
-        if (certain && (owner == NO_OWNER || owner == event.process()) && partition.isAvailableFrom(nextOffset)) {
+        if (certain
+                && !busy
+                && (owner == NO_OWNER || owner == event.process())
+                && partition.isAvailableFrom(nextOffset)) {
             whileAvailable.failed(event.time(), event);
         }
     }

@@ -40,6 +40,7 @@ final class ReadProgress {
 
         private final Set<String> topics = new HashSet<>();
         private final Int2ObjectLinkedOpenHashMap<ReadPosition> positions = new Int2ObjectLinkedOpenHashMap<>(0);
+        private final PollLoad load = new PollLoad();
         private int partitionsMatched;
         private long nextSampleNanos;
         private boolean rebalanced;
@@ -90,12 +91,13 @@ final class ReadProgress {
         Reader known = readers.get(event.process());
         Reader member = known != null ? known : member(event);
         member.rebalanced = true;
+        member.load.rebalanced();
         for (int i = 0; i < event.partitionCount(); i++) {
             ReadPosition position = position(member, event.process(), event.partition(i));
             if (event.endOffset(i) == Event.REVOKED) {
-                position.revokedFrom(event.process());
+                position.revokedFrom(event.process(), member.load);
             } else {
-                position.assignedTo(event.process(), event.time());
+                position.assignedBy(event);
                 if (event.endOffset(i) != Event.UNKNOWN_OFFSET) {
                     position.moveTo(event.endOffset(i));
                 } else if (resetsToEarliest) {
@@ -108,7 +110,7 @@ final class ReadProgress {
     void terminated(long process) {
         Reader reader = readers.remove(process);
         if (reader != null) {
-            reader.positions.values().forEach(position -> position.revokedFrom(process));
+            reader.positions.values().forEach(position -> position.revokedFrom(process, reader.load));
         }
     }
 
@@ -120,24 +122,24 @@ final class ReadProgress {
         }
         // A transaction that does not list the result of its poll may have received records.
         boolean resultKnown = operation.kind() == OperationKind.POLL || (event.polls() && event.hasPollResults());
+        if (reader != null && resultKnown) {
+            reader.load.polled(event, partitions);
+        }
         if (reader != null && resultKnown && event.time() >= reader.nextSampleNanos) {
             reader.nextSampleNanos = event.time() + SAMPLE_INTERVAL_NANOS;
             matchTopics(reader, event.process(), count);
             for (ReadPosition position : reader.positions.values()) {
-                position.polled(event, operation.invokeTime(), reader.rebalanced);
+                position.polled(event, operation.invokeTime(), reader.rebalanced, reader.load.isBusy());
             }
         }
         for (int group = 0; group < event.groups(); group++) {
             deliveries.succeeded(event.time());
-            if (event.groupStart(group) < event.groupEnd(group)) {
-                int partition = event.groupPartition(group);
-                long lastOffset = event.recordOffset(event.groupEnd(group) - 1);
-                partitions.apply(partition).read(lastOffset, event.index());
-                if (reader != null) {
-                    position(reader, event.process(), partition)
-                            .delivered(
-                                    lastOffset, event.time(), reader.group.isEmpty() || assignment != Assignment.SHARE);
-                }
+            int partition = event.groupPartition(group);
+            long lastOffset = event.groupLastOffset(group);
+            partitions.apply(partition).read(lastOffset, event.index());
+            if (reader != null) {
+                position(reader, event.process(), partition)
+                        .delivered(lastOffset, event.time(), reader.group.isEmpty() || assignment != Assignment.SHARE);
             }
         }
     }
