@@ -82,6 +82,8 @@ public enum Fact {
     LEADER_KNEW_ITS_REMOVAL("the controller reported a voter set without itself while it led"),
     MARKER_MISSING("the transaction has no marker in this partition"),
     PARTITION_WITHOUT_LEADER("the partition had no leader while the transaction ended"),
+    LAST_PRODUCER_EPOCH(
+            "the transaction had the last epoch that a producer id can use, and its partition kept a leader"),
     ENDED_BY_REPEATED_MARKER(
             "a marker with the outcome of the producer's previous transaction ended this one early, or with the wrong"
                     + " outcome"),
@@ -100,6 +102,8 @@ public enum Fact {
     PRODUCER_EPOCH_PER_TRANSACTION("only this transaction had that producer epoch, as in transaction version 2"),
     REPLACED_BY_DELAYED_COMMIT(
             "a delayed request committed that offset again, after its client had committed a higher one"),
+    FIRST_OFFSETS_IN_TRANSACTION(
+            "the coordinator returned no offset for a group without members, whose only commit was in a transaction"),
     COMMITTED_BEFORE_RETURNED(
             "the offset was already committed while the poll that returned the record was in progress"),
     MARKER_CLEANED_BEFORE_FETCH(

@@ -61,7 +61,19 @@ final class GroupFacts {
         return trace.hasTruncatedCommit(name, violation)
                 ? Optional.of(Set.of(Fact.ACKNOWLEDGED_AS_FOLLOWER))
                 : trace.ofObsoleteOffset(name, violation)
-                        .or(() -> trace.skippedOffsetMarkers().ofLostCommit(name, violation));
+                        .or(() -> trace.skippedOffsetMarkers().ofLostCommit(name, violation))
+                        .or(() -> Optional.of(Set.of(Fact.FIRST_OFFSETS_IN_TRANSACTION))
+                                .filter(any -> lostOnlyCommit(violation)));
+    }
+
+    /** Returns whether a group without members has no offset, although its only commit was that of a transaction. */
+    private boolean lostOnlyCommit(Violation violation) {
+        return partition.index().groups().stream()
+                .filter(group -> group.lastAssignedEvent() == Records.NONE
+                        && group.maxNonTransactionalCommit() == Records.NONE
+                        && group.consumptions().size() == 1)
+                .flatMap(group -> group.lowFetches().stream())
+                .anyMatch(fetch -> fetch.offset() < 0 && fetch.event() == violation.lastEvent());
     }
 
     /** Returns the highest leader epoch that the partition was observed to have by an event. */

@@ -5,6 +5,7 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Phase;
+import io.sunder.histories.verdict.AnomalyKind;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
 
 /** Derives why a transaction had the wrong outcome in a partition, from its markers in the log. */
 final class TransactionFacts {
+    /** The highest epoch that a coordinator gives to a producer. It reserves the next one for fencing. */
+    private static final int LAST_EPOCH = Short.MAX_VALUE - 1;
+
     private final ViolatedPartition partition;
     private final Transactions transactions;
     private final FinalLog log;
@@ -32,9 +36,32 @@ final class TransactionFacts {
 
     /** Returns the facts for a violation that concerns a record of a transaction, or the offset of one. */
     Set<Fact> of(Violation violation) {
+        if (violation.kind() == AnomalyKind.NO_PROGRESS) {
+            return ofStall(violation);
+        }
         Optional<DumpedBatch> batch =
                 violation.hasRecord() ? log.withValue(partition.text(violation.row())) : log.at(violation.offset());
         return batch.flatMap(found -> transactionOf(found).map(transaction -> of(found, transaction)))
+                .orElse(Set.of());
+    }
+
+    /**
+     * Returns the facts of a transaction in the last epoch that held back the last stable offset throughout a stall. Its
+     * transactional id cannot continue either.
+     */
+    private Set<Fact> ofStall(Violation stall) {
+        int id = partition.history().partitionIds().id(partition.index().name());
+        return partition
+                .history()
+                .progress()
+                .stableOffsets()
+                .lastEndOffset(id)
+                .filter(end -> end.requestEvent() > stall.lastEvent())
+                .flatMap(end -> log.at(end.offset()))
+                .flatMap(batch -> transactionOf(batch)
+                        .filter(transaction -> transactions.invoked(transaction) < stall.firstEvent())
+                        .map(transaction -> of(batch, transaction)))
+                .filter(facts -> facts.contains(Fact.LAST_PRODUCER_EPOCH))
                 .orElse(Set.of());
     }
 
@@ -102,6 +129,8 @@ final class TransactionFacts {
             facts.add(Fact.MARKER_MISSING);
             if (wasWithoutLeader(transaction)) {
                 facts.add(Fact.PARTITION_WITHOUT_LEADER);
+            } else if (batch.producerEpoch() == LAST_EPOCH) {
+                facts.add(Fact.LAST_PRODUCER_EPOCH);
             }
         } else if (next.isPresent() && isRepeated(next.get(), batch, transaction)) {
             facts.add(Fact.ENDED_BY_REPEATED_MARKER);

@@ -336,6 +336,18 @@ findings:
     anomalies: [forgotten-producer-id]
     facts: [coordinator-reloaded]
 
+  - ticket: KAFKA-19367
+    about: The epoch overflows when the coordinator fences a transaction of the last epoch, which then never ends.
+    versions: {kafka: 4.0.0}
+    anomalies: [hanging-transaction, no-progress]
+    facts: [marker-missing, last-producer-epoch]
+
+  - ticket: KAFKA-19163
+    about: The group coordinator deletes an empty group while its first offsets are pending in a transaction.
+    versions: {kafka: 4.0.0}
+    anomalies: [lost-commit]
+    facts: [first-offsets-in-transaction]
+
   - ticket: KAFKA-19571
     about: A queued flush fails because a move has closed its log, and the broker takes a healthy log directory offline.
     versions: {kafka: ..4.1.1}

@@ -27,13 +27,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The smallest histories of the shipped bugs that {@link SyntheticRun} cannot express, each with near misses. */
 class ShippedBaselineTest {
     private final List<String> rows = new ArrayList<>();
+    private long skippedMs;
 
     @TempDir
     private Path directory;
 
     private void add(Object process, String type, String f, String value) {
         rows.add("{'index':%d,'time':%d,'process':%s,'type':'%s','f':'%s','value':%s}\n"
-                .formatted(rows.size(), rows.size() * 1_000_000L, process, type, f, value));
+                .formatted(rows.size(), (rows.size() + skippedMs) * 1_000_000L, process, type, f, value));
     }
 
     private void observe(String f, String state) {
@@ -485,6 +486,43 @@ class ShippedBaselineTest {
         poll("[[0,1],[2,2]]");
 
         assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), dump(log)), name);
+    }
+
+    /** A transaction stays open at offset 0, and its producer then fails for 200 s while another one is served. */
+    @ParameterizedTest
+    @CsvSource({"32766, 4.0.0, KAFKA-19367", "32765, 4.0.0, new", "32766, 4.1.1, new"})
+    void onlyTheLastEpochExplainsATransactionThatIsNeverFenced(int epoch, String version, String expected) {
+        add(1, "invoke", "txn", "[['send','orders-0',1]]");
+        add(1, "fail", "txn", "[['send','orders-0',1]]");
+        for (int round = 1; round <= 20; round++) {
+            skippedMs += 10_000;
+            add(2, "invoke", "send", "[['send','orders-0',1" + round + "]]");
+            add(2, "ok", "send", "[['send','orders-0',[" + round + ",1" + round + "]]]");
+            add(3, "invoke", "send", "[['send','orders-0',5" + round + "]]");
+            add(3, "fail", "send", "[['send','orders-0',5" + round + "]]");
+        }
+        add(4, "invoke", "end-offsets", "['orders-0']");
+        add(4, "ok", "end-offsets", "{'orders-0':0}");
+
+        assertThat(groups(SyntheticRun.header(version), dump("1:" + epoch)))
+                .extracting(group -> group.signature().anomaly().json() + " "
+                        + group.ticket().orElse("new"))
+                .containsExactlyInAnyOrder("hanging-transaction " + expected, "no-progress " + expected);
+    }
+
+    /** The transactions of a client without a subscription commit the offsets from 2 on. */
+    @ParameterizedTest
+    @CsvSource({"1, null, 4.0.0, KAFKA-19163", "1, null, 4.1.1, new", "1, 1, 4.0.0, new", "2, null, 4.0.0, new"})
+    void onlyAGroupWithoutOtherOffsetsIsDeletedDuringATransaction(
+            int transactions, String returned, String version, String expected) {
+        for (int offset = 2; offset < 2 + transactions; offset++) {
+            add(1, "invoke", "txn", "[]");
+            add(1, "ok", "txn", "[],'consumed':{'group':'g','orders-0':" + List.of(offset - 1, offset) + "}");
+        }
+        add(2, "invoke", "committed-offsets", "{'orders-0':null},'group':'g'");
+        add(2, "ok", "committed-offsets", "{'orders-0':" + returned + "},'group':'g'");
+
+        assertEquals(expected, ticket(SyntheticRun.header(version), List.of()));
     }
 
     /** The aborted transaction is the only one of its producer epoch in this partition. */
