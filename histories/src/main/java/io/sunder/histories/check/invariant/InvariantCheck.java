@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,11 +51,11 @@ public record InvariantCheck(List<Findings> findings, List<UnknownReason> unknow
             unknown.add(new UnknownReason(
                     UnknownReason.Kind.CHECKER_CRASHED, "the checker for replication invariants crashed: " + e));
         }
-        Map<AnomalyKind, List<BrokenInvariant>> byKind = monitor.violations().stream()
-                .filter(found -> found.kind() != AnomalyKind.STALLED_HIGH_WATERMARK
-                        || violations.stream()
-                                .anyMatch(other -> other.kind() == AnomalyKind.UNAVAILABLE
-                                        && other.byPartition().containsKey(found.partition())))
+        Set<String> unavailable = violations.stream()
+                .filter(found -> found.kind() == AnomalyKind.UNAVAILABLE)
+                .flatMap(found -> found.byPartition().keySet().stream())
+                .collect(Collectors.toSet());
+        Map<AnomalyKind, List<BrokenInvariant>> byKind = monitor.violations(unavailable).stream()
                 .collect(Collectors.groupingBy(BrokenInvariant::kind, LinkedHashMap::new, Collectors.toList()));
         return new InvariantCheck(
                 byKind.values().stream()

@@ -14,6 +14,7 @@ import io.sunder.histories.trace.TracedBatch;
 import io.sunder.histories.verdict.FaultyStep.Mechanism;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +30,9 @@ final class PartitionMonitor {
     private final EpochInvariants epochs;
     private final LogStartInvariant logStarts;
     private final StalledHighWatermark progress;
+    private final LoneLeader loneLeader;
     private Optional<BrokenInvariant> stalled = Optional.empty();
+    private Optional<BrokenInvariant> stalledIfUnavailable = Optional.empty();
     private Optional<BrokenInvariant> lowLogStart = Optional.empty();
     private Optional<BrokenInvariant> broken = Optional.empty();
     /** A violation before {@link #broken} that a deletion of records would explain. It does not end the check. */
@@ -52,6 +55,7 @@ final class PartitionMonitor {
         this.epochs = new EpochInvariants(partition);
         this.logStarts = new LogStartInvariant(partition);
         this.progress = new StalledHighWatermark(partition);
+        this.loneLeader = new LoneLeader(partition);
     }
 
     boolean isActive() {
@@ -68,10 +72,14 @@ final class PartitionMonitor {
         return unexplainedFetch;
     }
 
-    Stream<BrokenInvariant> violations() {
+    /** Returns the violations, given the partitions that have exceeded the scenario's limit on unavailability. */
+    Stream<BrokenInvariant> violations(Set<String> unavailable) {
+        Optional<BrokenInvariant> stall = stalledIfUnavailable
+                .filter(found -> unavailable.contains(found.partition()))
+                .or(() -> stalled);
         Optional<BrokenInvariant> confirmed = brokenUnlessDeleted.filter(unused -> partition.keepsAllOffsets());
         long endSequence = confirmed.map(found -> found.step().sequence()).orElse(Long.MAX_VALUE);
-        return Stream.of(lowEndOffset, stalled, lowLogStart, confirmed.or(() -> broken))
+        return Stream.of(lowEndOffset, stall, lowLogStart, confirmed.or(() -> broken))
                 .flatMap(Optional::stream)
                 .filter(found -> found.step().sequence() <= endSequence);
     }
@@ -102,6 +110,7 @@ final class PartitionMonitor {
     /** Applies a successful AlterPartition response. */
     void onAltered(TraceMessage response, AlterPartitionApi.Result state) {
         onState(response, state.leader(), state.leaderEpoch(), state.partitionEpoch(), state.isr());
+        loneLeader.onAltered(response);
         if (response.handling() == Handling.FORWARDED && state.partitionEpoch() == partition.partitionEpoch()) {
             partition.latest().ifPresent(leadership -> progress.onIsrChanged(leadership, response));
         }
@@ -123,6 +132,7 @@ final class PartitionMonitor {
         report(epochs.ofLeader(request, request.fromNode(), proposal.leaderEpoch(), "proposed an ISR for"));
         partition.replica(request.fromNode()).onEpochShown(proposal.leaderEpoch(), request.sequence());
         isr.onProposal(request, proposal);
+        loneLeader.onProposal(request, proposal);
     }
 
     /** Applies a follower's Fetch request. It describes the follower's log even if the leader never receives it. */
@@ -149,6 +159,9 @@ final class PartitionMonitor {
             report(epochs.ofFetch(follower.id(), request, position));
             lowLogStart = lowLogStart.or(() -> logStarts.ofLatestFetch(follower, request, position));
         }
+        if (request.handling() == Handling.FORWARDED) {
+            loneLeader.onFetch(follower.id(), position.fetchOffset(), request);
+        }
         isr.watchProposal();
         leadership.ifPresent(current -> current.onFetch(follower, fetch.brokerEpoch(), position.fetchOffset()));
     }
@@ -172,6 +185,9 @@ final class PartitionMonitor {
         TracedReplica follower = partition.replica(request.fromNode());
         int epoch = position.currentLeaderEpoch();
         report(epochs.ofServedFetch(request, response, follower.id(), epoch));
+        if (request.handling() == Handling.HELD) {
+            loneLeader.onFetch(follower.id(), position.fetchOffset(), response);
+        }
         partition.leadership(epoch, response.fromNode()).ifPresent(leadership -> {
             boolean latest = follower.lastFetch().sequence() == request.sequence();
             if (result.divergingEndOffset() >= 0) {
@@ -330,7 +346,12 @@ final class PartitionMonitor {
             return;
         }
         report(commits.ofLeader(leadership, new Claim(Kind.HIGH_WATERMARK, response, offset)));
-        stalled = stalled.or(() -> progress.ofHighWatermark(leadership, request, response, offset));
+        if (stalled.isEmpty() && loneLeader.mustExceed(request, response, offset)) {
+            stalled = progress.ofHighWatermark(leadership, request, response, offset);
+        }
+        if (stalledIfUnavailable.isEmpty() && progress.exceedsMaxUnavailable(request)) {
+            stalledIfUnavailable = progress.ofHighWatermark(leadership, request, response, offset);
+        }
         leadership.boundInherited(offset);
         leadership.leader().boundUnknownHighWatermark(offset);
         onPossiblyLow(leadership, request, offset);

@@ -9,6 +9,7 @@ import io.sunder.histories.history.ExitCause;
 import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
+import io.sunder.histories.history.Provenance;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceMessage;
@@ -28,15 +29,58 @@ final class RunFacts {
 
     private static final String ALL_TOPICS = "";
     private static final int FIRST_FETCH_VERSION_WITH_BROKER_EPOCH = 15;
+    private static final String LAG_TIME = "replica.lag.time.max.ms";
 
     private final HistoryIndex history;
     private final Map<Integer, Registration> brokers = new HashMap<>();
     private final Map<String, Integer> lowestMinIsr = new HashMap<>();
+    private final Set<String> topicsWithLargerMinIsr = new HashSet<>();
+    private final OptionalLong simulatedLagTimeNanos;
     private final Map<String, Optional<Contract>> contracts = new HashMap<>();
     private final Set<String> tieredTopics = new HashSet<>();
 
     RunFacts(HistoryIndex history) {
         this.history = history;
+        this.simulatedLagTimeNanos = history.header()
+                .flatMap(HistoryHeader::provenance)
+                .filter(Provenance::simulated)
+                .map(RunFacts::lagTimeNanos)
+                .orElse(OptionalLong.empty());
+    }
+
+    /** Returns the highest value of any broker, or empty if some may have the default of the target. */
+    private static OptionalLong lagTimeNanos(Provenance provenance) {
+        if (provenance.settings().stream().noneMatch(setting -> setting.name().equals(LAG_TIME))) {
+            return OptionalLong.empty();
+        }
+        return provenance.settings().stream()
+                .filter(setting -> setting.name().startsWith(LAG_TIME))
+                .mapToLong(setting ->
+                        setting.value().matches("\\d{1,12}") ? Long.parseLong(setting.value()) : Long.MAX_VALUE)
+                .map(TimeUnit.MILLISECONDS::toNanos)
+                .max();
+    }
+
+    /** Returns {@code replica.lag.time.max.ms} if the run is a simulation, in which only faults make a node slow. */
+    OptionalLong simulatedLagTimeNanos() {
+        return simulatedLagTimeNanos;
+    }
+
+    /** Returns whether no fault had begun to stop or slow down a node, or to change its disks or clock, by an event. */
+    boolean isUndisturbed(int node, long event) {
+        return history.faults().all().stream()
+                .filter(fault -> fault.beginIndex() <= event)
+                .noneMatch(fault -> fault.effects()
+                        .on(
+                                node,
+                                Effect.CRASH,
+                                Effect.SHUTDOWN,
+                                Effect.EXIT,
+                                Effect.PAUSE,
+                                Effect.SLOWDOWN,
+                                Effect.CLOCK_SKEW,
+                                Effect.LOG_DIR_FAILURE,
+                                Effect.LOG_DIR_MOVE));
     }
 
     void onBroker(MetadataChange.Broker state, long sequence) {
@@ -62,6 +106,9 @@ final class RunFacts {
         if (config.name().equals("min.insync.replicas")) {
             int value = config.value().matches("\\d{1,9}") ? Integer.parseInt(config.value()) : 1;
             lowestMinIsr.merge(config.topic(), value, Math::min);
+            if (!config.value().equals("1")) {
+                topicsWithLargerMinIsr.add(config.topic());
+            }
         } else if (config.name().equals("remote.storage.enable")
                 && Boolean.parseBoolean(config.value().strip())) {
             tieredTopics.add(config.topic());
@@ -79,6 +126,15 @@ final class RunFacts {
                 HeaderTopic.nameOf(partition), lowestMinIsr.getOrDefault(ALL_TOPICS, Integer.MAX_VALUE));
         return Math.min(
                 dynamic, contract(partition).map(Contract::effectiveMinIsr).orElse(1));
+    }
+
+    /** Returns whether {@code min.insync.replicas} of the partition has been 1 so far. */
+    boolean alwaysCommitsAlone(String partition) {
+        String topic = HeaderTopic.nameOf(partition);
+        return contract(partition)
+                        .filter(contract -> contract.effectiveMinIsr() == 1)
+                        .isPresent()
+                && !topicsWithLargerMinIsr.contains(lowestMinIsr.containsKey(topic) ? topic : ALL_TOPICS);
     }
 
     /** Returns whether a fault had begun to delete the topic of a partition by an event. */

@@ -8,8 +8,9 @@ import java.util.OptionalLong;
 
 /**
  * The one invariant on progress: when the ISR shrinks, the leader commits what only the removed members had held back
- * (KAFKA-13091). No message proves that a leader will never do so. It is therefore checked only against the scenario's
- * limit on unavailability, and {@link InvariantCheck} reports it only as the cause of that violation.
+ * (KAFKA-13091). No message proves that a leader will never do so. It is therefore a violation of its own only for a
+ * {@link LoneLeader}. Otherwise it is checked against the scenario's limit on unavailability, and reported only as the
+ * cause of that violation.
  */
 final class StalledHighWatermark {
     /** An AlterPartition response that reached the leader while a write was waiting. */
@@ -45,13 +46,18 @@ final class StalledHighWatermark {
                         leadership.committed().offset()));
     }
 
-    /** Checks a high watermark that the leader reports. */
+    /** Returns whether a request came later after the change than the scenario's limit on unavailability. */
+    boolean exceedsMaxUnavailable(TraceMessage request) {
+        OptionalLong limitNanos = partition.run().maxUnavailableNanos();
+        return limitNanos.isPresent()
+                && change.filter(last -> request.timeNanos() - last.response.timeNanos() > limitNanos.getAsLong())
+                        .isPresent();
+    }
+
+    /** Checks a high watermark that the leader reports after it has had enough time to raise it. */
     Optional<BrokenInvariant> ofHighWatermark(
             LeaderTenure leadership, TraceMessage request, TraceMessage response, long offset) {
-        OptionalLong limitNanos = partition.run().maxUnavailableNanos();
-        return change.filter(last -> limitNanos.isPresent()
-                        && request.timeNanos() - last.response.timeNanos() > limitNanos.getAsLong()
-                        && last.partitionEpoch == partition.partitionEpoch()
+        return change.filter(last -> last.partitionEpoch == partition.partitionEpoch()
                         && last.response.toNode() == leadership.leader().id()
                         && offset <= last.highWatermark
                         && isCommittable(leadership, offset))

@@ -65,10 +65,12 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     /**
      * Returns the violations in the order of their faulty steps. There are none unless the target replicates as Kafka
      * does: it has a KRaft metadata log, and its followers send Fetch requests.
+     *
+     * @param unavailable the partitions that have exceeded the scenario's limit on unavailability
      */
-    List<BrokenInvariant> violations() {
+    List<BrokenInvariant> violations(Set<String> unavailable) {
         Stream<BrokenInvariant> ofPartitions = Stream.concat(deletedPartitions.stream(), partitions.values().stream())
-                .flatMap(PartitionMonitor::violations);
+                .flatMap(partition -> partition.violations(unavailable));
         return Stream.concat(ofPartitions, rotations.violation().stream())
                 .filter(unused -> followersFetch)
                 .sorted(Comparator.comparingLong(

@@ -31,6 +31,9 @@ abstract class TracedRun {
     /** The history in the notation of {@link HistoryText}; the first line is the header. */
     String history = "header";
 
+    /** Further fields of the header as JSON, each followed by a comma. */
+    String headerFields = "";
+
     @TempDir
     Path directory;
 
@@ -63,7 +66,7 @@ abstract class TracedRun {
     Path write() {
         List<String> lines = new ArrayList<>(HistoryText.lines(history));
         String topics = "\"topics\":[{\"name\":\"orders\",\"partitions\":1,\"replication-factor\":3}],";
-        lines.set(0, lines.get(0).replace("\"seed\"", topics + "\"seed\""));
+        lines.set(0, lines.get(0).replace("\"seed\"", topics + headerFields + "\"seed\""));
         trace.write(directory.resolve(TraceFile.NAME));
         try {
             return Files.write(directory.resolve("history.jsonl"), lines);
