@@ -193,6 +193,7 @@ final class LeaderState {
         return partition.state().isr().stream()
                 .filter(id -> followers.containsKey(id)
                         && inRack(id, rack)
+                        && followers.get(id).startOffset() <= offset
                         && followers.get(id).endOffset() >= offset)
                 .mapToInt(id -> id)
                 .findFirst();

@@ -263,6 +263,15 @@ class ReplicasTest {
     }
 
     @Test
+    void aConsumerIsNotSentToAReplicaThatHasDeletedItsOffset() {
+        write(3);
+        replicas.fetch(
+                new FetchCall(3, 13, 0, 1, 10_000, List.of(new FetchCall.Part(LED, 0, 3, -1, 2, 1000))), replies::add);
+        assertEquals(OptionalInt.empty(), led().preferredReplica("rack-3", 1, -1));
+        assertEquals(OptionalInt.of(3), led().preferredReplica("rack-3", 2, -1));
+    }
+
+    @Test
     void aConsumerIsSentToAReplicaOfItsRack() {
         fetchOf(3, 0, 0);
         assertEquals(OptionalInt.of(3), led().preferredReplica("rack-3", 0, -1));
