@@ -52,7 +52,8 @@ record GroupRequests(LocalGroups groups) {
                 request.data(),
                 request.version(),
                 clientId(call),
-                call.address().toString());
+                call.address().toString(),
+                topic -> groups.core().image().partitions(topic).size());
         return groups.current().join(join).thenApply(response -> new JoinGroupResponse(response, request.version()));
     }
 

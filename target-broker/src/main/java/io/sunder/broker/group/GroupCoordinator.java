@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.common.ClassicGroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
@@ -302,8 +303,13 @@ public final class GroupCoordinator {
         });
     }
 
-    /** A JoinGroup request with its version and the client's id and address. */
-    public record JoinCall(JoinGroupRequestData data, short version, String clientId, String clientHost) {
+    /** A JoinGroup request with its version, the client's id and address, and the current size of each topic. */
+    public record JoinCall(
+            JoinGroupRequestData data,
+            short version,
+            String clientId,
+            String clientHost,
+            ToIntFunction<String> partitionCounts) {
         /** Returns the member id; "" for a new member. */
         String memberId() {
             return data.memberId();

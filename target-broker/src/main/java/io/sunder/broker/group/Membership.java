@@ -107,14 +107,19 @@ record Membership(GroupSettings settings, GroupClock clock, Supplier<String> ids
         return future;
     }
 
-    /** Handles a static member that rejoins with a new id (KIP-345). A stable group continues without a rebalance. */
+    /**
+     * Handles a static member that rejoins with a new id (KIP-345). A stable group continues without a rebalance, unless
+     * a partition has no owner: the member's predecessor may have been the only one that would have requested it.
+     */
     private CompletableFuture<JoinGroupResponseData> replace(
             Group group, String instance, String newId, JoinCall call) {
         Optional<String> leaderBefore = group.leaderId();
         Member member = group.replace(instance, newId);
         member.update(call);
         member.resetSession(clock.nowMs());
-        if (!group.is(ClassicGroupState.STABLE) || !group.selectProtocol().equals(group.protocolName())) {
+        if (!group.is(ClassicGroupState.STABLE)
+                || !group.selectProtocol().equals(group.protocolName())
+                || Subscriptions.hasUnassignedPartition(group, call.partitionCounts())) {
             return waitForGeneration(group, member);
         }
         int generation = group.generation();

@@ -3,19 +3,14 @@ package io.sunder.broker.group;
 import io.sunder.broker.group.GroupCoordinator.CommitCall;
 import io.sunder.broker.group.GroupCoordinator.CommittedOffset;
 import io.sunder.broker.group.GroupCoordinator.GroupClock;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.ClassicGroupState;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.message.ConsumerProtocolSubscription;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Commits and deletes offsets. An offset becomes visible once its record is committed in the log. */
@@ -115,9 +110,6 @@ record Offsets(GroupSettings settings, GroupClock clock, GroupLog log) {
      * their commit, as do the offsets of manually assigned consumers.
      */
     record Retention(long retentionMs) {
-        /** The protocol type whose member metadata contains topic subscriptions. */
-        private static final String CONSUMER = "consumer";
-
         /** Returns the partitions whose offsets have expired at the given wall-clock time. */
         Set<TopicPartition> expired(Group group, long wallMs) {
             if (group.consumers().isPresent()) {
@@ -139,7 +131,7 @@ record Offsets(GroupSettings settings, GroupClock clock, GroupLog log) {
                             offset -> group.stateSinceMs() < 0 ? offset.commitTimestampMs() : group.stateSinceMs(),
                             wallMs);
                 case STABLE ->
-                    subscribed(group)
+                    Subscriptions.topics(group)
                             .map(topics -> expired(group, topics, CommittedOffset::commitTimestampMs, wallMs))
                             .orElse(Set.of());
                 case PREPARING_REBALANCE, COMPLETING_REBALANCE, DEAD, UNKNOWN -> Set.of();
@@ -153,26 +145,6 @@ record Offsets(GroupSettings settings, GroupClock clock, GroupLog log) {
                             && wallMs - unusedSinceMs.applyAsLong(entry.getValue()) >= retentionMs)
                     .map(Map.Entry::getKey)
                     .collect(Collectors.toSet());
-        }
-
-        /** Returns the subscribed topics; empty if the subscription of any member is unknown. */
-        private static Optional<Set<String>> subscribed(Group group) {
-            if (!group.protocolType().equals(Optional.of(CONSUMER))) {
-                return Optional.empty();
-            }
-            Set<String> topics = new HashSet<>();
-            for (Member member : group.members()) {
-                ByteBuffer metadata =
-                        ByteBuffer.wrap(member.metadata(group.protocolName().orElse("")));
-                try {
-                    metadata.getShort(); // skip the version; all versions start with the fields of version 0
-                    topics.addAll(
-                            new ConsumerProtocolSubscription(new ByteBufferAccessor(metadata), (short) 0).topics());
-                } catch (RuntimeException e) {
-                    return Optional.empty(); // an assignor may use any format
-                }
-            }
-            return Optional.of(topics);
         }
     }
 }

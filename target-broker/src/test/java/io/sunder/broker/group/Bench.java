@@ -80,7 +80,7 @@ final class Bench implements GroupClock {
                 .setRebalanceTimeoutMs(REBALANCE_MS)
                 .setSessionTimeoutMs(SESSION_MS)
                 .setProtocolType(protocolType);
-        return new JoinCall(data, ApiKeys.JOIN_GROUP.latestVersion(), "app", "/10.0.0.1");
+        return new JoinCall(data, ApiKeys.JOIN_GROUP.latestVersion(), "app", "/10.0.0.1", topic -> 2);
     }
 
     static void offer(JoinCall call, String protocol, byte[] metadata) {

@@ -3,6 +3,7 @@ package io.sunder.broker.group;
 import static io.sunder.broker.group.Bench.call;
 import static io.sunder.broker.group.Bench.now;
 import static io.sunder.broker.group.Bench.text;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -10,9 +11,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.broker.group.GroupCoordinator.JoinCall;
 import io.sunder.broker.replica.MemoryCoordinatorLog;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Assignment;
+import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
+import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -150,6 +158,31 @@ class MembershipTest {
         assertEquals("p0", text(now(bench.sync(back, Map.of())).assignment()));
         JoinCall old = call(now(joining).memberId(), instance, "range");
         assertEquals(Errors.FENCED_INSTANCE_ID.code(), now(bench.join(old)).errorCode());
+    }
+
+    @Test
+    void rebalancesIfAStaticMemberRejoinsWhileAPartitionHasNoOwner() {
+        assertEquals(1, generationAfterRejoin(0, 1));
+        assertEquals(2, generationAfterRejoin(0));
+    }
+
+    private static int generationAfterRejoin(Integer... assigned) {
+        Bench alone = new Bench();
+        JoinCall call = call("", Optional.of("desk-1"));
+        Bench.offer(
+                call,
+                "range",
+                ConsumerProtocol.serializeSubscription(new Subscription(List.of("orders")))
+                        .array());
+        CompletableFuture<JoinGroupResponseData> joining = alone.join(call);
+        alone.pass(7000);
+        var partitions = Stream.of(assigned)
+                .map(number -> new TopicPartition("orders", number))
+                .toList();
+        byte[] assignment = ConsumerProtocol.serializeAssignment(new Assignment(partitions, ByteBuffer.allocate(0)))
+                .array();
+        now(alone.sync(now(joining), Map.of(now(joining).memberId(), new String(assignment, US_ASCII))));
+        return now(alone.join(call)).generationId();
     }
 
     @Test

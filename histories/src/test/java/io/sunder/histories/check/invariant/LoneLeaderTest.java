@@ -9,8 +9,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class LoneLeaderTest extends TracedRun {
-    private static final String STALLED = "stalled-high-watermark: broker 1 did not raise the high watermark of orders-0"
-            + " when the ISR became [1]: a write was waiting, and 1.1 s later it was still 10";
+    private static final String STALLED =
+            "stalled-high-watermark: broker 1 did not raise the high watermark of orders-0"
+                    + " when the ISR became [1]: a write was waiting, and 1.1 s later it was still 10";
 
     @BeforeEach
     void waitForFollowers() {
