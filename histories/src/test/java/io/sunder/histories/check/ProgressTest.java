@@ -251,7 +251,7 @@ class ProgressTest {
     }
 
     @Test
-    void aPermittedHangingTransactionExcusesTheRecordsBehindIt() throws Exception {
+    void aHangingTransactionAccountsForTheRecordsBehindIt() throws Exception {
         String transaction = "2: whole a 1 @ 1\n";
         String finalRead = FAULT + "1: send a 2 @ 2\n3: end a=1\n3: assign-beginning a\n3: read a 0=0\n";
         String permitted = uncleanElection(transaction, "__transaction_state-0", finalRead);
@@ -259,7 +259,7 @@ class ProgressTest {
         assertEquals("", check(permitted, orphan));
         assertEquals("unread-records", check(permitted));
         assertEquals("unread-records", check(permitted, described("2 false", "2 false")));
-        assertEquals("hanging-transaction unread-records", check(uncleanElection(transaction, "b", finalRead), orphan));
+        assertEquals("hanging-transaction", check(uncleanElection(transaction, "b", finalRead), orphan));
     }
 
     @Test

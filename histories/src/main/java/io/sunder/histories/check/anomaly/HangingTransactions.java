@@ -47,12 +47,13 @@ public final class HangingTransactions {
         return found;
     }
 
-    /** Returns the most lenient ruling on the hanging transactions that hide all records from an offset on. */
-    static Ruling hiding(PartitionCheck partition, long offset) {
+    /** Returns the ruling on each hanging transaction that hides all records from an offset on. */
+    static List<Ruling> hiding(PartitionCheck partition, long offset) {
         HangingTransactions checker = new HangingTransactions(partition);
-        return Ruling.anyOf(checker.find().stream()
+        return checker.find().stream()
                 .filter(open -> open.offset <= offset)
-                .map(open -> checker.lossOfMarker(open.offset, open.lastEvent)));
+                .map(open -> checker.lossOfMarker(open.offset, open.lastEvent))
+                .toList();
     }
 
     private List<Hanging> find() {

@@ -5,6 +5,7 @@ import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -12,11 +13,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reports the records that may lie beyond the end of a partition's final read as {@code unseen}. That is a note, which
  * makes the verdict unknown, because a later read could still find them. No read_committed consumer will pass a hanging
- * transaction, so the clause that permits one also permits the unseen records behind it.
+ * transaction, so the clause that permits one also permits the unseen records behind it. If it is a violation, it
+ * accounts for those records, and they are not reported again.
  */
 final class HeldBackRecords {
     private final PartitionFindings found;
-    private @Nullable Ruling hanging;
+    private @Nullable List<Ruling> hanging;
 
     HeldBackRecords(PartitionFindings found) {
         this.found = found;
@@ -28,11 +30,12 @@ final class HeldBackRecords {
         if (hanging == null) {
             hanging = partition.contract().isolation() == Isolation.READ_COMMITTED
                     ? HangingTransactions.hiding(partition, read.targetOffset())
-                    : Ruling.FORBIDDEN;
+                    : List.of();
         }
-        if (hanging.isPermitted()) {
-            found.addAnomaly(AnomalyKind.UNSEEN, hanging, evidence);
-        } else {
+        Ruling ruling = Ruling.anyOf(hanging.stream());
+        if (ruling.isPermitted()) {
+            found.addAnomaly(AnomalyKind.UNSEEN, ruling, evidence);
+        } else if (hanging.isEmpty() || !ruling.isForbidden()) {
             found.note(AnomalyKind.UNSEEN, reason, evidence);
         }
     }
