@@ -3,6 +3,7 @@ package io.sunder.harness.signature;
 import io.sunder.harness.evidence.ReplicaDump;
 import io.sunder.harness.evidence.ReplicaDump.DumpedBatch;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.ValueIds;
@@ -10,6 +11,7 @@ import io.sunder.histories.trace.TracedBatch;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -23,8 +25,10 @@ final class RestoredBatches {
     private RestoredBatches() {}
 
     /** Returns the batches in offset order. A traced batch that contradicts the dump belongs to another log. */
-    static Collection<DumpedBatch> of(ReplicaDump dump, TracedLog traced, Records records) {
-        if (traced.batches().isEmpty()) {
+    static Collection<DumpedBatch> of(ReplicaDump dump, TracedLog traced, Records records, List<Phase> phases) {
+        List<TracedBatch> acknowledged =
+                traced.acknowledged().within(dump.epochs(), phases).toList();
+        if (traced.batches().isEmpty() && acknowledged.isEmpty()) {
             return dump.batches();
         }
         NavigableMap<Long, DumpedBatch> batches = new TreeMap<>();
@@ -32,7 +36,7 @@ final class RestoredBatches {
         Map<Long, Long> values = valuesByOffset(records);
         for (TracedBatch batch : traced.batches()) {
             Map.Entry<Long, DumpedBatch> before = batches.floorEntry(batch.lastOffset());
-            if (before == null || before.getValue().last() < batch.baseOffset()) {
+            if (isAbsent(batch, batches)) {
                 batches.put(batch.baseOffset(), restored(batch, values, Map.of()));
             } else if (before.getKey() == batch.baseOffset()
                     && before.getValue().epoch() == batch.leaderEpoch()) {
@@ -41,7 +45,17 @@ final class RestoredBatches {
                         restored(batch, values, before.getValue().values()));
             }
         }
+        for (TracedBatch batch : acknowledged) {
+            if (batch.lastOffset() < dump.end() && isAbsent(batch, batches)) {
+                batches.put(batch.baseOffset(), restored(batch, values, Map.of()));
+            }
+        }
         return batches.values();
+    }
+
+    private static boolean isAbsent(TracedBatch batch, NavigableMap<Long, DumpedBatch> batches) {
+        Map.Entry<Long, DumpedBatch> before = batches.floorEntry(batch.lastOffset());
+        return before == null || before.getValue().last() < batch.baseOffset();
     }
 
     /**

@@ -21,6 +21,7 @@ import java.util.function.Function;
  */
 final class TracedLog {
     private final String partition;
+    private final AcknowledgedBatches acknowledged;
     private final NavigableMap<Long, TracedBatch> batches = new TreeMap<>();
     private final Map<TracedBatch, Long> firstFetchNanos = new HashMap<>();
     private final Map<TracedBatch, Long> firstLogStarts = new HashMap<>();
@@ -49,6 +50,7 @@ final class TracedLog {
 
     private TracedLog(String partition) {
         this.partition = partition;
+        this.acknowledged = new AcknowledgedBatches(partition);
     }
 
     /** Reads the logs of a trace, by partition. */
@@ -87,7 +89,13 @@ final class TracedLog {
         return holes;
     }
 
+    /** Returns the batches that producers wrote, whether or not they were fetched. */
+    AcknowledgedBatches acknowledged() {
+        return acknowledged;
+    }
+
     private void accept(TraceMessage message) {
+        acknowledged.accept(message);
         if (message.body() instanceof FetchApi.Request fetch) {
             fetch.partitions().stream()
                     .filter(position -> position.partition().equals(partition))

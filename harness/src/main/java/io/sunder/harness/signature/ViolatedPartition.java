@@ -48,7 +48,8 @@ record ViolatedPartition(
                 || dump.batches().isEmpty()
                 || history.contract(name).cleanupPolicy() == CleanupPolicy.COMPACT;
         TracedLog traced = cleaned ? trace.get() : TracedLog.empty();
-        FinalLog log = new FinalLog(RestoredBatches.of(dump, traced, index.records()), dump.end());
+        List<Phase> phases = history.cluster().partition(name).phases();
+        FinalLog log = new FinalLog(RestoredBatches.of(dump, traced, index.records(), phases), dump.end());
         return new ViolatedPartition(history, index, log, traced, truncations, new SegmentGaps(history, name, dumps));
     }
 

@@ -122,11 +122,15 @@ public final class SyntheticRun {
     }
 
     static void writeDump(Path directory, int broker, String partition, List<DumpedBatch> log) throws IOException {
+        long end = log.isEmpty() ? 0 : log.get(log.size() - 1).last() + 1;
+        writeDump(directory, broker, partition, new ReplicaDump(0, end, end, List.of(), log, List.of()));
+    }
+
+    static void writeDump(Path directory, int broker, String partition, ReplicaDump log) throws IOException {
         Path dump = Files.createDirectories(directory.resolve("replicas/broker-" + broker))
                 .resolve(partition + ".json.gz");
-        long end = log.isEmpty() ? 0 : log.get(log.size() - 1).last() + 1;
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(dump))) {
-            out.write(JsonMapper.shared().writeValueAsBytes(new ReplicaDump(0, end, end, List.of(), log, List.of())));
+            out.write(JsonMapper.shared().writeValueAsBytes(log));
         }
     }
 
