@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.sunder.histories.trace.AlterPartitionApi;
 import io.sunder.histories.trace.BrokerApi;
+import io.sunder.histories.trace.EntryText;
 import io.sunder.histories.trace.EpochEndApi;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.GroupApi;
@@ -11,6 +12,7 @@ import io.sunder.histories.trace.ListOffsetsApi;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.ProduceApi;
+import io.sunder.histories.trace.ShareFetchApi;
 import io.sunder.histories.trace.TracedBatch;
 import io.sunder.histories.trace.TransactionApi;
 import java.util.List;
@@ -78,8 +80,8 @@ record ArrowLabel(String partition, String text, Tone tone) {
             return result("", response.error(), producer(response.producerId(), response.producerEpoch()), Tone.PLAIN);
         } else if (body instanceof GroupApi.Request request) {
             return plain("", join(request.group(), field("generation", request.generation())));
-        } else if (body instanceof GroupApi.Response response) {
-            return result("", response.error(), "", Tone.PLAIN);
+        } else if (body instanceof GroupApi.Response || body instanceof ShareFetchApi.Response) {
+            return result("", body.error(), "", Tone.PLAIN);
         }
         return plain("", "");
     }
@@ -116,6 +118,8 @@ record ArrowLabel(String partition, String text, Tone tone) {
             return new ArrowLabel(name, "ISR " + ids(proposal.isr()) + ", epoch " + proposal.leaderEpoch(), Tone.KEY);
         } else if (part instanceof AlterPartitionApi.Result result) {
             return result(name, result.error(), "ISR " + ids(result.isr()) + " accepted", Tone.KEY);
+        } else if (part instanceof ShareFetchApi.Result result) {
+            return result(name, result.error(), EntryText.acquired(result), Tone.PLAIN);
         } else if (part instanceof GroupApi.Offset offset) {
             return plain(name, offset(offset.offset(), offset.leaderEpoch()));
         } else if (part instanceof GroupApi.Result result) {

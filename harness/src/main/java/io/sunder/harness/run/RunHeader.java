@@ -134,6 +134,7 @@ final class RunHeader {
                     .orElseThrow()
                     .withEligibleLeaderReplicas(settings.eligibleLeaderReplicas())
                     .withOrderedSends(settings.orderedSends())
+                    .withDeliveryCountLimit(RunLifetimes.deliveryCountLimit(scenario))
                     .withResetsToEarliest(resetsToEarliest(scenario, settings));
         } catch (ConfigException e) {
             throw new RunException("the scenario's client properties: " + e.getMessage(), e);

@@ -3,6 +3,7 @@ package io.sunder.harness.run;
 import io.sunder.harness.fault.ConfigFault;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Lifetimes;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Derives the {@link Lifetimes} of a topic's contract from the settings of a run. */
+/** Derives the {@link Lifetimes} and the delivery count limit of a topic's contract from the settings of a run. */
 final class RunLifetimes {
     private RunLifetimes() {}
 
@@ -32,6 +33,15 @@ final class RunLifetimes {
                 offsetsMinutes.isPresent()
                         ? TimeUnit.MINUTES.toMillis(offsetsMinutes.getAsLong())
                         : Lifetimes.DEFAULT.committedOffsetMs());
+    }
+
+    /** Returns the lowest number of delivery attempts after which a broker archives a record of a share group. */
+    static int deliveryCountLimit(Scenario scenario) {
+        String name = "group.share.delivery.count.limit";
+        Map<String, String> properties = scenario.cluster().properties();
+        long fallback = Contract.DEFAULT_DELIVERY_COUNT_LIMIT;
+        long lowest = lowest(List.of(properties), name).orElse(fallback);
+        return (int) (properties.containsKey(name) ? lowest : Math.min(lowest, fallback));
     }
 
     /** A property can be set for one broker only, as in {@code producer.id.expiration.ms@2}. */

@@ -41,6 +41,8 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
@@ -70,6 +72,7 @@ final class MessageDecoder {
         log = new LogMessages(names);
         ControlMessages control = new ControlMessages(names);
         GroupMessages group = new GroupMessages(names);
+        ShareMessages share = new ShareMessages(names);
         request(ApiKeys.PRODUCE, ProduceRequestData.class, log::produce);
         response(ApiKeys.PRODUCE, ProduceResponseData.class, log::produce);
         request(ApiKeys.LIST_OFFSETS, ListOffsetsRequestData.class, LogMessages::listOffsets);
@@ -111,6 +114,8 @@ final class MessageDecoder {
                 ApiKeys.CONSUMER_GROUP_HEARTBEAT,
                 ConsumerGroupHeartbeatResponseData.class,
                 GroupMessages::consumerHeartbeat);
+        request(ApiKeys.SHARE_FETCH, ShareFetchRequestData.class, share::fetch);
+        response(ApiKeys.SHARE_FETCH, ShareFetchResponseData.class, share::fetch);
     }
 
     private <M extends ApiMessage> void request(ApiKeys api, Class<M> type, Function<M, MessageBody> converter) {

@@ -55,6 +55,15 @@ class RunHeaderTest {
     }
 
     @Test
+    void recordsTheLowestDeliveryCountLimitOfAnyBroker() {
+        String limit = "properties: {group.share.delivery.count.limit%s}";
+        assertEquals(5, header("").contract().deliveryCountLimit());
+        assertEquals(8, header(limit.formatted(": 8")).contract().deliveryCountLimit());
+        assertEquals(2, header(limit.formatted("@2: 2")).contract().deliveryCountLimit());
+        assertEquals(5, header(limit.formatted("@2: 8")).contract().deliveryCountLimit());
+    }
+
+    @Test
     void recordsTheEffectiveContract() {
         HistoryHeader header = header("workload: {producer: {acks: 1}}");
 

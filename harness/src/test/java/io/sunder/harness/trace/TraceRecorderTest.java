@@ -46,6 +46,8 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -262,6 +264,35 @@ class TraceRecorderTest {
                 .isEqualTo(summary.folded() / 2);
         assertThat(lines.get(lines.size() - 2)).startsWith("2>1 Fetch request: orders-0 offset 10");
         assertThat(lines).last().asString().contains("offset 10 of epoch 4");
+    }
+
+    @Test
+    void recordsTheOffsetsThatAShareFetchAcquires() throws IOException {
+        Wire wire = record(CLIENT);
+        var wanted = new ShareFetchRequestData.FetchTopic().setTopicId(ORDERS);
+        wanted.partitions().add(new ShareFetchRequestData.FetchPartition().setPartitionIndex(1));
+        var request = new ShareFetchRequestData().setGroupId("g").setMemberId("m");
+        request.topics().add(wanted);
+        var range = new ShareFetchResponseData.AcquiredRecords()
+                .setFirstOffset(10)
+                .setLastOffset(12)
+                .setDeliveryCount((short) 3);
+        var topic = new ShareFetchResponseData.ShareFetchableTopicResponse().setTopicId(ORDERS);
+        topic.partitions()
+                .add(new ShareFetchResponseData.PartitionData()
+                        .setPartitionIndex(1)
+                        .setRecords(records(10))
+                        .setAcquiredRecords(List.of(range)));
+        var response = new ShareFetchResponseData();
+        response.responses().add(topic);
+
+        wire.request(request(request, 1));
+        wire.respond(response(response, 1));
+
+        assertThat(finish())
+                .containsExactly(
+                        "client>1 ShareFetch request: group g; orders-1",
+                        "1>client ShareFetch response: orders-1 offsets 10-12 in attempt 3");
     }
 
     @Test

@@ -26,6 +26,7 @@ import io.sunder.histories.check.anomaly.VanishedReads;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.trace.TraceFile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -88,8 +89,8 @@ final class Checkers {
     private record PartitionResult(Report report, List<MissingRecord> missing, List<String> crashes) {}
 
     /** Runs all checkers on all partitions, in parallel; {@code reports} creates empty reports. */
-    static Result run(HistoryIndex history, Supplier<Report> reports) {
-        return run(history, reports, partition -> true, true);
+    static Result run(HistoryIndex history, TraceFile trace, Supplier<Report> reports) {
+        return run(history, trace, reports, partition -> true, true);
     }
 
     /**
@@ -98,8 +99,13 @@ final class Checkers {
      * @param transactions true if the selection includes all partitions that transactions access, false if it includes
      *     none
      */
-    static Result run(HistoryIndex history, Supplier<Report> reports, IntPredicate partitions, boolean transactions) {
-        PartitionCheck.Scope scope = new PartitionCheck.Scope(history, reports);
+    static Result run(
+            HistoryIndex history,
+            TraceFile trace,
+            Supplier<Report> reports,
+            IntPredicate partitions,
+            boolean transactions) {
+        PartitionCheck.Scope scope = new PartitionCheck.Scope(history, trace, reports);
         List<ReportedRecords> reportedRecords = IntStream.range(0, history.partitionCount())
                 .mapToObj(partition -> new ReportedRecords())
                 .toList();

@@ -92,7 +92,8 @@ public final class HistoryCheck {
     /** Checks a history that may still be growing; see {@link #check(HistorySource, int)}. */
     public static InterimVerdict checkInterim(HistorySource source, int maxExamples) {
         HistoryIndex history = HistoryIndex.of(source);
-        Verdict verdict = verdict(source, history, Checkers.run(history, () -> new Report(maxExamples)));
+        Verdict verdict =
+                verdict(source, history, Checkers.run(history, TraceFile.of(source), () -> new Report(maxExamples)));
         boolean complete = history.summary().truncation().isEmpty() && isFinalReadComplete(history);
         return new InterimVerdict(verdict, complete);
     }
@@ -126,7 +127,7 @@ public final class HistoryCheck {
     }
 
     private static CheckedHistory examined(Path file, HistoryIndex history, Supplier<Report> reports) {
-        Checkers.Result checked = Checkers.run(history, reports);
+        Checkers.Result checked = Checkers.run(history, TraceFile.of(file), reports);
         Verdict verdict = verdict(HistorySource.of(file), history, checked);
         ClusterHealth.check(history).findings().forEach(checked.report()::keepIfMatching);
         for (Findings found : verdict.violations()) {

@@ -126,7 +126,8 @@ public final class MultiPassCheck {
                 StandardOpenOption.DELETE_ON_CLOSE)) {
             PackedPiece piece = HistoryPacker.pack(source, "", Channels.newOutputStream(file));
             MultiPassCheck passes = new MultiPassCheck(List.of(piece), packed -> fromStart(file), maxExamples);
-            return passes.verdict(source.name(), TraceFile.of(source), passes.plan(passBytes, 1), round -> {
+            TraceFile trace = TraceFile.of(source);
+            return passes.verdict(source.name(), trace, passes.plan(passBytes, 1), round -> {
                 List<PassResult> results = new ArrayList<>();
                 for (Pass pass : round) {
                     progress.accept(String.format(
@@ -137,7 +138,7 @@ public final class MultiPassCheck {
                             pass.unsentValues.isEmpty() ? "" : " again, to trace phantoms",
                             pass.partitions.size(),
                             pass.bytes / 1_000_000));
-                    results.add(passes.run(pass));
+                    results.add(passes.run(pass, trace));
                 }
                 return results;
             });
@@ -215,15 +216,16 @@ public final class MultiPassCheck {
     /**
      * Runs one pass.
      *
+     * @param trace the protocol trace of the history
      * @throws io.sunder.histories.history.HistoryException if an event is inconsistent with the preceding events
      */
-    public PassResult run(Pass pass) {
+    public PassResult run(Pass pass, TraceFile trace) {
         Predicate<String> chosen =
                 partition -> loads.containsKey(partition) ? pass.partitions.contains(partition) : pass.first;
         HistoryIndex history = index(chosen, pass.unsentValues);
         IntPredicate inPass =
                 partition -> chosen.test(history.partition(partition).name());
-        Checkers.Result checked = Checkers.run(history, () -> new Report(maxExamples), inPass, pass.first);
+        Checkers.Result checked = Checkers.run(history, trace, () -> new Report(maxExamples), inPass, pass.first);
         boolean anySent = loads.values().stream().anyMatch(load -> load.sent() > 0);
         return new PassResult(
                 CheckedPartitions.of(history, checked, inPass),

@@ -31,6 +31,7 @@ import java.util.Optional;
  * @param orderedSends whether a producer writes overlapping sends in the order of their invocation, as Kafka's does
  * @param lifetimes the times before which the log cleaner removes nothing, and producer ids and offsets do not expire
  * @param resetsToEarliest whether a member of a consumer group starts at the log start offset if the group has no offset
+ * @param deliveryCountLimit the number of delivery attempts after which a share group archives a record
  */
 public record Contract(
         Acks acks,
@@ -48,12 +49,18 @@ public record Contract(
         Optional<RetentionLimits> retentionLimits,
         boolean orderedSends,
         Lifetimes lifetimes,
-        boolean resetsToEarliest) {
+        boolean resetsToEarliest,
+        int deliveryCountLimit) {
+    /** Kafka's default {@code group.share.delivery.count.limit}. */
+    public static final int DEFAULT_DELIVERY_COUNT_LIMIT = 5;
 
     public Contract {
         if (minInsyncReplicas < 1 || replicationFactor < 1) {
             throw new IllegalArgumentException("min-insync-replicas and replication-factor must be at least 1, got "
                     + minInsyncReplicas + " and " + replicationFactor);
+        }
+        if (deliveryCountLimit < 1) {
+            throw new IllegalArgumentException("delivery-count-limit must be at least 1, got " + deliveryCountLimit);
         }
         if (retention == RecordRetention.UNLIMITED) {
             retentionLimits = Optional.empty();
@@ -93,7 +100,8 @@ public record Contract(
                 Optional.empty(),
                 true,
                 Lifetimes.DEFAULT,
-                false);
+                false,
+                DEFAULT_DELIVERY_COUNT_LIMIT);
     }
 
     /**
@@ -136,6 +144,10 @@ public record Contract(
         return ContractJson.read(ContractJson.write(this).put(ContractJson.RESETS_TO_EARLIEST, value), this);
     }
 
+    public Contract withDeliveryCountLimit(int value) {
+        return ContractJson.read(ContractJson.write(this).put(ContractJson.DELIVERY_COUNT_LIMIT, value), this);
+    }
+
     public Contract withEligibleLeaderReplicas(boolean value) {
         return ContractJson.read(ContractJson.write(this).put("eligible-leader-replicas", value), this);
     }
@@ -165,7 +177,8 @@ public record Contract(
                 weakerLimits(other),
                 orderedSends,
                 lifetimes.orWeaker(other.lifetimes),
-                resetsToEarliest);
+                resetsToEarliest,
+                deliveryCountLimit);
     }
 
     private Optional<RetentionLimits> weakerLimits(Contract other) {

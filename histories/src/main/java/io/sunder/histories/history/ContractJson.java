@@ -23,6 +23,7 @@ public final class ContractJson {
 
     static final String ORDERED_SENDS = "ordered-sends";
     static final String RESETS_TO_EARLIEST = "resets-to-earliest";
+    static final String DELIVERY_COUNT_LIMIT = "delivery-count-limit";
 
     private static final String RETENTION_MS = "retention-ms";
     private static final String RETENTION_BYTES = "retention-bytes";
@@ -43,7 +44,7 @@ public final class ContractJson {
      * "eligible-leader-replicas":true}}. Known retention settings add {@code retention-ms}, {@code retention-bytes} and
      * {@code max-record-bytes}. {@code ordered-sends} is present only if it is false, and {@code resets-to-earliest} if
      * it is true. A compacted topic has {@code delete-retention-ms} and {@code min-compaction-lag-ms}. The other
-     * {@link Lifetimes} are present if they differ from Kafka's defaults.
+     * {@link Lifetimes} and {@code delivery-count-limit} are present if they differ from Kafka's defaults.
      */
     public static ObjectNode write(Contract contract) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
@@ -62,6 +63,9 @@ public final class ContractJson {
         contract.retentionLimits().ifPresent(limits -> write(limits, node));
         if (contract.resetsToEarliest()) {
             node.put(RESETS_TO_EARLIEST, true);
+        }
+        if (contract.deliveryCountLimit() != Contract.DEFAULT_DELIVERY_COUNT_LIMIT) {
+            node.put(DELIVERY_COUNT_LIMIT, contract.deliveryCountLimit());
         }
         if (!contract.orderedSends()) {
             node.put(ORDERED_SENDS, false);
@@ -117,7 +121,8 @@ public final class ContractJson {
                 retentionLimits(node, defaults.retentionLimits()),
                 flag(node, ORDERED_SENDS, defaults.orderedSends()),
                 lifetimes(node, defaults.lifetimes()),
-                flag(node, RESETS_TO_EARLIEST, defaults.resetsToEarliest()));
+                flag(node, RESETS_TO_EARLIEST, defaults.resetsToEarliest()),
+                count(node, DELIVERY_COUNT_LIMIT, defaults.deliveryCountLimit()));
     }
 
     private static Lifetimes lifetimes(JsonNode node, Lifetimes defaults) {
@@ -204,7 +209,10 @@ public final class ContractJson {
     }
 
     private static void parseField(String field, String value, ObjectNode node) {
-        ObjectNode known = write(Contract.strictest()).put(ORDERED_SENDS, true).put(RESETS_TO_EARLIEST, true);
+        ObjectNode known = write(Contract.strictest())
+                .put(ORDERED_SENDS, true)
+                .put(RESETS_TO_EARLIEST, true)
+                .put(DELIVERY_COUNT_LIMIT, Contract.DEFAULT_DELIVERY_COUNT_LIMIT);
         write(NO_LIMITS, known);
         write(Lifetimes.DEFAULT, known);
         if (!known.has(field)) {

@@ -29,7 +29,8 @@ public final class EntryText {
         if (!(body instanceof TransactionApi.Request)) {
             body.partitions().stream()
                     .filter(part -> partition.stream().allMatch(part.partition()::equals))
-                    .forEach(part -> parts.add((partition.isPresent() ? "" : part.partition() + " ") + part(part)));
+                    .forEach(part ->
+                            parts.add(((partition.isPresent() ? "" : part.partition() + " ") + part(part)).strip()));
         }
         parts.add(message.folded() == 0 ? "" : "after " + message.folded() + " more empty fetches");
         parts.removeIf(String::isBlank);
@@ -64,8 +65,10 @@ public final class EntryText {
             return orError(response.error(), producer(response.producerId(), response.producerEpoch()));
         } else if (body instanceof GroupApi.Request request) {
             return join("group " + request.group(), field("generation", request.generation()));
+        } else if (body instanceof ShareFetchApi.Request request) {
+            return "group " + request.group();
         }
-        return body instanceof GroupApi.Response response ? error(response.error()) : "";
+        return error(body.error());
     }
 
     private static String part(MessageBody.Part part) {
@@ -104,8 +107,20 @@ public final class EntryText {
             return field("offset", offset.offset());
         } else if (part instanceof GroupApi.Result result) {
             return orError(result.error(), field("offset", result.offset()));
+        } else if (part instanceof ShareFetchApi.Result result) {
+            return orError(result.error(), acquired(result));
         }
         return part instanceof TransactionApi.Result result ? error(result.error()) : "";
+    }
+
+    /** Describes the offsets that a ShareFetch response has acquired. */
+    public static String acquired(ShareFetchApi.Result result) {
+        return result.acquired().isEmpty()
+                ? "no records"
+                : result.acquired().stream()
+                        .map(one -> range("offset", one.firstOffset(), one.lastOffset()) + " in attempt "
+                                + one.deliveryCount())
+                        .collect(Collectors.joining(", "));
     }
 
     private static String fetched(FetchApi.Result result) {

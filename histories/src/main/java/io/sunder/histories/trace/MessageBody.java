@@ -24,7 +24,9 @@ import java.util.List;
     @JsonSubTypes.Type(value = TransactionApi.Request.class, name = "transaction-request"),
     @JsonSubTypes.Type(value = TransactionApi.Response.class, name = "transaction-response"),
     @JsonSubTypes.Type(value = GroupApi.Request.class, name = "group-request"),
-    @JsonSubTypes.Type(value = GroupApi.Response.class, name = "group-response")
+    @JsonSubTypes.Type(value = GroupApi.Response.class, name = "group-response"),
+    @JsonSubTypes.Type(value = ShareFetchApi.Request.class, name = "share-fetch-request"),
+    @JsonSubTypes.Type(value = ShareFetchApi.Response.class, name = "share-fetch-response")
 })
 public sealed interface MessageBody permits MessageBody.RequestBody, MessageBody.ResponseBody {
     /** The error of a successful response. */

@@ -24,4 +24,9 @@ public record TraceGap(
         @JsonProperty("metadata")
         METADATA
     }
+
+    /** Returns whether the missing traffic is from or to a client. */
+    public boolean isOfClient() {
+        return from.equals(TraceMessage.CLIENT) || to.equals(TraceMessage.CLIENT);
+    }
 }

@@ -138,8 +138,8 @@ class CoordinatorStateTest extends HistoryCases {
                         start + gap + "8: committed a=1\n" + ALL),
                 historyCase("it has passed that record", SKIPPED, start + gap + "8: committed a=3\n" + ALL),
                 historyCase(
-                        "its deliveries may have been lost",
-                        "valid group-skip/allowed*1",
+                        "its deliveries may have been lost, and there is no trace",
+                        "unknown group-skip/undecided*1",
                         start + CLIENTS_CUT.formatted(gap) + "8: committed a=3\n" + ALL));
     }
 }

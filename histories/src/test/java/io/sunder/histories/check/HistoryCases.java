@@ -19,9 +19,14 @@ abstract class HistoryCases {
     @TempDir
     Path directory;
 
+    /** Writes the files that a check reads, and returns that of the history. */
+    Path write(String history) {
+        return HistoryText.write(directory, history);
+    }
+
     /** Checks a history both in one pass and with {@link MultiPassCheck}, which must support every cross-partition lookup. */
     Verdict verdict(String history) {
-        Path file = HistoryText.write(directory, history);
+        Path file = write(history);
         Verdict verdict = HistoryCheck.check(file);
         assertEquals(
                 verdict,

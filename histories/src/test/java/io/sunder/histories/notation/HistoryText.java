@@ -125,6 +125,7 @@ public final class HistoryText {
         boolean bare = value.equals("true")
                 || value.equals("false")
                 || (name.endsWith("replicas") || name.endsWith("factor"))
+                || name.endsWith("-limit")
                 || name.endsWith("-ms");
         return "\"" + name + "\":" + (bare ? value : "\"" + value + "\"");
     }

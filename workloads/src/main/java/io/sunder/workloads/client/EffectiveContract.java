@@ -137,7 +137,8 @@ public final class EffectiveContract {
                 topic.retention(),
                 true,
                 Lifetimes.DEFAULT,
-                false);
+                false,
+                Contract.DEFAULT_DELIVERY_COUNT_LIMIT);
     }
 
     /** Returns whether a producer with these properties is effectively idempotent. */

@@ -78,7 +78,8 @@ final class SparkCheck {
                                     round.get(0).bytes() / 1_000_000),
                             round.stream().map(JSON::writeValueAsString).toList(),
                             PassResult.class,
-                            pass -> passes(ordered, hadoop, examples).run(JSON.readValue(pass, Pass.class))));
+                            pass -> passes(ordered, hadoop, examples)
+                                    .run(JSON.readValue(pass, Pass.class), TraceFile.none())));
         } finally {
             scratch.getFileSystem(spark.hadoopConfiguration()).delete(scratch, true);
         }

@@ -85,8 +85,7 @@ final class CoordinatorState {
                         fetch.offset(),
                         Gaps.Kind.BETWEEN_POLLS,
                         fetch.event())
-                .or(() ->
-                        partition.rules().shares().archiving(partition.records().invoked(row), fetch.event()));
+                .or(() -> partition.rules().shares().archiving(partition.scope().shareFetches(), row, fetch.event()));
     }
 
     private String returned(long offset, long event) {

@@ -9,6 +9,7 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.RowsByOffset;
+import io.sunder.histories.check.index.ShareFetches;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.rule.Losses;
 import io.sunder.histories.check.rule.PartitionEvidence;
@@ -18,6 +19,7 @@ import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
+import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Findings.RecordValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,9 +46,18 @@ public final class PartitionCheck {
      * @param reports creates empty reports
      */
     public record Scope(
-            HistoryIndex history, FindingContext context, VisibleTransactions visible, Supplier<Report> reports) {
-        public Scope(HistoryIndex history, Supplier<Report> reports) {
-            this(history, new FindingContext(history), new VisibleTransactions(history), reports);
+            HistoryIndex history,
+            FindingContext context,
+            VisibleTransactions visible,
+            ShareFetches shareFetches,
+            Supplier<Report> reports) {
+        public Scope(HistoryIndex history, TraceFile trace, Supplier<Report> reports) {
+            this(
+                    history,
+                    new FindingContext(history),
+                    new VisibleTransactions(history),
+                    new ShareFetches(trace),
+                    reports);
         }
     }
 

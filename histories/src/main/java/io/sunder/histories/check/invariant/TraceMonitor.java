@@ -103,7 +103,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     @Override
     public void accept(TraceEntry entry) {
         mayApply |= entry instanceof MetadataChange
-                || (entry instanceof TraceGap missing && !isOfClient(missing) && missing.kind() != Kind.CONNECTION);
+                || (entry instanceof TraceGap missing && !missing.isOfClient() && missing.kind() != Kind.CONNECTION);
         // A history that is still being written may lack the faults that explain a later entry.
         if (gap.isPresent() || entry.eventsBefore() > events) {
             return;
@@ -116,14 +116,10 @@ final class TraceMonitor implements Consumer<TraceEntry> {
             } else {
                 onResponse(Optional.ofNullable(requests.remove(message.request())), message);
             }
-        } else if (entry instanceof TraceGap missing && !isOfClient(missing)) {
+        } else if (entry instanceof TraceGap missing && !missing.isOfClient()) {
+            // No proof rests on the absence of a client's message.
             gap = Optional.of(missing);
         }
-    }
-
-    /** No proof rests on the absence of a client's message. */
-    private static boolean isOfClient(TraceGap gap) {
-        return gap.from().equals(TraceMessage.CLIENT) || gap.to().equals(TraceMessage.CLIENT);
     }
 
     private void onMetadata(MetadataChange change) {

@@ -1,8 +1,12 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.GroupProgress.RedeliveryAfterAck;
+import io.sunder.histories.check.index.ShareFetches;
+import io.sunder.histories.check.index.ShareFetches.Acquisition;
+import io.sunder.histories.check.index.ShareFetches.Unanswered;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.FaultEffects.Effect;
+import java.util.List;
 
 /**
  * Rules on the deliveries of a share group (KIP-932). An acknowledgement is replicated before the broker responds. The
@@ -39,11 +43,43 @@ public final class ShareDeliveries {
                                 "the member may have acquired the record from an earlier leader"))));
     }
 
-    /** Rules on a record that the group has passed without delivering it, between its send and a later event. */
-    public Ruling archiving(long sentEvent, long detectedEvent) {
-        return Ruling.permittedIf(
-                partition.contract().assignment() == Assignment.SHARE && disturbedFetches(sentEvent, detectedEvent),
-                "fetch responses may have been lost until the record reached the delivery count limit");
+    /**
+     * Rules on a record that the group had passed by an event, although no poll returned it. A broker archives a record
+     * when the lock of its last delivery attempt ends, and counts attempts whose responses are lost.
+     */
+    public Ruling archiving(ShareFetches fetches, int row, long detectedEvent) {
+        if (partition.contract().assignment() != Assignment.SHARE) {
+            return Ruling.FORBIDDEN;
+        }
+        String name = partition.index().name();
+        long sentEvent = partition.records().invoked(row);
+        int limit = partition.contract().deliveryCountLimit();
+        List<Acquisition> acquisitions = fetches.acquisitions(
+                        name, partition.records().offset(row), detectedEvent)
+                .toList();
+        // An acquisition that may precede the send may be that of another record at this offset.
+        if (acquisitions.stream().anyMatch(one -> one.deliveryCount() >= limit && one.eventsBefore() > sentEvent)) {
+            return Ruling.permitted("the trace shows that the record reached the delivery count limit of " + limit);
+        }
+        long maxAttempts =
+                acquisitions.stream().mapToInt(Acquisition::deliveryCount).max().orElse(0)
+                        + fetches.unanswered(name, detectedEvent)
+                                .filter(request -> mayOutlast(request, sentEvent))
+                                .count();
+        if (maxAttempts >= limit) {
+            return Ruling.undecided("the trace does not show whether the record reached the delivery count limit of "
+                    + limit + ": it may have been acquired up to " + maxAttempts + " times");
+        }
+        return !fetches.isCompleteUntil(detectedEvent) && disturbedFetches(sentEvent, detectedEvent)
+                ? Ruling.undecided("fetch responses may have been lost until the record reached the delivery count"
+                        + " limit, and there is no complete trace of them")
+                : Ruling.FORBIDDEN;
+    }
+
+    /** A broker goes on with a request after its connection has closed, so only the end of its process ends it. */
+    private boolean mayOutlast(Unanswered request, long event) {
+        long deadEvent = partition.nodes().deadUntilAfter(request.broker(), request.eventsBefore());
+        return deadEvent < request.eventsBefore() || deadEvent >= event;
     }
 
     private boolean disturbedFetches(long fromEvent, long toEvent) {
