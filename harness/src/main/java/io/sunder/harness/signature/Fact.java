@@ -87,6 +87,9 @@ public enum Fact {
     ENDED_BY_REPEATED_MARKER(
             "a marker with the outcome of the producer's previous transaction ended this one early, or with the wrong"
                     + " outcome"),
+    UNCOMMITTED_OUTCOME_REVERSED(
+            "a coordinator sent markers after it had loaded uncommitted state that it later truncated, and another one"
+                    + " sent the opposite markers"),
     REOPENED_BY_TRUNCATION(
             "a broker regarded a completed transaction as open after it had truncated its log to an offset beyond the"
                     + " marker"),

@@ -369,7 +369,13 @@ public final class Signatures {
                 .findFirst()
                 .or(() -> consumers.stream()
                         .filter(transaction -> !wronglyCommitted && outcomes.unknown(transaction))
-                        .flatMap(transaction -> outputs().flatMap(output -> output.ofMissingMarker(transaction)))
+                        .flatMap(transaction ->
+                                outputs().flatMap(output -> output.ofBatchesWith(Fact.MARKER_MISSING, transaction)))
+                        .findFirst())
+                .or(() -> consumers.stream()
+                        .flatMap(transaction -> outputs()
+                                .flatMap(
+                                        output -> output.ofBatchesWith(Fact.UNCOMMITTED_OUTCOME_REVERSED, transaction)))
                         .findFirst())
                 .orElse(Set.of());
     }

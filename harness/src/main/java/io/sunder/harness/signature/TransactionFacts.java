@@ -75,11 +75,9 @@ final class TransactionFacts {
                 .filter(facts -> facts.contains(Fact.ENDED_BY_REPEATED_MARKER));
     }
 
-    /** Returns the facts for each batch of a transaction that has no marker. */
-    Stream<Set<Fact>> ofMissingMarker(int transaction) {
-        return batchesOf(transaction)
-                .map(batch -> of(batch, transaction))
-                .filter(facts -> facts.contains(Fact.MARKER_MISSING));
+    /** Returns the facts for each batch of a transaction that has this fact. */
+    Stream<Set<Fact>> ofBatchesWith(Fact fact, int transaction) {
+        return batchesOf(transaction).map(batch -> of(batch, transaction)).filter(facts -> facts.contains(fact));
     }
 
     /** Returns the facts for each batch of a transaction that a consumer has read. */
@@ -132,6 +130,8 @@ final class TransactionFacts {
             } else if (batch.producerEpoch() == LAST_EPOCH) {
                 facts.add(Fact.LAST_PRODUCER_EPOCH);
             }
+        } else if (wasReversed(batch, transaction)) {
+            facts.add(Fact.UNCOMMITTED_OUTCOME_REVERSED);
         } else if (next.isPresent() && isRepeated(next.get(), batch, transaction)) {
             facts.add(Fact.ENDED_BY_REPEATED_MARKER);
             boolean shared = Stream.concat(log.before(batch), log.after(batch))
@@ -146,6 +146,20 @@ final class TransactionFacts {
             facts.addAll(trace.ofAbortedBatch(partition.index().name(), batch.first()));
         }
         return facts;
+    }
+
+    /** A producer cannot begin another transaction while the outcome is uncommitted. */
+    private boolean wasReversed(DumpedBatch batch, int transaction) {
+        return trace.reversals(partition.history()).stream()
+                .anyMatch(reversal -> reversal.producerId() == batch.producer()
+                        && reversal.producerEpoch() == batch.producerEpoch()
+                        && isLatestBefore(transaction, reversal.eventsBefore()));
+    }
+
+    private boolean isLatestBefore(int transaction, long event) {
+        return transactions.invoked(transaction) < event
+                && IntStream.range(transaction + 1, transactions.size())
+                        .noneMatch(later -> isOfSameProcess(later, transaction) && transactions.invoked(later) < event);
     }
 
     /** The coordinator writes the markers after it has responded, but before the producer's next transaction ends. */

@@ -266,6 +266,12 @@ findings:
     anomalies: [G1a, precommitted-read, lost-write, torn-txn, lost-processing, twice-processed]
     facts: [ended-by-repeated-marker, producer-epoch-per-transaction]
 
+  - ticket: kafka-uncommitted-outcome
+    about: A new transaction coordinator sends the markers of an uncommitted outcome, which the next coordinator reverses.
+    versions: {kafka: ..4.4.0}
+    anomalies: [G1a, lost-write, torn-txn, lost-processing, twice-processed]
+    facts: [uncommitted-outcome-reversed]
+
   - ticket: kafka-reopened-transaction
     about: After a truncation, a broker whose producer ids have all expired loads a snapshot, but does not replay the later markers.
     versions: {kafka: ..4.4.0}

@@ -47,6 +47,7 @@ class ClientScenariosIT {
     @ParameterizedTest
     @CsvSource({
         "kafka-20734-offsets, NO_PROGRESS, KAFKA-20734",
+        "kafka-uncommitted-outcome, TORN_TXN, kafka-uncommitted-outcome",
         "kafka-commit-within-poll, GROUP_SKIP, kafka-commit-within-poll",
         "kafka-delayed-commit, LOST_COMMIT, kafka-delayed-commit"
     })

@@ -1,0 +1,91 @@
+package io.sunder.harness.signature;
+
+import static io.sunder.histories.trace.TraceBuilder.CLIENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.harness.signature.ReversedOutcomes.Reversal;
+import io.sunder.histories.check.timeline.ClusterTimeline;
+import io.sunder.histories.trace.TraceBuilder;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TransactionApi;
+import io.sunder.histories.trace.TransactionApi.Action;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Broker 2 becomes the coordinator at 100 ms, with the high watermark 10 and the log end 12, and truncates at 300 ms. */
+class ReversedOutcomesTest {
+    private static final String HISTORY = """
+            {'index':0,'time':400000000,'process':'observer','type':'info','f':'replica','value':{'__transaction_state-0':\
+            {'replica':2,'at':100000000,'role':'leader','epoch':1,'leo':12,'hw':10}}}
+            {'index':1,'time':400000000,'process':'observer','type':'info','f':'replica','value':{'__transaction_state-0':\
+            {'replica':2,'at':300000000,'truncated-to':%d}}}
+            {'index':2,'time':400000000,'process':'observer','type':'info','f':'controller','value':{'__transaction_state-0':\
+            {'leader':3,'epoch':2,'isr':[1,2,3]}}}
+            """;
+
+    private final TraceBuilder trace = new TraceBuilder();
+
+    @TempDir
+    private Path directory;
+
+    private void send(int millis, int from, String api, Action action, int epoch) {
+        var step = new TransactionApi.Step(action, "", 7, epoch, "", List.of());
+        trace.at(millis, 0).request(from, 1, new TransactionApi.Request(api, List.of(step)));
+    }
+
+    private List<Reversal> reversals(int truncatedTo) {
+        TraceFile file = trace.write(directory.resolve(TraceFile.NAME));
+        String history = SyntheticRun.header("4.4.0") + HISTORY.formatted(truncatedTo);
+        ClusterTimeline cluster = SyntheticRun.write(directory, history.replace('\'', '"'), List.of())
+                .history()
+                .cluster();
+        return ReversedOutcomes.in(file, cluster, () -> SharedEpochs.in(file));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            a commit and an abort                | 150 | 2 | COMMIT | ABORT  | 5 | 10 | true
+            an abort and a commit                | 150 | 2 | ABORT  | COMMIT | 5 | 11 | true
+            the same outcome again               | 150 | 2 | COMMIT | COMMIT | 5 | 10 | false
+            the next transaction                 | 150 | 2 | COMMIT | ABORT  | 6 | 10 | false
+            a marker before the election         |  50 | 2 | COMMIT | ABORT  | 5 | 10 | false
+            a marker after the truncation        | 350 | 2 | COMMIT | ABORT  | 5 | 10 | false
+            a marker of another broker           | 150 | 1 | COMMIT | ABORT  | 5 | 10 | false
+            only later records are truncated     | 150 | 2 | COMMIT | ABORT  | 5 | 12 | false
+            committed records are also truncated | 150 | 2 | COMMIT | ABORT  | 5 |  9 | false
+            """)
+    void oppositeMarkersAreExplainedOnlyByTheTruncationOfUncommittedState(
+            String name, int millis, int from, Action first, Action second, int epoch, int truncatedTo, boolean found) {
+        send(millis, from, "WriteTxnMarkers", first, 5);
+        send(380, 3, "WriteTxnMarkers", second, epoch);
+
+        assertThat(reversals(truncatedTo)).as(name).isEqualTo(found ? List.of(new Reversal(7, 4, 0)) : List.of());
+    }
+
+    private void commitInVersionOne() {
+        trace.version(4);
+        send(50, CLIENT, "EndTxn", Action.COMMIT, 5);
+        send(150, 2, "WriteTxnMarkers", Action.COMMIT, 5);
+    }
+
+    @Test
+    void inVersionOneTheAbortAfterATimeoutHasTheNextEpoch() {
+        commitInVersionOne();
+        send(380, 3, "WriteTxnMarkers", Action.ABORT, 6);
+
+        assertThat(reversals(10)).containsExactly(new Reversal(7, 5, 0));
+    }
+
+    @Test
+    void inVersionOneTheNextTransactionMayAbortInTheSameEpoch() {
+        commitInVersionOne();
+        send(200, CLIENT, "AddPartitionsToTxn", Action.ADD, 5);
+        send(380, 3, "WriteTxnMarkers", Action.ABORT, 5);
+
+        assertThat(reversals(10)).isEmpty();
+    }
+}
