@@ -12,5 +12,6 @@ properties: {log.cleaner.backoff.ms: 500}
 workload: {name: log, producers: 3, in-flight: 4, consumers: 2, rate: 400, record-keys: 40}
 time-limit: 30s
 faults:
+  - {id: cleaner, at: 2s, clean: {topic: orders, segment: 2s}, for: 20s}
   - {id: leader-killed, at: 12s, kill: leader(orders-0), restart-after: 4s}
 expect: valid

@@ -15,6 +15,7 @@ workload: {name: log, producers: 2, consumers: 1, rate: 1}
 time-limit: 1h
 faults:
   - {id: clients-away, at: 10m, cut: {from: client, to: [1, 2, 3]}, for: 8m}
+  - {id: retention, at: 19m, clean: {topic: orders, segment: 2m}, for: 5m}
   - {id: follower-away, at: 25m, kill: follower(orders-0), restart-after: 20m}
   - {id: leader-killed, at: 52m, kill: leader(orders-0), restart-after: 1m}
 expect: valid

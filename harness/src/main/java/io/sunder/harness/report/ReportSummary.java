@@ -9,6 +9,7 @@ import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Provenance;
+import io.sunder.histories.verdict.CleanupText;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Headline;
 import io.sunder.histories.verdict.Verdict;
@@ -89,6 +90,7 @@ record ReportSummary(
             facts.add(Extent.seconds(index.times().lastTime()));
         }
         facts.add(counted(verdict.events(), "event"));
+        facts.addAll(CleanupText.lines(verdict));
         return facts;
     }
 

@@ -8,6 +8,7 @@ import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.CleanupText;
 import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
@@ -28,6 +29,7 @@ public final class TerminalVerdict {
     private static final int MAX_WARNINGS = 2;
     private static final int MAX_REASONS = 4;
     private static final int MAX_EVIDENCE = 3;
+    private static final int MAX_CLEANED_TOPICS = 2;
 
     private TerminalVerdict() {}
 
@@ -48,6 +50,7 @@ public final class TerminalVerdict {
         counts(verdict, AnomalyClass.UNDECIDED).ifPresent(text -> summary.add(Rank.OPTIONAL, "undecided", text));
         counts(verdict, AnomalyClass.ALLOWED).ifPresent(text -> summary.add(Rank.OPTIONAL, "allowed", text));
         summary.add(Rank.OPTIONAL, "workload", workload(verdict));
+        summary.addAll(Rank.IMPORTANT, "cleanup", CleanupText.lines(verdict), MAX_CLEANED_TOPICS);
         verdict.provenance().ifPresent(tested -> summary.add(Rank.IMPORTANT, "tested", describe(tested)));
         return summary;
     }

@@ -57,6 +57,14 @@ class TerminalSummaryTest {
     }
 
     @Test
+    void aVerdictSaysWhatRetentionRemoved() {
+        Verdict verdict = HistoryCheck.check(EXAMPLES.resolve("retention.jsonl"));
+
+        assertThat(TerminalVerdict.of(verdict).lines(80, false))
+                .contains("cleanup   compaction or retention removed 1 record of orders");
+    }
+
+    @Test
     void theCauseIsCompleteBeforeLessImportantStatementsAre() {
         TerminalSummary summary = summary().addAll(Rank.IMPORTANT, "also", Collections.nCopies(4, LONG), 4);
         summary.add(Rank.ESSENTIAL, "cause", "word ".repeat(40) + "end");

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.fault.CleanFault;
+import io.sunder.histories.history.Contract.CleanupPolicy;
+import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +34,25 @@ class ScenarioLibraryTest {
                 List.of("kafka-17801", "kafka-commit-within-poll").contains(name),
                 scenario.faults().isEmpty(),
                 "only these bugs need no fault");
+    }
+
+    @ParameterizedTest
+    @MethodSource("names")
+    void aTopicWithCompactionOrRetentionNeedsTheWitnessOfARemoval(String name) {
+        Scenario scenario = ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow());
+
+        for (TopicSpec topic : scenario.topics()) {
+            TopicGuarantees guarantees = TopicGuarantees.of(topic.replicationFactor(), topic.config());
+            if (guarantees.cleanupPolicy() == CleanupPolicy.COMPACT
+                    || guarantees.retention().isPresent()) {
+                assertTrue(
+                        scenario.faults().stream()
+                                .anyMatch(spec -> !spec.optional()
+                                        && spec.fault() instanceof CleanFault clean
+                                        && clean.topic().equals(topic.name())),
+                        topic.name() + " needs the fault clean");
+            }
+        }
     }
 
     @Test

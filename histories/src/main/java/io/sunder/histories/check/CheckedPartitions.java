@@ -3,6 +3,7 @@ package io.sunder.histories.check;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.SendWindows;
 import io.sunder.histories.check.progress.StalledService;
+import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict.Availability;
@@ -30,6 +31,7 @@ public record CheckedPartitions(List<Findings> findings, List<String> crashes, L
      * @param shortReread the message if a client reread the partition and stopped too early
      * @param stalls the stalls after the last heal
      * @param availability present if sends were attempted
+     * @param cleanedRecords see {@link CleanedRecords#count(HistoryIndex, int)}
      */
     public record PartitionSummary(
             int number,
@@ -37,7 +39,8 @@ public record CheckedPartitions(List<Findings> findings, List<String> crashes, L
             Optional<String> incompleteRead,
             Optional<String> shortReread,
             List<StalledService> stalls,
-            Optional<Availability> availability) {}
+            Optional<Availability> availability,
+            Optional<Long> cleanedRecords) {}
 
     static CheckedPartitions of(HistoryIndex history, Checkers.Result checked, IntPredicate partitions) {
         List<PartitionSummary> summaries = IntStream.range(0, history.partitionCount())
@@ -58,7 +61,16 @@ public record CheckedPartitions(List<Findings> findings, List<String> crashes, L
                         .filter(SendWindows::attempted)
                         .map(windows -> windows.availability(
                                 history.unavailableLimitMs(),
-                                history.faults().notes().harnessPauses())));
+                                history.faults().notes().harnessPauses())),
+                CleanedRecords.count(history, partition));
+    }
+
+    /** Returns the number of records that compaction or retention removed, by topic. */
+    Map<String, Long> cleanedRecords() {
+        Map<String, Long> byTopic = new TreeMap<>();
+        partitions.forEach(partition -> partition.cleanedRecords.ifPresent(
+                count -> byTopic.merge(HeaderTopic.nameOf(partition.name), count, Long::sum)));
+        return byTopic;
     }
 
     /** Merges the results for disjoint sets of partitions, in the order that a single {@link Report} would have. */

@@ -173,7 +173,8 @@ public final class HistoryCheck {
                 availability,
                 history.unavailableLimitMs(),
                 warnings(history),
-                history.header().flatMap(HistoryHeader::provenance));
+                history.header().flatMap(HistoryHeader::provenance),
+                checked.cleanedRecords());
         return withCauses(
                 ClusterHealth.check(history).addTo(verdict), InvariantCheck.of(history, verdict.violations(), trace));
     }
@@ -196,7 +197,8 @@ public final class HistoryCheck {
                 verdict.availability(),
                 verdict.unavailableLimitMs(),
                 concat(invariants.warnings(), verdict.warnings()),
-                verdict.provenance());
+                verdict.provenance(),
+                verdict.cleanedRecords());
     }
 
     private static <T> List<T> concat(List<T> first, List<T> second) {

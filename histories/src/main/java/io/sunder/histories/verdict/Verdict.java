@@ -34,6 +34,8 @@ import java.util.Set;
  * @param unavailableLimitMs the length in milliseconds above which a partition's unavailability window is listed
  * @param warnings caveats about the history, for example an incomplete last line
  * @param provenance what was tested; empty if the history does not say
+ * @param cleanedRecords the number of acknowledged records that compaction or retention removed before the final read,
+ *     by topic; it has only the topics that are compacted or have limited retention, and were read to their end
  */
 public record Verdict(
         Outcome outcome,
@@ -49,7 +51,8 @@ public record Verdict(
         Map<String, Availability> availability,
         long unavailableLimitMs,
         List<String> warnings,
-        Optional<Provenance> provenance) {
+        Optional<Provenance> provenance,
+        Map<String, Long> cleanedRecords) {
     /** The overall result. {@code INVALID} takes precedence over {@code UNKNOWN}, and that over {@code VALID}. */
     public enum Outcome {
         /** The history has enough evidence, and no guarantee was violated. */
@@ -171,6 +174,41 @@ public record Verdict(
         faults = List.copyOf(faults);
         availability = Collections.unmodifiableMap(new LinkedHashMap<>(availability));
         warnings = List.copyOf(warnings);
+        cleanedRecords = Collections.unmodifiableMap(new LinkedHashMap<>(cleanedRecords));
+    }
+
+    /** Creates a verdict on topics without compaction or limited retention. */
+    public Verdict(
+            Outcome outcome,
+            String history,
+            long events,
+            Map<String, CompletionCounts> operations,
+            Contract contract,
+            Optional<Contract> claim,
+            Map<String, Contract> topicContracts,
+            List<Findings> findings,
+            List<UnknownReason> unknown,
+            List<FaultSummary> faults,
+            Map<String, Availability> availability,
+            long unavailableLimitMs,
+            List<String> warnings,
+            Optional<Provenance> provenance) {
+        this(
+                outcome,
+                history,
+                events,
+                operations,
+                contract,
+                claim,
+                topicContracts,
+                findings,
+                unknown,
+                faults,
+                availability,
+                unavailableLimitMs,
+                warnings,
+                provenance,
+                Map.of());
     }
 
     /** Returns the guarantees of the effective configuration for a partition, such as {@code orders-0}. */
@@ -236,7 +274,8 @@ public record Verdict(
                 availability,
                 unavailableLimitMs,
                 warnings,
-                provenance);
+                provenance,
+                cleanedRecords);
     }
 
     /** Returns the verdict as one line of JSON, in the format {@code sunder-verdict/1}. */

@@ -60,6 +60,9 @@ public final class VerdictJson {
         verdict.faults().forEach(fault -> fault(faults.addObject(), fault));
         ObjectNode availability = node.putObject("availability");
         verdict.availability().forEach((key, value) -> availability(availability.putObject(key), value));
+        if (!verdict.cleanedRecords().isEmpty()) {
+            numbers(node.putObject("cleaned-records"), verdict.cleanedRecords());
+        }
         if (!verdict.warnings().isEmpty()) {
             strings(node.putArray("warnings"), verdict.warnings());
         }

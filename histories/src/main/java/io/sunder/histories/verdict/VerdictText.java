@@ -85,6 +85,7 @@ public final class VerdictText {
         rendering.unknown(verdict.unknownMessages());
         rendering.faults(verdict.faults());
         rendering.availability(verdict);
+        CleanupText.lines(verdict).forEach(line -> rendering.line("Cleanup: " + line));
         verdict.provenance().ifPresent(rendering::tested);
         return rendering.text.toString();
     }

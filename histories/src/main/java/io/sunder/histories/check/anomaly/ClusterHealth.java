@@ -89,7 +89,8 @@ public final class ClusterHealth {
                 verdict.availability(),
                 verdict.unavailableLimitMs(),
                 verdict.warnings(),
-                verdict.provenance());
+                verdict.provenance(),
+                verdict.cleanedRecords());
     }
 
     private Findings summary(Finding finding) {

@@ -36,6 +36,12 @@ public final class Cleanup {
                                 .or(() -> retention.ofRecord(row, detectedEvent)));
     }
 
+    /** Returns whether compaction or retention explains a missing record, and no request has deleted it. */
+    public boolean isByPolicy(int row, long detectedEvent) {
+        return requested.ofOffset(records.offset(row), detectedEvent).isForbidden()
+                && !deletion(row, Gaps.Kind.FROM_BEGINNING, detectedEvent).isForbidden();
+    }
+
     /** Returns whether compaction may have removed a record from a replica's log by an event. */
     public boolean mayCompact(int row, long readEvent) {
         return !compaction.ofRecord(row, readEvent).isForbidden();

@@ -1,0 +1,29 @@
+package io.sunder.histories.verdict;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Describes {@link Verdict#cleanedRecords()}, which tells whether a run tested compaction or retention. */
+public final class CleanupText {
+    private CleanupText() {}
+
+    /** Returns one line for each topic. Those from which nothing was removed come first. */
+    public static List<String> lines(Verdict verdict) {
+        return verdict.cleanedRecords().entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .map(topic -> line(topic.getKey(), topic.getValue()))
+                .toList();
+    }
+
+    private static String line(String topic, long count) {
+        return count == 0
+                ? "not tested: the final read of " + topic + " shows no removal by compaction or retention"
+                : String.format(
+                        Locale.ROOT,
+                        "compaction or retention removed %,d record%s of %s",
+                        count,
+                        count == 1 ? "" : "s",
+                        topic);
+    }
+}
