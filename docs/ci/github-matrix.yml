@@ -1,4 +1,4 @@
-# One campaign on ten machines. Copy to .github/workflows/sunder.yml of your repository.
+# A simulated hunt and a campaign, each on ten machines. Copy to .github/workflows/sunder.yml of your repository.
 name: sunder
 on:
   schedule:
@@ -17,9 +17,13 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
+        work: [hunt, campaign]
+        shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] # as many as SHARDS below
     runs-on: ubuntu-latest
     timeout-minutes: 180
+    env:
+      SHARD: ${{ matrix.shard }}
+      SHARDS: 10
     steps:
       - uses: actions/checkout@v5
       - run: ': "${SUNDER_REPOSITORY:?set this variable}" "${SUNDER_REF:?set this variable}"'
@@ -35,24 +39,29 @@ jobs:
       - if: runner.environment == 'github-hosted'
         run: unshare -rm true || sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || echo "::warning::User namespaces are not available"
       # Seeds derive from the workflow run number, because shards that start around midnight could see different dates.
-      # For a hunt, replace everything from "campaign" to the seeds with: hunt --runtime simulation --seed "$GITHUB_RUN_NUMBER"
       # Exit codes 1 and 2 are reported by the merge job, so that this job succeeds and saves its cache.
-      - run: >-
+      - if: matrix.work == 'hunt'
+        run: >-
+          sunder-source/sunder hunt --runtime simulation --seed "$GITHUB_RUN_NUMBER" --budget 2h --baseline "$BASELINE"
+          --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" || [ $? -le 2 ]
+      - if: matrix.work == 'campaign'
+        run: >-
           sunder-source/sunder campaign quickstart leader-restart network-partition isr-flapping
           --seeds "${GITHUB_RUN_NUMBER}001..${GITHUB_RUN_NUMBER}100" --budget 2h --baseline "$BASELINE"
           --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" || [ $? -le 2 ]
-        env:
-          SHARD: ${{ matrix.shard }}
-          SHARDS: ${{ strategy.job-total }}
       - uses: actions/upload-artifact@v6
         if: always()
         with:
-          name: shard-${{ matrix.shard }}
+          name: ${{ matrix.work }}-shard-${{ matrix.shard }}
           path: shards
           overwrite: true
   merge:
     needs: shard
     if: ${{ !cancelled() }}
+    strategy:
+      fail-fast: false
+      matrix:
+        work: [hunt, campaign]
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v5
@@ -66,8 +75,8 @@ jobs:
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 17, cache: maven}
       - uses: actions/download-artifact@v7
-        with: {pattern: shard-*, path: shards, merge-multiple: true}
-      - run: sunder-source/sunder merge shards/* --folder campaign --baseline "$BASELINE"
+        with: {pattern: "${{ matrix.work }}-shard-*", path: shards, merge-multiple: true}
+      - run: sunder-source/sunder merge shards/* --folder merged --baseline "$BASELINE"
       - uses: actions/upload-artifact@v6
         if: always()
-        with: {name: campaign, path: campaign, overwrite: true}
+        with: {name: "${{ matrix.work }}", path: merged, overwrite: true}

@@ -2,8 +2,8 @@
 variables:
   # Set SUNDER_REPOSITORY, the Git URL of Sunder, and SUNDER_REF, a tag or a commit, as variables of the project.
   # With Sunder's own image, set SUNDER_FOLDER to /opt/sunder instead; nothing is then fetched or built.
-  # Hunts use simulation if the image has a JDK 25.
-  SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-17
+  # Hunts use simulation because the image has a JDK 25. To split one over several runners, see gitlab-shards.yml.
+  SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-25
   SUNDER_FOLDER: sunder-source
   # A release, such as kafka:4.3.1. For your own build, unpack it in before_script and write kafka-home:DIR.
   # You can also set SUNDER_SCENARIOS, SUNDER_SEEDS, SUNDER_BUDGET, SUNDER_BASELINE and SUNDER_ARGUMENTS.

@@ -1,4 +1,4 @@
-# A hunt in ten pods, with the results in an S3 bucket. The secret holds the destination and the rclone settings:
+# A simulated hunt in ten pods, with the results in an S3 bucket. The secret holds the destination and the rclone settings:
 #   kubectl create secret generic sunder-s3 --from-literal=PLACE=my-bucket/tonight --from-literal=RCLONE_S3_PROVIDER=AWS \
 #     --from-literal=RCLONE_S3_ACCESS_KEY_ID=... --from-literal=RCLONE_S3_SECRET_ACCESS_KEY=...
 # A completed Job means only that all results were uploaded. To get the verdict, run:
@@ -38,9 +38,9 @@ spec:
           env:
             - name: SHARDS
               value: "10"
-            # The hunt is simulated only if the image has a JDK 25. Without --jobs, it would count all cores of the node.
+            # Without --jobs, the hunt would count all cores of the node.
             - name: WORK # or: campaign quickstart leader-restart --seeds 1..100
-              value: hunt --jobs 2 --budget 2h
+              value: hunt --runtime simulation --jobs 2 --budget 2h
           resources:
             requests: {cpu: "2", memory: 4Gi}
             limits: {memory: 6Gi} # two simulations, and two clusters that confirm their findings

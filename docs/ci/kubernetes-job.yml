@@ -1,4 +1,4 @@
-# A campaign in ten pods, with the results on a volume. Afterwards, kubernetes-merge.yml merges them.
+# A simulated hunt in ten pods, with the results on a volume. Afterwards, kubernetes-merge.yml merges them.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -16,7 +16,7 @@ spec:
   completionMode: Indexed
   completions: 10 # the same as SHARDS below
   parallelism: 10
-  # A pod that was evicted or crashed is replaced, and resumes with the remaining cases.
+  # A pod that was evicted or crashed is replaced, and resumes its shard.
   backoffLimitPerIndex: 2
   podFailurePolicy:
     rules:
@@ -43,12 +43,12 @@ spec:
           env:
             - name: SHARDS
               value: "10"
-            # Or: hunt --runtime simulation --jobs 2 --budget 2h. That needs an image with a JDK 25, and a limit of 6Gi.
-            - name: WORK
-              value: campaign quickstart leader-restart network-partition isr-flapping --seeds 1..100
+            # Without --jobs, the hunt would count all cores of the node.
+            - name: WORK # or: campaign quickstart leader-restart --seeds 1..100
+              value: hunt --runtime simulation --jobs 2 --budget 2h
           resources:
-            requests: {cpu: "2", memory: 3Gi}
-            limits: {memory: 3Gi}
+            requests: {cpu: "2", memory: 4Gi}
+            limits: {memory: 6Gi} # two simulations, and two clusters that confirm their findings
           volumeMounts: [{name: results, mountPath: /results}]
       volumes:
         - name: results

@@ -1,4 +1,4 @@
-# Merges the results of kubernetes-job.yml and logs the summary. The Job fails unless all cases had the expected verdict.
+# Merges the results of kubernetes-job.yml and logs the summary. The Job fails unless the entire hunt or campaign passed.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -2,8 +2,8 @@
 #   docker build -t sunder/sunder .
 #   docker build -t sunder/target-broker --target broker .
 
-# Debian or Ubuntu with a Java runtime, 17 or later.
-ARG BASE=eclipse-temurin:17-jre
+# Debian or Ubuntu with Java 17 or later. Simulation needs a JDK 25; without one, hunts run on processes.
+ARG BASE=eclipse-temurin:25-jdk
 
 FROM $BASE AS broker
 COPY sunder VERSION LICENSE /opt/sunder/

@@ -1,0 +1,61 @@
+# One simulated hunt on ten runners, and a job that merges their results. Include this from .gitlab-ci.yml, and add a schedule.
+variables:
+  # Set SUNDER_REPOSITORY, the Git URL of Sunder, and SUNDER_REF, a tag or a commit, as variables of the project.
+  # With Sunder's own image, set SUNDER_FOLDER to /opt/sunder instead; nothing is then fetched or built.
+  SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-25 # simulation needs a JDK 25
+  SUNDER_FOLDER: sunder-source
+  SUNDER_TARGET: kafka
+  # Known findings do not fail the job. Write sunder-baseline.yaml once your repository has that file.
+  SUNDER_BASELINE: kafka
+
+.sunder-sharded:
+  image:
+    name: $SUNDER_JOB_IMAGE
+    entrypoint: [""]
+  before_script:
+    - |
+      if [ ! -x "$SUNDER_FOLDER/sunder" ]; then
+        git init -q "$SUNDER_FOLDER"
+        git -C "$SUNDER_FOLDER" fetch -q --depth 1 "${SUNDER_REPOSITORY:?set this variable}" "${SUNDER_REF:?set this variable}"
+        git -C "$SUNDER_FOLDER" checkout -q FETCH_HEAD
+      fi
+    # GitLab caches only paths inside the project directory.
+    - export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"
+    - export SUNDER_JAVA_OPTIONS="${SUNDER_JAVA_OPTIONS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"
+  cache:
+    key: sunder-maven
+    paths: [.sunder/.m2]
+
+sunder-shard:
+  extends: .sunder-sharded
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule" || $CI_PIPELINE_SOURCE == "web"
+  parallel: 10
+  # The two-hour budget, plus time to build, finish the last episode, and shrink the findings.
+  timeout: 3h
+  script:
+    # The seed is the pipeline's number, because shards that start around midnight could see different dates.
+    # Exit codes 1 and 2 are reported by the merge job.
+    - >-
+      "$SUNDER_FOLDER/sunder" hunt --runtime simulation --seed "$CI_PIPELINE_IID" --target "$SUNDER_TARGET" --budget 2h
+      --baseline "$SUNDER_BASELINE" --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL" --folder "shards/$CI_NODE_INDEX" || [ $? -le 2 ]
+  artifacts:
+    when: always
+    paths: [shards]
+
+sunder-merge:
+  extends: .sunder-sharded
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule" || $CI_PIPELINE_SOURCE == "web"
+      when: always
+  needs: [sunder-shard]
+  script:
+    - '"$SUNDER_FOLDER/sunder" merge shards/* --folder merged --baseline "$SUNDER_BASELINE" || exit $?'
+  # An unknown verdict is a warning. A new finding or an error fails the job.
+  allow_failure:
+    exit_codes: [2]
+  artifacts:
+    when: always
+    paths: [merged]
+    reports:
+      junit: merged/junit.xml
