@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         name = "scenario",
         description = {
             "Reports errors in scenario files, with line and column, without running them.",
-            "It warns of link faults that would miss the partition that they name.",
+            "It warns of link faults that would miss the partition that they name, and of unused remote storage.",
             "It also lists the commands, programs, images and servers that each scenario uses."
         },
         footer = {

@@ -43,12 +43,19 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * missing capabilities, or adapted if the user requests that.
  */
 public final class TargetFit {
+    static final String SHARE_GROUPS = "share groups";
+
     private static final Map<String, ApiKeys> API_BY_FEATURE = Map.of(
-            "transactions", ApiKeys.END_TXN,
-            "share groups", ApiKeys.SHARE_FETCH,
-            "the consumer group protocol", ApiKeys.CONSUMER_GROUP_HEARTBEAT,
-            "groups", ApiKeys.OFFSET_COMMIT,
-            "idempotent producers", ApiKeys.INIT_PRODUCER_ID);
+            "transactions",
+            ApiKeys.END_TXN,
+            SHARE_GROUPS,
+            ApiKeys.SHARE_FETCH,
+            "the consumer group protocol",
+            ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+            "groups",
+            ApiKeys.OFFSET_COMMIT,
+            "idempotent producers",
+            ApiKeys.INIT_PRODUCER_ID);
 
     private static final String ID_EXPIRATION = "transactional.id.expiration.ms";
 
@@ -95,6 +102,7 @@ public final class TargetFit {
             missing.add("change the scenario, or use --adapt");
         }
         missing.addAll(metadataVersionProblems());
+        missing.addAll(KafkaFit.problems(scenario, target));
         missing.addAll(TieringFit.problems(scenario, target));
         scenario.faults()
                 .forEach(spec -> spec.anchor()

@@ -1,10 +1,13 @@
 package io.sunder.harness.scenario;
 
+import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.MisdirectedLinks;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.target.Target;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the parts of a valid scenario that probably do not test what their author meant. */
 public final class ScenarioWarnings {
@@ -12,6 +15,20 @@ public final class ScenarioWarnings {
 
     /** Returns one line for each such part, with the form that was probably meant. */
     public static List<String> of(Scenario scenario, Target target) {
+        return Stream.concat(misdirectedLinks(scenario, target), unusedRemoteStorage(scenario).stream())
+                .toList();
+    }
+
+    /** Such a cluster works: it may be a control, or have topics that another program creates. */
+    private static Optional<String> unusedRemoteStorage(Scenario scenario) {
+        return RemoteStore.isEnabled(scenario.cluster().properties())
+                        && scenario.topics().stream().noneMatch(topic -> topic.isTiered() || topic.existing())
+                ? Optional.of(scenario.name() + ": no topic is tiered, so the run does not test remote storage; add"
+                        + " 'remote.storage.enable: true' to the 'config' of a topic")
+                : Optional.empty();
+    }
+
+    private static Stream<String> misdirectedLinks(Scenario scenario, Target target) {
         MisdirectedLinks links = new MisdirectedLinks(
                 target.replication(),
                 target.topology(scenario.cluster().brokers(), scenario.cluster().controllers()),
@@ -21,8 +38,7 @@ public final class ScenarioWarnings {
                 .flatMap(spec -> links
                         .warning(spec.fault(), simultaneous(scenario, spec), otherFaults)
                         .map(warning -> scenario.name() + ", fault " + spec.id() + ": " + warning)
-                        .stream())
-                .toList();
+                        .stream());
     }
 
     private static List<Fault> simultaneous(Scenario scenario, FaultSpec spec) {

@@ -36,7 +36,10 @@ public record KafkaDefinitions(Map<String, Optional<String>> defaults) {
     /** The settings of the built-in client's consumer. */
     public static final KafkaDefinitions CONSUMER = of(ConsumerConfig.configDef());
 
-    /** One line per setting: the group, the name and, if there is one, the default, separated by tabs. */
+    /**
+     * One line per setting: the group, the name and, if there is one, the default, separated by tabs. Further groups
+     * belong to {@link KafkaValues}.
+     */
     static final String RESOURCE = "kafka-settings.tsv";
 
     public KafkaDefinitions {
@@ -73,6 +76,11 @@ public record KafkaDefinitions(Map<String, Optional<String>> defaults) {
     }
 
     private static KafkaDefinitions read(String group) {
+        return new KafkaDefinitions(entries(group));
+    }
+
+    /** Returns the lines of a group in the resource: the rest of each line by the name in it. */
+    static Map<String, Optional<String>> entries(String group) {
         try (InputStream in = Objects.requireNonNull(KafkaDefinitions.class.getResourceAsStream(RESOURCE))) {
             Map<String, Optional<String>> defaults = new TreeMap<>();
             new String(in.readAllBytes(), StandardCharsets.UTF_8)
@@ -81,7 +89,7 @@ public record KafkaDefinitions(Map<String, Optional<String>> defaults) {
                     .filter(columns -> columns.get(0).equals(group))
                     .forEach(columns -> defaults.put(
                             columns.get(1), columns.stream().skip(2).findFirst()));
-            return new KafkaDefinitions(defaults);
+            return defaults;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -27,6 +27,15 @@ class ScenarioWarningsTest {
         return ScenarioWarnings.of(scenario, Target.parse(scenario.target()));
     }
 
+    @Test
+    void remoteStorageNeedsATieredTopicToBeTested() {
+        String enabled = "properties: {remote.log.storage.system.enable: true}";
+
+        assertThat(warnings(enabled)).singleElement().asString().contains("no topic is tiered");
+        assertThat(warnings(enabled + "\ntopics: [{name: t, config: {remote.storage.enable: true}}]"))
+                .isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             stall: {from: leader(P), to: follower(P)}           | stall: {from: follower(P), to: leader(P), direction: response}

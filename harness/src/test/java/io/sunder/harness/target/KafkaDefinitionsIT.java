@@ -7,9 +7,12 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -63,10 +66,40 @@ class KafkaDefinitionsIT {
                     lines("broker", broker.getClass().getMethod("configKeys").invoke(broker), kafka));
             Class<?> topic = kafka.loadClass("org.apache.kafka.storage.internals.log.LogConfig");
             lines.addAll(lines("topic", topic.getMethod("configKeys").invoke(null), kafka));
+            lines.addAll(topicTypes(topic.getMethod("configKeys").invoke(null)));
+            lines.addAll(metadataLevels(kafka.loadClass("org.apache.kafka.server.common.MetadataVersion")));
         } finally {
             Thread.currentThread().setContextClassLoader(own);
         }
         return lines;
+    }
+
+    /** A validator with a list of choices describes itself as {@code [a, b]}. */
+    private static List<String> topicTypes(Object configKeys) throws ReflectiveOperationException {
+        List<String> lines = new ArrayList<>();
+        for (Map.Entry<?, ?> entry : new TreeMap<>((Map<?, ?>) configKeys).entrySet()) {
+            Object key = entry.getValue();
+            String validator =
+                    String.valueOf(key.getClass().getField("validator").get(key));
+            Matcher choices = Pattern.compile("\\[(\\w+(, \\w+)+)]").matcher(validator);
+            lines.add("topic-type\t" + entry.getKey() + "\t"
+                    + key.getClass().getField("type").get(key) + (choices.matches() ? "\t" + choices.group(1) : ""));
+        }
+        return lines;
+    }
+
+    private static List<String> metadataLevels(Class<?> versions) throws ReflectiveOperationException {
+        Map<Object, String> lines = new LinkedHashMap<>();
+        for (Object version : versions.getEnumConstants()) {
+            if ((Boolean) versions.getMethod("isProduction").invoke(version)) {
+                Object release = versions.getMethod("shortVersion").invoke(version);
+                lines.put(
+                        release,
+                        "metadata-level\t" + release + "\t"
+                                + versions.getMethod("featureLevel").invoke(version));
+            }
+        }
+        return List.copyOf(lines.values());
     }
 
     private static List<String> lines(String group, Object configKeys, ClassLoader kafka)
