@@ -29,15 +29,17 @@ final class ReversedOutcomes {
     /** The first marker of each producer's latest transaction, if it was sent after an uncommitted load. */
     private final Map<Long, Marker> doubtful = new HashMap<>();
 
-    private final List<Reversal> reversals = new ArrayList<>();
+    private final List<DoubtfulOutcome> outcomes = new ArrayList<>();
 
     /**
-     * A transaction with both outcomes.
+     * The outcome that a coordinator sent for a transaction after an uncommitted load.
      *
      * @param producerEpoch the epoch of its batches
      * @param eventsBefore the number of history events before its first marker
+     * @param opposed whether the trace has the opposite marker. It lacks those that a broker sends to itself, which only
+     *     the partition's log shows
      */
-    record Reversal(long producerId, int producerEpoch, long eventsBefore) {}
+    record DoubtfulOutcome(long producerId, int producerEpoch, boolean commits, long eventsBefore, boolean opposed) {}
 
     /** The time from the election of a coordinator to the truncation of uncommitted records that it had loaded. */
     private record UncommittedLoad(int broker, long electedNanos, long truncatedNanos) {
@@ -48,7 +50,12 @@ final class ReversedOutcomes {
         }
     }
 
-    private record Marker(Step step, TraceMessage message) {}
+    private record Marker(Step step, TraceMessage message) {
+        DoubtfulOutcome outcome(int epoch, boolean opposed) {
+            return new DoubtfulOutcome(
+                    step.producerId(), epoch, step.action() == Action.COMMIT, message.eventsBefore(), opposed);
+        }
+    }
 
     private ReversedOutcomes(List<UncommittedLoad> loads, SharedEpochs sharedEpochs) {
         this.loads = loads;
@@ -56,7 +63,7 @@ final class ReversedOutcomes {
     }
 
     /** Searches a trace, unless no coordinator has truncated what it had loaded. */
-    static List<Reversal> in(TraceFile trace, ClusterTimeline cluster, Supplier<SharedEpochs> sharedEpochs) {
+    static List<DoubtfulOutcome> in(TraceFile trace, ClusterTimeline cluster, Supplier<SharedEpochs> sharedEpochs) {
         List<UncommittedLoad> loads = cluster.partitionsOf(Topic.TRANSACTION_STATE_TOPIC_NAME).stream()
                 .flatMap(name -> loads(cluster.partition(name).replicaReports()))
                 .toList();
@@ -64,7 +71,7 @@ final class ReversedOutcomes {
             return List.of();
         }
         return TraceSearch.run(trace, () -> new ReversedOutcomes(loads, sharedEpochs.get()), ReversedOutcomes::accept)
-                .reversals;
+                .outcomes;
     }
 
     /** A truncation below the high watermark has another cause. */
@@ -106,12 +113,16 @@ final class ReversedOutcomes {
         if (first != null
                 && first.step.action() != marker.step.action()
                 && first.message.fromNode() != marker.message.fromNode()) {
-            commonEpoch(first.step, marker.step)
-                    .ifPresent(epoch -> reversals.add(new Reversal(producerId, epoch, first.message.eventsBefore())));
+            commonEpoch(first.step, marker.step).ifPresent(epoch -> outcomes.add(first.outcome(epoch, true)));
         }
         if ((first == null || first.step.producerEpoch() < marker.step.producerEpoch())
                 && loads.stream().anyMatch(load -> load.precedes(marker.message))) {
             doubtful.put(producerId, marker);
+            int epoch = marker.step.producerEpoch() - 1;
+            // In a shared epoch, an opposite marker in a log may belong to the next transaction.
+            if (!sharedEpochs.contain(producerId, epoch) && !sharedEpochs.contain(producerId, epoch + 1)) {
+                outcomes.add(marker.outcome(epoch, false));
+            }
         }
     }
 

@@ -4,7 +4,7 @@ import io.sunder.harness.signature.CompactedEpochStarts.KeptOffsets;
 import io.sunder.harness.signature.ObsoleteOffsets.ObsoleteOffset;
 import io.sunder.harness.signature.OvertakenCommits.OvertakenCommit;
 import io.sunder.harness.signature.ReadsAfterMoves.UncommittedRead;
-import io.sunder.harness.signature.ReversedOutcomes.Reversal;
+import io.sunder.harness.signature.ReversedOutcomes.DoubtfulOutcome;
 import io.sunder.harness.signature.SkippedFirstBatches.BatchSequence;
 import io.sunder.harness.signature.TruncatedCommits.TruncatedCommit;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -44,7 +44,7 @@ final class TraceFacts {
     private @Nullable List<TruncatedCommit> truncatedCommits;
     private @Nullable SharedEpochs sharedEpochs;
     private @Nullable SkippedOffsetMarkers skippedOffsetMarkers;
-    private @Nullable List<Reversal> reversals;
+    private @Nullable List<DoubtfulOutcome> doubtfulOutcomes;
     private @Nullable UnlistedAborts unlistedAborts;
     private @Nullable Set<BatchSequence> skippedFirstBatches;
     private @Nullable List<OvertakenCommit> overtakenCommits;
@@ -263,11 +263,11 @@ final class TraceFacts {
         return skippedOffsetMarkers;
     }
 
-    List<Reversal> reversals(HistoryIndex history) {
-        if (reversals == null) {
-            reversals = ReversedOutcomes.in(trace, history.cluster(), this::sharedEpochs);
+    List<DoubtfulOutcome> doubtfulOutcomes(HistoryIndex history) {
+        if (doubtfulOutcomes == null) {
+            doubtfulOutcomes = ReversedOutcomes.in(trace, history.cluster(), this::sharedEpochs);
         }
-        return reversals;
+        return doubtfulOutcomes;
     }
 
     SplitBatches splitBatches(String partition) {

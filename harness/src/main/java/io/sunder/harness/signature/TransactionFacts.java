@@ -150,10 +150,14 @@ final class TransactionFacts {
 
     /** A producer cannot begin another transaction while the outcome is uncommitted. */
     private boolean wasReversed(DumpedBatch batch, int transaction) {
-        return trace.reversals(partition.history()).stream()
-                .anyMatch(reversal -> reversal.producerId() == batch.producer()
-                        && reversal.producerEpoch() == batch.producerEpoch()
-                        && isLatestBefore(transaction, reversal.eventsBefore()));
+        return trace.doubtfulOutcomes(partition.history()).stream()
+                .filter(outcome -> outcome.opposed()
+                        || firstAfter(batch, transaction)
+                                .filter(marker -> marker.commits() != outcome.commits())
+                                .isPresent())
+                .anyMatch(outcome -> outcome.producerId() == batch.producer()
+                        && outcome.producerEpoch() == batch.producerEpoch()
+                        && isLatestBefore(transaction, outcome.eventsBefore()));
     }
 
     private boolean isLatestBefore(int transaction, long event) {

@@ -3,7 +3,7 @@ package io.sunder.harness.signature;
 import static io.sunder.histories.trace.TraceBuilder.CLIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.signature.ReversedOutcomes.Reversal;
+import io.sunder.harness.signature.ReversedOutcomes.DoubtfulOutcome;
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.trace.TraceBuilder;
 import io.sunder.histories.trace.TraceFile;
@@ -37,13 +37,15 @@ class ReversedOutcomesTest {
         trace.at(millis, 0).request(from, 1, new TransactionApi.Request(api, List.of(step)));
     }
 
-    private List<Reversal> reversals(int truncatedTo) {
+    private List<DoubtfulOutcome> reversals(int truncatedTo) {
         TraceFile file = trace.write(directory.resolve(TraceFile.NAME));
         String history = SyntheticRun.header("4.4.0") + HISTORY.formatted(truncatedTo);
         ClusterTimeline cluster = SyntheticRun.write(directory, history.replace('\'', '"'), List.of())
                 .history()
                 .cluster();
-        return ReversedOutcomes.in(file, cluster, () -> SharedEpochs.in(file));
+        return ReversedOutcomes.in(file, cluster, () -> SharedEpochs.in(file)).stream()
+                .filter(DoubtfulOutcome::opposed)
+                .toList();
     }
 
     @ParameterizedTest(name = "{0}")
@@ -63,7 +65,9 @@ class ReversedOutcomesTest {
         send(millis, from, "WriteTxnMarkers", first, 5);
         send(380, 3, "WriteTxnMarkers", second, epoch);
 
-        assertThat(reversals(truncatedTo)).as(name).isEqualTo(found ? List.of(new Reversal(7, 4, 0)) : List.of());
+        assertThat(reversals(truncatedTo))
+                .as(name)
+                .isEqualTo(found ? List.of(new DoubtfulOutcome(7, 4, first == Action.COMMIT, 0, true)) : List.of());
     }
 
     private void commitInVersionOne() {
@@ -77,7 +81,7 @@ class ReversedOutcomesTest {
         commitInVersionOne();
         send(380, 3, "WriteTxnMarkers", Action.ABORT, 6);
 
-        assertThat(reversals(10)).containsExactly(new Reversal(7, 5, 0));
+        assertThat(reversals(10)).containsExactly(new DoubtfulOutcome(7, 5, true, 0, true));
     }
 
     @Test
