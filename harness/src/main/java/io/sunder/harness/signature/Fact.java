@@ -99,6 +99,8 @@ public enum Fact {
             "a broker returned the aborted record of a tiered topic, but did not list its transaction as aborted"),
     READ_BELOW_STABLE_OFFSET("the record was below the last stable offset of that broker"),
     READ_BEYOND_STABLE_OFFSET("the record was not below the last stable offset of that broker"),
+    LEADER_STARTED_WITHIN_TRANSACTION(
+            "a leader had started its log from the remote tier, between the record and its marker"),
     COORDINATOR_RELOADED(
             "the transaction coordinator moved or was elected again between the assignment of the producer id and its rejection"),
     PRODUCER_EPOCH_SHARED("several transactions had that producer epoch, as in transaction version 1"),

@@ -46,6 +46,7 @@ final class TraceFacts {
     private @Nullable SkippedOffsetMarkers skippedOffsetMarkers;
     private @Nullable List<DoubtfulOutcome> doubtfulOutcomes;
     private @Nullable UnlistedAborts unlistedAborts;
+    private @Nullable RemoteStarts remoteStarts;
     private @Nullable Set<BatchSequence> skippedFirstBatches;
     private @Nullable List<OvertakenCommit> overtakenCommits;
     private @Nullable List<ObsoleteOffset> obsoleteOffsets;
@@ -292,11 +293,20 @@ final class TraceFacts {
     }
 
     /** Returns how brokers served an aborted batch of a tiered topic as if it were committed. */
-    Set<Fact> ofAbortedBatch(String partition, long baseOffset) {
+    Set<Fact> ofAbortedBatch(String partition, long baseOffset, long markerOffset) {
         if (unlistedAborts == null) {
             unlistedAborts = UnlistedAborts.in(trace);
         }
-        return unlistedAborts.of(partition, baseOffset);
+        Set<Fact> facts = unlistedAborts.of(partition, baseOffset);
+        if (!facts.contains(Fact.READ_BELOW_STABLE_OFFSET)) {
+            return facts;
+        }
+        if (remoteStarts == null) {
+            remoteStarts = RemoteStarts.in(trace);
+        }
+        return remoteStarts.separate(partition, baseOffset, markerOffset)
+                ? Set.of(Fact.TIERED_ABORT_NOT_LISTED, Fact.LEADER_STARTED_WITHIN_TRANSACTION)
+                : facts;
     }
 
     /** Returns the facts of a broken invariant, if the trace shows its mechanism. */

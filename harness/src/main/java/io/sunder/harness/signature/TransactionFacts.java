@@ -143,7 +143,8 @@ final class TransactionFacts {
             facts.add(shared ? Fact.PRODUCER_EPOCH_SHARED : Fact.PRODUCER_EPOCH_PER_TRANSACTION);
         } else if (transactions.aborted(transaction)
                 && next.filter(marker -> !marker.commits()).isPresent()) {
-            facts.addAll(trace.ofAbortedBatch(partition.index().name(), batch.first()));
+            facts.addAll(trace.ofAbortedBatch(
+                    partition.index().name(), batch.first(), next.get().first()));
         }
         return facts;
     }

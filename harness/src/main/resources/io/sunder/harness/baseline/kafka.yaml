@@ -322,6 +322,12 @@ findings:
     anomalies: [G1a, precommitted-read]
     facts: [tiered-abort-not-listed, read-beyond-stable-offset]
 
+  - ticket: kafka-tiered-producer-state
+    about: A new replica deletes the producer snapshot from the remote tier, and does not index the aborts of the transactions in it.
+    versions: {kafka: ..4.4.0}
+    anomalies: [G1a]
+    facts: [tiered-abort-not-listed, leader-started-within-transaction]
+
   - ticket: KAFKA-18991
     about: A follower applies a fetch response of an earlier leader epoch, and truncates committed records.
     versions: {kafka: [3.9.0, 4.0.0]}

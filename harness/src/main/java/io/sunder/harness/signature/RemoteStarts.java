@@ -1,0 +1,82 @@
+package io.sunder.harness.signature;
+
+import io.sunder.histories.trace.FetchApi;
+import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.TraceEntry;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceMessage;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds the leaders that had started their log at the end of a remote segment. Such a replica does not know the
+ * transactions that were open at that offset; see {@code docs/kafka-tiered-producer-state.md}.
+ */
+final class RemoteStarts {
+    /** With {@code follower.fetch.last.tiered.offset.enable}, either error can send a follower to the remote tier. */
+    private static final Set<String> UNAVAILABLE = Set.of("OFFSET_MOVED_TO_TIERED_STORAGE", "OFFSET_OUT_OF_RANGE");
+
+    private record Replica(String partition, int broker) {}
+
+    private record Start(String partition, long offset) {}
+
+    private final TracedIncarnations incarnations = new TracedIncarnations();
+    private final Map<Replica, Long> fetchOffsets = new HashMap<>();
+    private final Set<Replica> refused = new HashSet<>();
+    private final Map<Replica, Long> starts = new HashMap<>();
+    private final List<Start> startsOfLeaders = new ArrayList<>();
+
+    private RemoteStarts() {}
+
+    /** Reads a trace. */
+    static RemoteStarts in(TraceFile trace) {
+        return TraceSearch.run(trace, RemoteStarts::new, RemoteStarts::accept);
+    }
+
+    /** Returns whether a replica was elected whose log had started after a batch, and not after its marker. */
+    boolean separate(String partition, long batchOffset, long markerOffset) {
+        return startsOfLeaders.stream()
+                .anyMatch(start -> start.partition().equals(partition)
+                        && batchOffset < start.offset()
+                        && start.offset() <= markerOffset);
+    }
+
+    private void accept(TraceEntry entry) {
+        incarnations.accept(entry);
+        if (entry instanceof MetadataChange change && change.state() instanceof MetadataChange.Partition state) {
+            Replica leader = replica(state.partition(), state.leader());
+            Long offset = starts.remove(leader);
+            if (offset != null) {
+                startsOfLeaders.add(new Start(leader.partition(), offset));
+            }
+        } else if (entry instanceof TraceMessage message) {
+            if (message.body() instanceof FetchApi.Request fetch && fetch.replicaId() >= 0) {
+                fetch.partitions()
+                        .forEach(position ->
+                                onFetch(replica(position.partition(), fetch.replicaId()), position.fetchOffset()));
+            } else if (message.body() instanceof FetchApi.Response fetched) {
+                fetched.partitions().stream()
+                        .filter(result -> UNAVAILABLE.contains(result.error()))
+                        .forEach(result -> refused.add(replica(result.partition(), message.toNode())));
+            }
+        }
+    }
+
+    /** A follower that skips ahead after a refused fetch has replaced its log. */
+    private void onFetch(Replica follower, long offset) {
+        Long previous = fetchOffsets.put(follower, offset);
+        if (refused.remove(follower) && previous != null && previous < offset) {
+            starts.put(follower, offset);
+        } else if (offset < starts.getOrDefault(follower, 0L)) {
+            starts.remove(follower);
+        }
+    }
+
+    private Replica replica(String partition, int broker) {
+        return new Replica(incarnations.historyName(partition), broker);
+    }
+}
