@@ -33,8 +33,15 @@ final class JavaRuntime {
     private static final List<Path> TOOLS = List.of(Path.of("/bin/sh"), Path.of("/bin/cat"));
 
     /** Libraries that Kafka's native code and name resolution load at run time, so that ldd does not list them. */
-    private static final List<String> DYNAMICALLY_LOADED =
-            List.of("libstdc++.so.6", "libgcc_s.so.1", "libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2");
+    private static final List<String> DYNAMICALLY_LOADED = List.of(
+            "libstdc++.so.6",
+            "libgcc_s.so.1",
+            "libpthread.so.0",
+            "libdl.so.2",
+            "librt.so.1",
+            "libnss_files.so.2",
+            "libnss_dns.so.2",
+            "libresolv.so.2");
 
     /** Matches {@code libz.so.1 => /lib/x86_64-linux-gnu/libz.so.1 (0x...)}, and the loader's line without an arrow. */
     private static final Pattern LIBRARY = Pattern.compile("\\s*(?:\\S+ => )?(/\\S+) \\(0x[0-9a-f]+\\)");
@@ -101,7 +108,8 @@ final class JavaRuntime {
                 .collect(Collectors.joining(","));
     }
 
-    private static List<Path> dynamicallyLoaded(Set<Path> libraries) {
+    /** Returns the libraries that are loaded at run time, from the directories of the given ones. */
+    static List<Path> dynamicallyLoaded(Set<Path> libraries) {
         return libraries.stream()
                 .map(Path::getParent)
                 .distinct()
