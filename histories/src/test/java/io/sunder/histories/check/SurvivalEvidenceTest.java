@@ -177,6 +177,47 @@ class SurvivalEvidenceTest extends HistoryCases {
     }
 
     @Test
+    void compactionMayRemoveTheRecordThatTookTheOffsetOfATruncatedOne() {
+        String history = """
+                header cleanup-policy=compact unclean-leader-election=true min-insync-replicas=1
+                observer: a 1 epoch=0 isr=1
+                1: send a 40 of x @ 0
+                1: send a 41 of y @ 1
+                5: assign-beginning a
+                5: read a 0=40 1=41
+                observer: a 2 epoch=1 isr=2
+                %s
+                1: send a 43 of z @ 2
+                8: end a=3
+                8: assign-beginning a
+                8: read a 0=40 2=43
+                """;
+        expectOutcome(Outcome.VALID, history.formatted("1: send a 42 of z @ 1"));
+        expectOutcome(Outcome.VALID, history.formatted("3: send a 42 of z\n3: info"));
+        expectOutcome(Outcome.INVALID, history.formatted("#"));
+    }
+
+    @Test
+    void aReaderOfADiscardedLogMaySkipWhatCompactionRemovedThere() {
+        String history = """
+                header cleanup-policy=compact unclean-leader-election=true min-insync-replicas=1
+                observer: a 1 epoch=0 isr=1
+                1: send a 40 of x @ 0
+                1: send a 41 of y @ 1
+                1: send a 42 of %s @ 2
+                5: assign-beginning a
+                5: read a 0=40 2=42
+                observer: a 2 epoch=1 isr=2
+                1: send a 43 of w @ 1
+                8: end a=2
+                8: assign-beginning a
+                8: read a 0=40 1=43
+                """;
+        expectOutcome(Outcome.VALID, history.formatted("y"));
+        expectOutcome(Outcome.INVALID, history.formatted("z"));
+    }
+
+    @Test
     void aNewLeaderMayKeepWhatRetentionDeletedOnTheOldOne() {
         String history = """
                 header retention=limited

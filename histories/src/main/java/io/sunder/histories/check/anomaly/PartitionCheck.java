@@ -180,10 +180,20 @@ public final class PartitionCheck {
                 .deletion(row, kind, detectedEvent)
                 // A consumer resets its position only between polls.
                 .or(() -> kind == Gaps.Kind.WITHIN_POLL ? Ruling.FORBIDDEN : lostPosition.get())
-                // One of the two records may belong to a log that had a marker at the other's offset.
-                .or(() -> evidence.mayHaveInvisibleOffsets()
-                        ? losses().ofVisibleRecord(row, detectedEvent).or(() -> losses().ofRecordAt(toOffset))
-                        : Ruling.FORBIDDEN);
+                .or(() -> skipInAnotherLog(row, toOffset, detectedEvent));
+    }
+
+    /**
+     * Rules on a skip by a reader of another log than the record's. A truncation must have removed the record or the one
+     * that the reader received, and the reader's log must have had a marker or a compacted record at the skipped offset.
+     */
+    private Ruling skipInAnotherLog(int row, long toOffset, long detectedEvent) {
+        Ruling removal = losses().ofVisibleRecord(row, detectedEvent).or(() -> losses().ofRecordAt(toOffset));
+        if (removal.isForbidden() || evidence.mayHaveInvisibleOffsets()) {
+            return removal;
+        }
+        Ruling compaction = rules.cleanup().compactionOfAnother(row, detectedEvent);
+        return compaction.isStricterThan(removal) ? compaction : removal;
     }
 
     /**

@@ -47,6 +47,11 @@ public final class Cleanup {
         return !compaction.ofRecord(row, readEvent).isForbidden();
     }
 
+    /** Rules on the compaction, by an event, of another record that had a record's offset in another log. */
+    public Ruling compactionOfAnother(int row, long detectedEvent) {
+        return compaction.ofAnotherAtOffset(row, detectedEvent);
+    }
+
     /** Rules on a log that no longer has an offset at the given event, whether that of a record or of a marker. */
     public Ruling retention(long offset, long detectedEvent) {
         return requested.ofOffset(offset, detectedEvent).or(() -> retention.ofOffset(offset, detectedEvent));

@@ -9,6 +9,7 @@ import io.sunder.histories.history.ValueIds;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,14 @@ final class Compaction {
         long lagMs = partition.contract().lifetimes().uncompactedMs();
         Ruling byLag = ages.ofRemoval("min.compaction.lag.ms", lagMs, records.invoked(row), removedEvent);
         return byLag.isStricterThan(removal) ? byLag : removal;
+    }
+
+    /** Rules on the removal by compaction of any other record that was seen at a record's offset, or may have had it. */
+    Ruling ofAnotherAtOffset(int row, long detectedEvent) {
+        return Ruling.anyOf(IntStream.range(0, records.size())
+                .filter(other -> other != row && !records.failed(other) && records.invoked(other) < detectedEvent)
+                .filter(other -> records.offset(other) == records.offset(row) || partition.mayBeUnseen(other))
+                .mapToObj(other -> ofRecord(other, detectedEvent)));
     }
 
     /** Under read_committed, a read proves the commit of a transaction whose outcome is unknown. */

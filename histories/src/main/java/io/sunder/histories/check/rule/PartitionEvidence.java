@@ -154,6 +154,12 @@ public record PartitionEvidence(
                                 && !index.gaps().wasSkipped(read.process(), offset));
     }
 
+    /** Returns whether a record can be at an offset at which no client saw it: it has no known one, or a retry copied it. */
+    boolean mayBeUnseen(int row) {
+        return records().offset(row) == Event.UNKNOWN_OFFSET
+                || (contract.retries() && !records().idempotent(row, contract.idempotence()));
+    }
+
     /** Returns whether the log can have offsets that no consumer sees, or that belong to unrecorded sends. */
     public boolean mayHaveInvisibleOffsets() {
         return index.hasTransactions() || !history.recordsSends();

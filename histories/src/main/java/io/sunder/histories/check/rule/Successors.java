@@ -80,7 +80,7 @@ final class Successors {
         }
         long unexplainedOffset = lastUnexplainedOffset();
         for (int row : rows) {
-            if (mayBeUnseen(row)) {
+            if (partition.mayBeUnseen(row)) {
                 long newestOffset = newestByKey.get(recordKeys.applyAsLong(row));
                 long removableOffset = partition.isTombstone(row) ? Long.MAX_VALUE : newestOffset;
                 boolean afterFinalRead = records.offset(row) == Event.UNKNOWN_OFFSET && !precedesFinalRead(row);
@@ -89,12 +89,6 @@ final class Successors {
             }
         }
         return placements;
-    }
-
-    private boolean mayBeUnseen(int row) {
-        return records.offset(row) == Event.UNKNOWN_OFFSET
-                || (partition.contract().retries()
-                        && !records.idempotent(row, partition.contract().idempotence()));
     }
 
     private boolean precedesFinalRead(int row) {
