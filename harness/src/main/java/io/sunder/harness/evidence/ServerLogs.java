@@ -244,6 +244,12 @@ public final class ServerLogs {
             }
             return true;
         }
+        Matcher begun = LogPatterns.BEGUN_MOVE.matcher(rawLine);
+        if (begun.find()) {
+            event.put("move-begun", true);
+            events.accept(begun.group("partition"), event);
+            return true;
+        }
         Matcher move = LogPatterns.COMPLETED_MOVE.matcher(rawLine);
         if (move.find()) {
             event.put("moved", true);

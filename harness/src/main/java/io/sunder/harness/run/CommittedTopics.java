@@ -9,6 +9,8 @@ import io.sunder.histories.history.MetadataDifference;
 import io.sunder.histories.history.MetadataDifference.Aspect;
 import io.sunder.workloads.client.PartitionNames;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,8 +132,36 @@ record CommittedTopics(Map<String, CommittedPartition> partitions, Map<Uuid, Str
             }
         }
         if (!Set.copyOf(byPath.values()).equals(Set.copyOf(byId.values()))) {
-            differences.add(new MetadataDifference(broker, Aspect.LOG_DIRS, "", "in " + byId, "in " + byPath, 0));
+            differences.add(new MetadataDifference(
+                    broker,
+                    Aspect.LOG_DIRS,
+                    "",
+                    "in " + byId,
+                    "in " + byPath,
+                    0,
+                    misplaced(byPath.values(), byId.values())));
         }
         return differences;
+    }
+
+    /** Pairs paths with ids, first those that have the most replicas in common, and returns the other replicas. */
+    private static List<String> misplaced(Collection<Set<String>> byPath, Collection<Set<String>> byId) {
+        record Pair(Set<String> ofPath, Set<String> ofId) {
+            List<String> common() {
+                return ofPath.stream().filter(ofId::contains).toList();
+            }
+        }
+        List<Pair> candidates = new ArrayList<>();
+        byPath.forEach(ofPath -> byId.forEach(ofId -> candidates.add(new Pair(ofPath, ofId))));
+        candidates.sort(Comparator.comparingInt(pair -> -pair.common().size()));
+        Set<String> misplaced = new TreeSet<>();
+        byPath.forEach(misplaced::addAll);
+        while (!candidates.isEmpty()) {
+            Pair best = candidates.get(0);
+            best.common().forEach(misplaced::remove);
+            candidates.removeIf(
+                    pair -> pair.ofPath().equals(best.ofPath()) || pair.ofId().equals(best.ofId()));
+        }
+        return List.copyOf(misplaced);
     }
 }

@@ -68,6 +68,8 @@ public enum Fact {
                     + " with an empty log"),
     ADDED_REPLICA_NOT_REPORTED(
             "the metadata log has no directory for the replica, whose partition had been reassigned"),
+    REPEATED_MOVE_NOT_REPORTED(
+            "the broker had begun several moves of the misplaced replica between its log directories, and completed the last"),
     FOLLOWER_STALLED_AFTER_SEGMENT_RESIZE(
             "a follower stayed behind its leader after the segment size of the topic was changed"),
     END_OFFSET_BELOW_EPOCH_START("a new leader returned an end offset below the start of its epoch"),

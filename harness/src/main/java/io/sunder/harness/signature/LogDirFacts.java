@@ -3,6 +3,7 @@ package io.sunder.harness.signature;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
+import io.sunder.histories.check.timeline.ReplicaTimeline.BegunMove;
 import io.sunder.histories.check.timeline.ReplicaTimeline.CompletedMove;
 import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.history.MetadataDifference;
@@ -21,8 +22,7 @@ final class LogDirFacts {
     /** Returns the signature of a node's violation, if its log directories explain it. */
     static Optional<Signature> ofNode(AnomalyKind kind, String node, HistoryIndex history) {
         Optional<Fact> fact = switch (kind) {
-            case MISPLACED_REPLICA ->
-                Optional.of(Fact.ADDED_REPLICA_NOT_REPORTED).filter(any -> lacksOnlyAddedReplicas(node, history));
+            case MISPLACED_REPLICA -> ofMisplacedReplicas(node, history);
             case OFFLINE_LOG_DIR ->
                 Optional.of(Fact.FLUSH_FAILED_AFTER_MOVE)
                         .filter(any -> history.cluster().incarnations().offlineLogDirs().stream()
@@ -49,21 +49,45 @@ final class LogDirFacts {
                                 && move.logEnd() >= flush.offset()));
     }
 
-    /**
-     * Returns whether all misplaced replicas of a node were reassigned and have no directory; see
-     * {@code docs/kafka-unassigned-directory.md}.
-     */
-    private static boolean lacksOnlyAddedReplicas(String node, HistoryIndex history) {
-        List<MetadataDifference> differences = history.cluster().quorum().values().stream()
+    /** Returns the fact of a node's first misplaced replica, provided that each of them has one. */
+    private static Optional<Fact> ofMisplacedReplicas(String node, HistoryIndex history) {
+        List<Optional<Fact>> facts = history.cluster().quorum().values().stream()
                 .flatMap(event -> event instanceof MetadataComparison comparison
                         ? comparison.differences().stream()
                         : Stream.empty())
                 .filter(difference ->
                         difference.aspect() != Aspect.METADATA && node.equals("broker-" + difference.broker()))
+                .map(difference -> ofDifference(difference, history))
                 .toList();
-        return !differences.isEmpty() && differences.stream().allMatch(difference -> wasAdded(difference, history));
+        return facts.isEmpty() || facts.contains(Optional.<Fact>empty()) ? Optional.empty() : facts.get(0);
     }
 
+    private static Optional<Fact> ofDifference(MetadataDifference difference, HistoryIndex history) {
+        if (wasAdded(difference, history)) {
+            return Optional.of(Fact.ADDED_REPLICA_NOT_REPORTED);
+        }
+        ReplicaTimeline replicas = history.cluster().replicas();
+        boolean moved = !difference.misplaced().isEmpty()
+                && difference.misplaced().stream()
+                        .allMatch(partition -> completedRepeatedMove(replicas, difference.broker(), partition));
+        return moved ? Optional.of(Fact.REPEATED_MOVE_NOT_REPORTED) : Optional.empty();
+    }
+
+    /**
+     * Returns whether a broker completed its last move of a replica, and had begun another before, whose response it
+     * can have applied to the last; see {@code docs/kafka-unreported-move.md}.
+     */
+    private static boolean completedRepeatedMove(ReplicaTimeline replicas, int broker, String partition) {
+        List<BegunMove> begun = replicas.begunMoves(partition).stream()
+                .filter(move -> move.broker() == broker)
+                .toList();
+        return begun.size() > 1
+                && replicas.moves(partition).stream()
+                        .anyMatch(move -> move.broker() == broker
+                                && move.time() > begun.get(begun.size() - 1).time());
+    }
+
+    /** Returns whether a replica was reassigned and has no directory; see {@code docs/kafka-unassigned-directory.md}. */
     private static boolean wasAdded(MetadataDifference difference, HistoryIndex history) {
         return difference.aspect() == Aspect.UNASSIGNED_DIR
                 && history.faults().all().stream()

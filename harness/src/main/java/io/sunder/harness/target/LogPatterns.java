@@ -49,6 +49,10 @@ public record LogPatterns(
             Pattern.compile("Attempting to recover abandoned future log for (?<partition>\\S+) at"
                     + " Log\\(dir=(?<log>.*?)\\.\\w+-future, .* and removing Log\\(dir=\\k<log>, ");
 
+    /** At the start of a move, Kafka creates a future log. Has the group {@code partition}. */
+    public static final Pattern BEGUN_MOVE =
+            Pattern.compile("Created log for partition (?<partition>[\\w.-]+) in .*-future with properties");
+
     /** At the end of a move, Kafka replaces a log with its future log. The groups are {@code partition} and {@code leo}. */
     public static final Pattern COMPLETED_MOVE = Pattern.compile(
             "Attempting to replace current log .*logEndOffset=(?<leo>\\d{1,18})\\) for (?<partition>[\\w.-]+)");

@@ -206,6 +206,12 @@ findings:
     anomalies: [misplaced-replica]
     facts: [added-replica-not-reported]
 
+  - ticket: kafka-unreported-move
+    about: A broker applies the controller's response for an earlier move of a replica to the next, and completes that without reporting it.
+    versions: {kafka: ..4.4.0}
+    anomalies: [misplaced-replica]
+    facts: [repeated-move-not-reported]
+
   - ticket: kafka-reorder-without-retries
     about: A re-elected leader appends a produce request that was sent to it in an earlier epoch.
     versions: {kafka: ..4.4.0}

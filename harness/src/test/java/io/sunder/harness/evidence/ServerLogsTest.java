@@ -94,6 +94,15 @@ class ServerLogsTest {
     }
 
     @Test
+    void reportsTheCreationOfAFutureLogAsTheStartOfAMove() throws IOException {
+        String line =
+                "[2026-12-25T05:00:01.000Z] INFO Created log for partition orders-1 in /a/%s with properties {}\n";
+        print(line.replace("%s", "orders-1") + line.replace("%s", "orders-1.ba25-future"));
+        logs("2026-12-25T05:00:00Z", false).poll(Duration.ofSeconds(3));
+        assertEquals(List.of("orders-1 {replica=3, at=1000000000, move-begun=true}"), rows);
+    }
+
+    @Test
     void reportsAFailedFlushOnce() throws IOException {
         String error = "Error while flushing log for orders-3 in dir /a with offset 5 (exclusive) and recovery point 5";
         print("[2026-12-25T05:00:01.000Z] ERROR " + error + " (LogDirFailureChannel)\n"

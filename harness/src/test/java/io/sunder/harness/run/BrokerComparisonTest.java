@@ -69,6 +69,18 @@ class BrokerComparisonTest {
     }
 
     @Test
+    void theMisplacedReplicaIsTheOneThatDisagreesWithTheOthers() {
+        CommittedTopics topics = CommittedTopics.of(
+                Map.of("t-0", on(DISK_B), "t-1", on(DISK_B), "t-2", on(DISK_B), "t-3", on(DISK_A)), Map.of());
+        LogDirState first = new LogDirState("/a", true, List.of("t-0", "t-3"), List.of());
+        LogDirState second = new LogDirState("/b", true, List.of("t-1", "t-2"), List.of());
+
+        assertThat(topics.compareLogDirs(2, List.of(first, second)))
+                .extracting(MetadataDifference::misplaced)
+                .containsExactly(List.of("t-0"));
+    }
+
+    @Test
     void onlyABrokerWithSeveralDirectoriesMustReportTheOneOfAReplica() {
         CommittedTopics topics = CommittedTopics.of(Map.of("orders-0", on(new Uuid(0, 1))), Map.of());
         LogDirState used = new LogDirState("/a", true, List.of("orders-0"), List.of());

@@ -54,6 +54,7 @@ class LogDirectoriesIT {
         "kafka-duplicate-after-dir-failure, kafka-duplicate-log-dirs",
         "kafka-leftover-future-log, kafka-leftover-future-log",
         "kafka-recreated-replica, kafka-recreated-replica",
+        "kafka-unreported-move, kafka-unreported-move",
         "kafka-20961, KAFKA-20961",
         "kafka-read-after-move, kafka-read-after-move",
         "kafka-recovery-deletes-log, kafka-recovery-deletes-log",

@@ -215,6 +215,37 @@ class ShippedBaselineTest {
         assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
     }
 
+    /** A broker begins (b) and completes (c) moves of orders-0. Broker 2 then has misplaced replicas. */
+    @ParameterizedTest
+    @CsvSource({
+        "2, bcbc, orders-0, kafka-unreported-move",
+        "2, bbc, orders-0, kafka-unreported-move",
+        "2, bc, orders-0, new",
+        "2, bcbcb, orders-0, new",
+        "1, bcbc, orders-0, new",
+        "2, bcbc, orders-0 orders-1, new"
+    })
+    void aMisplacedReplicaIsKnownOnlyIfTheLastOfSeveralMovesWasCompleted(
+            int broker, String steps, String misplaced, String expected) {
+        for (int step = 0; step < steps.length(); step++) {
+            String field = steps.charAt(step) == 'b' ? "move-begun" : "moved";
+            observe("replica", "'replica':" + broker + ",'at':" + step + ",'" + field + "':true");
+        }
+        add(
+                "'observer'",
+                "info",
+                "recovery",
+                "{'limit-ms':15000,'retry-timeout-ms':2000,'controller':'serving','nodes':[],'partitions':[]}");
+        add(
+                "'observer'",
+                "info",
+                "quorum",
+                "{'kind':'comparison','agreeing':[1],'differences':[{'broker':2,'of':'log-dirs','idle-ms':60000,"
+                        + "'misplaced':['" + misplaced.replace(" ", "','") + "']}]}");
+
+        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
+    }
+
     /** Broker 1 starts at 1 ms, and exits at 3 ms. */
     @ParameterizedTest
     @CsvSource({

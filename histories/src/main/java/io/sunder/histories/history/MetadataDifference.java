@@ -1,6 +1,7 @@
 package io.sunder.histories.history;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -13,9 +14,26 @@ import tools.jackson.databind.JsonNode;
  * @param committed the state in the metadata log
  * @param reported the state on the broker
  * @param idleMs the time for which Sunder has seen both states unchanged
+ * @param misplaced for {@link Aspect#LOG_DIRS}, partitions without which the two states agree; empty in older histories
  */
 public record MetadataDifference(
-        int broker, Aspect aspect, String subject, String committed, String reported, long idleMs) {
+        int broker,
+        Aspect aspect,
+        String subject,
+        String committed,
+        String reported,
+        long idleMs,
+        List<String> misplaced) {
+    public MetadataDifference {
+        misplaced = List.copyOf(misplaced);
+    }
+
+    /** Creates a difference that concerns only its subject. */
+    public MetadataDifference(
+            int broker, Aspect aspect, String subject, String committed, String reported, long idleMs) {
+        this(broker, aspect, subject, committed, reported, idleMs, List.of());
+    }
+
     /** The part of the broker's state that differs. */
     public enum Aspect {
         /** Its copy of the metadata. */
@@ -32,7 +50,7 @@ public record MetadataDifference(
 
     /** Returns a copy with another idle time. */
     public MetadataDifference withIdleMs(long millis) {
-        return new MetadataDifference(broker, aspect, subject, committed, reported, millis);
+        return new MetadataDifference(broker, aspect, subject, committed, reported, millis, misplaced);
     }
 
     /** Returns a sentence with both states. */
@@ -49,6 +67,9 @@ public record MetadataDifference(
         json.put("committed", committed);
         json.put("reported", reported);
         json.put("idle-ms", idleMs);
+        if (!misplaced.isEmpty()) {
+            json.put("misplaced", misplaced);
+        }
         return json;
     }
 
@@ -62,6 +83,10 @@ public record MetadataDifference(
                 json.path("subject").asString(""),
                 json.path("committed").asString(""),
                 json.path("reported").asString(""),
-                json.path("idle-ms").asLong(0));
+                json.path("idle-ms").asLong(0),
+                json.path("misplaced")
+                        .valueStream()
+                        .map(name -> name.asString(""))
+                        .toList());
     }
 }

@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
  * {"orders-0":{"replica":3,"at":9500000000,"role":"follower","epoch":1,"leo":64,"hw":0}}   from the server log
  * {"orders-0":{"replica":3,"at":9500000000,"truncated-to":0,"leo":64}}                     likewise; leo is optional
  * {"orders-0":{"replica":3,"at":9500000000,"moved":true,"leo":64}}                         likewise; a move has ended
+ * {"orders-0":{"replica":3,"at":9500000000,"move-begun":true}}                             likewise
  * {"orders-0":{"replica":3,"at":9500000000,"promotion-blocked":true}}                      likewise; at startup
  * {"orders-0":{"replica":3,"at":9500000000,"reapplied":14,"hw":60}}                        likewise; a partition epoch
  * {"orders-0":{"replica":3,"at":9500000000,"failed-flush":60}}                             likewise; up to this offset
@@ -47,6 +48,13 @@ public final class ReplicaTimeline {
         /** Log recovery deleted a segment that it had failed to recover, and all later ones. */
         RECOVERY
     }
+
+    /**
+     * The start of a move between log directories, at which a broker created a future log.
+     *
+     * @param time nanoseconds since start
+     */
+    public record BegunMove(int broker, long time) {}
 
     /**
      * The end of a move between log directories, at which a running broker replaced its log with the future log.
@@ -122,6 +130,7 @@ public final class ReplicaTimeline {
     }
 
     private final Map<String, List<ReplicaReport>> reports = new HashMap<>();
+    private final Map<String, List<BegunMove>> begunMoves = new HashMap<>();
     private final Map<String, List<CompletedMove>> moves = new HashMap<>();
     private final List<BlockedPromotion> blockedPromotions = new ArrayList<>();
     private final Map<String, List<ReappliedState>> reapplied = new HashMap<>();
@@ -138,6 +147,12 @@ public final class ReplicaTimeline {
                                 entry.path("replica").asInt(-1),
                                 entry.path("at").asLong(event.time()),
                                 longField(entry, "leo")));
+            } else if (entry.path("move-begun").asBoolean(false)) {
+                begunMoves
+                        .computeIfAbsent(field.getKey(), partition -> new ArrayList<>())
+                        .add(new BegunMove(
+                                entry.path("replica").asInt(-1),
+                                entry.path("at").asLong(event.time())));
             } else if (entry.path("promotion-blocked").asBoolean(false)) {
                 blockedPromotions.add(new BlockedPromotion(
                         entry.path("replica").asInt(-1), entry.path("at").asLong(event.time())));
@@ -197,6 +212,11 @@ public final class ReplicaTimeline {
         return reports.getOrDefault(partition, List.of()).stream()
                 .sorted(Comparator.comparingLong(ReplicaReport::time))
                 .toList();
+    }
+
+    /** Returns the starts of all moves of a partition's replicas between log directories. */
+    public List<BegunMove> begunMoves(String partition) {
+        return List.copyOf(begunMoves.getOrDefault(partition, List.of()));
     }
 
     /** Returns the completed moves of a partition's replicas between log directories. */
