@@ -68,6 +68,9 @@ public enum Fact {
                     + " with an empty log"),
     ADDED_REPLICA_NOT_REPORTED(
             "the metadata log has no directory for the replica, whose partition had been reassigned"),
+    ADDED_AFTER_DIR_REPAIR(
+            "after a failed log directory and a restart, the broker began the misplaced replica of a reassigned partition"
+                    + " with an empty log, and did not move it"),
     REPEATED_MOVE_NOT_REPORTED(
             "the broker had begun several moves of the misplaced replica between its log directories, and completed the last"),
     FOLLOWER_STALLED_AFTER_SEGMENT_RESIZE(

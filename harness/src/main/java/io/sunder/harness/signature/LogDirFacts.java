@@ -1,6 +1,7 @@
 package io.sunder.harness.signature;
 
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.BegunMove;
@@ -57,20 +58,56 @@ final class LogDirFacts {
                         : Stream.empty())
                 .filter(difference ->
                         difference.aspect() != Aspect.METADATA && node.equals("broker-" + difference.broker()))
-                .map(difference -> ofDifference(difference, history))
+                .flatMap(difference -> ofDifference(difference, history))
                 .toList();
         return facts.isEmpty() || facts.contains(Optional.<Fact>empty()) ? Optional.empty() : facts.get(0);
     }
 
-    private static Optional<Fact> ofDifference(MetadataDifference difference, HistoryIndex history) {
+    /** Returns the fact, if any, of each replica in a difference. */
+    private static Stream<Optional<Fact>> ofDifference(MetadataDifference difference, HistoryIndex history) {
         if (wasAdded(difference, history)) {
-            return Optional.of(Fact.ADDED_REPLICA_NOT_REPORTED);
+            return Stream.of(Optional.of(Fact.ADDED_REPLICA_NOT_REPORTED));
+        }
+        return difference.misplaced().isEmpty()
+                ? Stream.of(Optional.empty())
+                : difference.misplaced().stream().map(partition -> ofReplica(history, difference.broker(), partition));
+    }
+
+    private static Optional<Fact> ofReplica(HistoryIndex history, int broker, String partition) {
+        if (wasAddedAfterRepair(history, broker, partition)) {
+            return Optional.of(Fact.ADDED_AFTER_DIR_REPAIR);
+        }
+        return completedRepeatedMove(history.cluster().replicas(), broker, partition)
+                ? Optional.of(Fact.REPEATED_MOVE_NOT_REPORTED)
+                : Optional.empty();
+    }
+
+    /**
+     * Returns whether a broker began a reassigned partition with an empty log in its last incarnation, after a
+     * directory had failed in an earlier one, and has not moved it since. Until the broker has registered again, the
+     * controller records the surviving directory for an added replica; see {@code docs/kafka-unassigned-directory.md}.
+     */
+    private static boolean wasAddedAfterRepair(HistoryIndex history, int broker, String partition) {
+        long lastExit = history.cluster().incarnations().exits().stream()
+                .filter(exit -> exit.node() == broker)
+                .mapToLong(Exit::exitedEvent)
+                .max()
+                .orElse(-1);
+        List<RecordedFault> faults = history.faults().all();
+        if (faults.stream()
+                .noneMatch(
+                        fault -> fault.effects().on(broker, Effect.LOG_DIR_FAILURE) && fault.beginIndex() < lastExit)) {
+            return false;
         }
         ReplicaTimeline replicas = history.cluster().replicas();
-        boolean moved = !difference.misplaced().isEmpty()
-                && difference.misplaced().stream()
-                        .allMatch(partition -> completedRepeatedMove(replicas, difference.broker(), partition));
-        return moved ? Optional.of(Fact.REPEATED_MOVE_NOT_REPORTED) : Optional.empty();
+        return replicas.roles(partition).stream()
+                .filter(role -> role.broker() == broker && role.logEnd() == 0)
+                .filter(role -> role.time() >= history.times().earliestNanos(lastExit))
+                .filter(role -> replicas.begunMoves(partition).stream()
+                        .noneMatch(move -> move.broker() == broker && move.time() >= role.time()))
+                .anyMatch(role -> faults.stream()
+                        .anyMatch(fault -> fault.effects().on(partition, Effect.REASSIGNMENT)
+                                && fault.beginTime() <= role.time()));
     }
 
     /**

@@ -206,6 +206,12 @@ findings:
     anomalies: [misplaced-replica]
     facts: [added-replica-not-reported]
 
+  - ticket: kafka-unassigned-directory
+    about: The controller has recorded the only directory that was online, and the restarted broker creates the added replica in the repaired one.
+    versions: {kafka: ..4.4.0}
+    anomalies: [misplaced-replica]
+    facts: [added-after-dir-repair]
+
   - ticket: kafka-unreported-move
     about: A broker applies the controller's response for an earlier move of a replica to the next, and completes that without reporting it.
     versions: {kafka: ..4.4.0}

@@ -231,6 +231,51 @@ class ShippedBaselineTest {
             String field = steps.charAt(step) == 'b' ? "move-begun" : "moved";
             observe("replica", "'replica':" + broker + ",'at':" + step + ",'" + field + "':true");
         }
+        misplaceOnBroker2(misplaced);
+
+        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
+    }
+
+    /** The steps on broker 2: a directory fails (f), a restart (s), a reassignment (r), an empty log (e), a move (m). */
+    @ParameterizedTest
+    @CsvSource({
+        "fsre, kafka-unassigned-directory",
+        "rfse, kafka-unassigned-directory",
+        "sre, new",
+        "sfre, new",
+        "fse, new",
+        "fsr, new",
+        "fsres, new",
+        "fsrem, new"
+    })
+    void aMisplacedReplicaIsKnownIfItWasAddedAfterARepair(String steps, String expected) {
+        observe("controller", "'leader':1,'epoch':0,'isr':[1]");
+        add("'observer'", "info", "node", "{'node':2,'role':'broker','state':'started'}");
+        for (int step = 0; step < steps.length(); step++) {
+            switch (steps.charAt(step)) {
+                case 'f' -> briefFault("fail-log-dir", "'log-dir-failure':[2]");
+                case 'r' -> briefFault("reassign", "'reassignment':['orders-0']");
+                case 'e' -> observe("replica", "'replica':2,'role':'follower','epoch':0,'hw':0,'leo':0");
+                case 'm' -> observe("replica", "'replica':2,'move-begun':true");
+                default -> {
+                    add("'observer'", "info", "node", "{'node':2,'role':'broker','state':'exited','cause':'harness'}");
+                    add("'observer'", "info", "node", "{'node':2,'role':'broker','state':'started'}");
+                }
+            }
+        }
+        misplaceOnBroker2("orders-0");
+
+        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
+    }
+
+    private void briefFault(String kind, String effects) {
+        for (String phase : List.of("begin", "end")) {
+            String value = "{'id':'%s','phase':'%s','effects':{%s},'witness':'seen'}".formatted(kind, phase, effects);
+            add("'nemesis'", "info", kind, value);
+        }
+    }
+
+    private void misplaceOnBroker2(String partitions) {
         add(
                 "'observer'",
                 "info",
@@ -241,9 +286,7 @@ class ShippedBaselineTest {
                 "info",
                 "quorum",
                 "{'kind':'comparison','agreeing':[1],'differences':[{'broker':2,'of':'log-dirs','idle-ms':60000,"
-                        + "'misplaced':['" + misplaced.replace(" ", "','") + "']}]}");
-
-        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
+                        + "'misplaced':['" + partitions.replace(" ", "','") + "']}]}");
     }
 
     /** Broker 1 starts at 1 ms, and exits at 3 ms. */
