@@ -64,6 +64,12 @@ final class Circumstances {
                 .anyMatch(fault -> fault.effects().nodes(Effect.CRASH).stream().anyMatch(controllers::contains))) {
             facts.add(Fact.AFTER_CONTROLLER_POWER_LOSS);
         }
+        if (history.cluster().nodes().faults().stream()
+                .anyMatch(fault -> fault.effects().on(exit.node(), Effect.LOG_DIR_FAILURE)
+                        && exit.startedEvent() < fault.beginIndex()
+                        && fault.beginIndex() < exit.exitedEvent())) {
+            facts.add(Fact.DIR_FAILED_SINCE_START);
+        }
         if (history.cluster().quorum().values().stream()
                         .filter(CommittedVoterSet.class::isInstance)
                         .count()

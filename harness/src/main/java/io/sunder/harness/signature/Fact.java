@@ -145,6 +145,7 @@ public enum Fact {
     AFTER_NETWORK_FAULT(true, "messages were lost, held or delayed"),
     AFTER_DATA_LOSS(true, "a node lost data, or its data was corrupted"),
     AFTER_LOG_DIR_FAILURE(true, "a log directory failed"),
+    DIR_FAILED_SINCE_START(true, "a log directory of the broker that exited had failed after its last start"),
     AFTER_LOG_DIR_MOVE(true, "replicas were moved between log directories"),
     AFTER_CLOCK_SKEW(true, "a node's clock was wrong"),
     AFTER_REASSIGNMENT(true, "a partition was reassigned"),

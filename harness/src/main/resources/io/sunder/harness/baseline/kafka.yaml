@@ -168,6 +168,13 @@ findings:
     facts: [after-log-dir-move, after-crash]
     error: Duplicate log directories for
 
+  - ticket: kafka-dir-fails-at-startup
+    about: A broker exits if one of its log directories fails while it starts, although the others are healthy.
+    versions: {kafka: ..4.4.0}
+    anomalies: [node-exit]
+    facts: [dir-failed-since-start]
+    error: 'cleaner-offset-checkpoint: Not a directory'
+
   - ticket: kafka-leftover-future-log
     about: A broker creates a lost replica beside the future log of its unfinished move, and exits at every later start.
     versions: {kafka: ..4.4.0}

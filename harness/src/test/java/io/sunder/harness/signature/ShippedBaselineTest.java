@@ -289,6 +289,33 @@ class ShippedBaselineTest {
                         + "'misplaced':['" + partitions.replace(" ", "','") + "']}]}");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "1, true, cleaner-offset-checkpoint, kafka-dir-fails-at-startup",
+        "1, false, cleaner-offset-checkpoint, new",
+        "2, true, cleaner-offset-checkpoint, new",
+        "1, true, replication-offset-checkpoint, new"
+    })
+    void anExitInTheCleanerIsKnownOnlyIfADirectoryFailedDuringThatStart(
+            int failing, boolean afterStart, String file, String expected) {
+        observe("controller", "'leader':2,'epoch':0,'isr':[2]");
+        if (!afterStart) {
+            briefFault("fail-log-dir", "'log-dir-failure':[" + failing + "]");
+        }
+        add("'observer'", "info", "node", "{'node':1,'role':'broker','state':'started'}");
+        if (afterStart) {
+            briefFault("fail-log-dir", "'log-dir-failure':[" + failing + "]");
+        }
+        add(
+                "'observer'",
+                "info",
+                "node",
+                "{'node':1,'role':'broker','state':'exited','cause':'self','exception':'Error starting LogManager"
+                        + " | Caused by: java.nio.file.FileSystemException: disk-b/" + file + ": Not a directory'}");
+
+        assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
+    }
+
     /** Broker 1 starts at 1 ms, and exits at 3 ms. */
     @ParameterizedTest
     @CsvSource({
