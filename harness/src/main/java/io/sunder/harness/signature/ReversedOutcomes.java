@@ -10,9 +10,11 @@ import io.sunder.histories.trace.TransactionApi.Action;
 import io.sunder.histories.trace.TransactionApi.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.internals.Topic;
@@ -29,26 +31,41 @@ final class ReversedOutcomes {
     /** The first marker of each producer's latest transaction, if it was sent after an uncommitted load. */
     private final Map<Long, Marker> doubtful = new HashMap<>();
 
+    private final Set<SentOutcome> sent = new HashSet<>();
     private final List<DoubtfulOutcome> outcomes = new ArrayList<>();
 
     /**
      * The outcome that a coordinator sent for a transaction after an uncommitted load.
      *
      * @param producerEpoch the epoch of its batches
-     * @param eventsBefore the number of history events before its first marker
+     * @param eventsBefore the number of history events before its first marker, or before the truncation if that is earlier
      * @param opposed whether the trace has the opposite marker. It lacks those that a broker sends to itself, which only
      *     the partition's log shows
      */
     record DoubtfulOutcome(long producerId, int producerEpoch, boolean commits, long eventsBefore, boolean opposed) {}
 
-    /** The time from the election of a coordinator to the truncation of uncommitted records that it had loaded. */
-    private record UncommittedLoad(int broker, long electedNanos, long truncatedNanos) {
+    /**
+     * The time from the election of a coordinator to the truncation of uncommitted records that it had loaded.
+     *
+     * @param idleUntilNanos from the truncation up to this time, the broker coordinated no transactions
+     */
+    private record UncommittedLoad(
+            int broker, long electedNanos, long truncatedNanos, long truncatedEvent, long idleUntilNanos) {
+        /** A marker can wait behind an unanswered request until its sender has resigned. */
+        boolean hasQueued(TraceMessage message) {
+            return message.fromNode() == broker
+                    && truncatedNanos < message.timeNanos()
+                    && message.timeNanos() < idleUntilNanos;
+        }
+
         boolean precedes(TraceMessage message) {
             return message.fromNode() == broker
                     && electedNanos <= message.timeNanos()
                     && message.timeNanos() <= truncatedNanos;
         }
     }
+
+    private record SentOutcome(long producerId, int markerEpoch, boolean commits) {}
 
     private record Marker(Step step, TraceMessage message) {
         DoubtfulOutcome outcome(int epoch, boolean opposed) {
@@ -64,8 +81,11 @@ final class ReversedOutcomes {
 
     /** Searches a trace, unless no coordinator has truncated what it had loaded. */
     static List<DoubtfulOutcome> in(TraceFile trace, ClusterTimeline cluster, Supplier<SharedEpochs> sharedEpochs) {
-        List<UncommittedLoad> loads = cluster.partitionsOf(Topic.TRANSACTION_STATE_TOPIC_NAME).stream()
-                .flatMap(name -> loads(cluster.partition(name).replicaReports()))
+        List<List<ReplicaReport>> partitions = cluster.partitionsOf(Topic.TRANSACTION_STATE_TOPIC_NAME).stream()
+                .map(name -> cluster.partition(name).replicaReports())
+                .toList();
+        List<UncommittedLoad> loads = partitions.stream()
+                .flatMap(reports -> loads(reports, partitions))
                 .toList();
         if (loads.isEmpty()) {
             return List.of();
@@ -75,14 +95,37 @@ final class ReversedOutcomes {
     }
 
     /** A truncation below the high watermark has another cause. */
-    private static Stream<UncommittedLoad> loads(List<ReplicaReport> reports) {
+    private static Stream<UncommittedLoad> loads(List<ReplicaReport> reports, List<List<ReplicaReport>> partitions) {
         return reports.stream()
                 .filter(ReplicaReport::leads)
                 .flatMap(elected -> nextTruncation(reports, elected)
                         .filter(truncation -> elected.highWatermark() <= truncation.truncatedTo()
                                 && truncation.truncatedTo() < elected.logEnd())
-                        .map(truncation -> new UncommittedLoad(elected.broker(), elected.time(), truncation.time()))
+                        .map(truncation -> new UncommittedLoad(
+                                elected.broker(),
+                                elected.time(),
+                                truncation.time(),
+                                truncation.event(),
+                                idleUntil(partitions, truncation)))
                         .stream());
+    }
+
+    /** Returns the start of the broker's first leadership of any partition that had not ended at a truncation. */
+    private static long idleUntil(List<List<ReplicaReport>> partitions, ReplicaReport truncation) {
+        long until = Long.MAX_VALUE;
+        for (List<ReplicaReport> reports : partitions) {
+            List<ReplicaReport> roles = reports.stream()
+                    .filter(report -> report.broker() == truncation.broker()
+                            && !report.role().isEmpty())
+                    .toList();
+            for (int i = 0; i < roles.size(); i++) {
+                boolean ended = i + 1 < roles.size() && roles.get(i + 1).time() <= truncation.time();
+                if (roles.get(i).leads() && !ended) {
+                    until = Math.min(until, roles.get(i).time());
+                }
+            }
+        }
+        return until;
     }
 
     private static Optional<ReplicaReport> nextTruncation(List<ReplicaReport> reports, ReplicaReport elected) {
@@ -123,6 +166,21 @@ final class ReversedOutcomes {
             if (!sharedEpochs.contain(producerId, epoch) && !sharedEpochs.contain(producerId, epoch + 1)) {
                 outcomes.add(marker.outcome(epoch, false));
             }
+        }
+        loads.stream().filter(load -> load.hasQueued(marker.message)).forEach(load -> onQueuedMarker(marker, load));
+        sent.add(new SentOutcome(producerId, marker.step.producerEpoch(), marker.step.action() == Action.COMMIT));
+    }
+
+    /** The opposite marker may have been sent already. Only an epoch of its own then identifies the transaction. */
+    private void onQueuedMarker(Marker marker, UncommittedLoad load) {
+        long producerId = marker.step.producerId();
+        int epoch = marker.step.producerEpoch() - 1;
+        if (!sharedEpochs.contain(producerId, epoch) && !sharedEpochs.contain(producerId, epoch + 1)) {
+            boolean commits = marker.step.action() == Action.COMMIT;
+            boolean opposed = sent.contains(new SentOutcome(producerId, epoch + 1, !commits));
+            long eventsBefore = Math.min(marker.message.eventsBefore(), load.truncatedEvent);
+            outcomes.add(new DoubtfulOutcome(producerId, epoch, commits, eventsBefore, opposed));
+            doubtful.putIfAbsent(producerId, marker);
         }
     }
 

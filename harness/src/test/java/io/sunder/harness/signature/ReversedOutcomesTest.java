@@ -24,7 +24,7 @@ class ReversedOutcomesTest {
             {'index':1,'time':400000000,'process':'observer','type':'info','f':'replica','value':{'__transaction_state-0':\
             {'replica':2,'at':300000000,'truncated-to':%d}}}
             {'index':2,'time':400000000,'process':'observer','type':'info','f':'controller','value':{'__transaction_state-0':\
-            {'leader':3,'epoch':2,'isr':[1,2,3]}}}
+            {'leader':3,'epoch':2,'isr':[1,2,3]},'__transaction_state-1':{'leader':1,'epoch':2,'isr':[1,2,3]}}}
             """;
 
     private final TraceBuilder trace = new TraceBuilder();
@@ -37,9 +37,19 @@ class ReversedOutcomesTest {
         trace.at(millis, 0).request(from, 1, new TransactionApi.Request(api, List.of(step)));
     }
 
+    private static String role(int index, int partition, int millis, String role) {
+        return ("{'index':%d,'time':400000000,'process':'observer','type':'info','f':'replica','value':"
+                        + "{'__transaction_state-%d':{'replica':2,'at':%d000000,'role':'%s','epoch':2,'leo':10,'hw':10}}}\n")
+                .formatted(index, partition, millis, role);
+    }
+
     private List<DoubtfulOutcome> reversals(int truncatedTo) {
+        return reversals(truncatedTo, "");
+    }
+
+    private List<DoubtfulOutcome> reversals(int truncatedTo, String laterEvents) {
         TraceFile file = trace.write(directory.resolve(TraceFile.NAME));
-        String history = SyntheticRun.header("4.4.0") + HISTORY.formatted(truncatedTo);
+        String history = SyntheticRun.header("4.4.0") + HISTORY.formatted(truncatedTo) + laterEvents;
         ClusterTimeline cluster = SyntheticRun.write(directory, history.replace('\'', '"'), List.of())
                 .history()
                 .cluster();
@@ -55,7 +65,7 @@ class ReversedOutcomesTest {
             the same outcome again               | 150 | 2 | COMMIT | COMMIT | 5 | 10 | false
             the next transaction                 | 150 | 2 | COMMIT | ABORT  | 6 | 10 | false
             a marker before the election         |  50 | 2 | COMMIT | ABORT  | 5 | 10 | false
-            a marker after the truncation        | 350 | 2 | COMMIT | ABORT  | 5 | 10 | false
+            a late marker without a resignation  | 350 | 2 | COMMIT | ABORT  | 5 | 10 | false
             a marker of another broker           | 150 | 1 | COMMIT | ABORT  | 5 | 10 | false
             only later records are truncated     | 150 | 2 | COMMIT | ABORT  | 5 | 12 | false
             committed records are also truncated | 150 | 2 | COMMIT | ABORT  | 5 |  9 | false
@@ -68,6 +78,24 @@ class ReversedOutcomesTest {
         assertThat(reversals(truncatedTo))
                 .as(name)
                 .isEqualTo(found ? List.of(new DoubtfulOutcome(7, 4, first == Action.COMMIT, 0, true)) : List.of());
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            it coordinates nothing           | 2 | 5 | 0 | 390 | true
+            it has been elected again        | 2 | 5 | 0 | 320 | false
+            it coordinates another partition | 2 | 5 | 1 |  50 | false
+            the abort of another transaction | 2 | 6 | 0 | 390 | false
+            a marker of another broker       | 1 | 5 | 0 | 390 | false
+            """)
+    void aFormerCoordinatorMaySendAQueuedMarkerAfterTheOppositeOne(
+            String name, int from, int abortEpoch, int partition, int electedMillis, boolean found) {
+        send(340, 3, "WriteTxnMarkers", Action.ABORT, abortEpoch);
+        send(360, from, "WriteTxnMarkers", Action.COMMIT, 5);
+
+        assertThat(reversals(10, role(3, 0, 290, "follower") + role(4, partition, electedMillis, "leader")))
+                .as(name)
+                .isEqualTo(found ? List.of(new DoubtfulOutcome(7, 4, true, 0, true)) : List.of());
     }
 
     private void commitInVersionOne() {
