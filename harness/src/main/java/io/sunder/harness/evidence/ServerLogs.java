@@ -82,6 +82,9 @@ public final class ServerLogs {
     /** The partition epoch of the last AlterPartition response that a leader has applied, by node and partition. */
     private final Map<String, String> alteredEpochs = new HashMap<>();
 
+    /** The replicas that have begun to reload their producer snapshots, by node and partition. */
+    private final Set<String> reloading = new HashSet<>();
+
     private long lastPollMs = Long.MIN_VALUE;
 
     /**
@@ -184,6 +187,7 @@ public final class ServerLogs {
                 || reportReplacement(node, rawLine, ms)
                 || reportReappliedState(node, rawLine, ms)
                 || reportFailedFlush(node, rawLine, ms)
+                || reportFutureStart(node, rawLine, ms)
                 || patterns.important().stream()
                         .anyMatch(pattern -> pattern.matcher(line).find())
                 || (seenWarnings.size() < MAX_WARNINGS
@@ -283,6 +287,25 @@ public final class ServerLogs {
         event.put("reapplied", Long.valueOf(update.group("epoch")));
         event.put("hw", Long.valueOf(update.group("hw")));
         events.accept(update.group("partition"), event);
+        return true;
+    }
+
+    /** Reports a line in which a future log deletes the producer snapshot with which it starts from the remote tier. */
+    private boolean reportFutureStart(Node node, String rawLine, long ms) {
+        Matcher reloaded = LogPatterns.RELOADED_SNAPSHOTS.matcher(rawLine);
+        if (reloaded.find()) {
+            reloading.add(node.id() + " " + reloaded.group("partition"));
+            return false;
+        }
+        Matcher deleted = LogPatterns.DELETED_SNAPSHOT.matcher(rawLine);
+        if (!deleted.find()
+                || !reloading.remove(node.id() + " " + deleted.group("partition"))
+                || deleted.group("future") == null) {
+            return false;
+        }
+        Map<String, Object> event = newEvent(node, ms);
+        event.put("future-start", Long.valueOf(deleted.group("offset")));
+        events.accept(deleted.group("partition"), event);
         return true;
     }
 

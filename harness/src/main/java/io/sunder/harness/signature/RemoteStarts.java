@@ -1,5 +1,8 @@
 package io.sunder.harness.signature;
 
+import io.sunder.histories.check.timeline.ReplicaTimeline;
+import io.sunder.histories.check.timeline.ReplicaTimeline.FutureStart;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceEntry;
@@ -10,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -43,6 +47,36 @@ final class RemoteStarts {
                 .anyMatch(start -> start.partition().equals(partition)
                         && batchOffset < start.offset()
                         && start.offset() <= markerOffset);
+    }
+
+    /** Like {@link #separate}, for a log from a move between log directories. The trace lacks its fetches. */
+    static boolean separateAfterMove(ReplicaTimeline replicas, String partition, long batchOffset, long markerOffset) {
+        return replicas.futureStarts(partition).stream()
+                .filter(start -> batchOffset < start.offset() && start.offset() <= markerOffset)
+                .anyMatch(start -> promotion(replicas, partition, start).stream()
+                        .anyMatch(time -> leadsAtOrAfter(replicas.of(partition), start.broker(), time)));
+    }
+
+    /** Returns when a future log became the current log, unless another future log had replaced it. */
+    private static OptionalLong promotion(ReplicaTimeline replicas, String partition, FutureStart start) {
+        return replicas.moves(partition).stream()
+                .filter(move -> move.broker() == start.broker() && move.time() >= start.time())
+                .filter(move -> replicas.begunMoves(partition).stream()
+                        .noneMatch(next -> next.broker() == start.broker()
+                                && start.time() < next.time()
+                                && next.time() < move.time()))
+                .mapToLong(ReplicaTimeline.CompletedMove::time)
+                .min();
+    }
+
+    private static boolean leadsAtOrAfter(List<ReplicaReport> reports, int broker, long time) {
+        boolean leads = false;
+        for (ReplicaReport report : reports) {
+            if (report.broker() == broker && !report.role().isEmpty()) {
+                leads = report.leads() || (leads && report.time() > time);
+            }
+        }
+        return leads;
     }
 
     private void accept(TraceEntry entry) {

@@ -293,7 +293,7 @@ final class TraceFacts {
     }
 
     /** Returns how brokers served an aborted batch of a tiered topic as if it were committed. */
-    Set<Fact> ofAbortedBatch(String partition, long baseOffset, long markerOffset) {
+    Set<Fact> ofAbortedBatch(HistoryIndex history, String partition, long baseOffset, long markerOffset) {
         if (unlistedAborts == null) {
             unlistedAborts = UnlistedAborts.in(trace);
         }
@@ -305,6 +305,8 @@ final class TraceFacts {
             remoteStarts = RemoteStarts.in(trace);
         }
         return remoteStarts.separate(partition, baseOffset, markerOffset)
+                        || RemoteStarts.separateAfterMove(
+                                history.cluster().replicas(), partition, baseOffset, markerOffset)
                 ? Set.of(Fact.TIERED_ABORT_NOT_LISTED, Fact.LEADER_STARTED_WITHIN_TRANSACTION)
                 : facts;
     }

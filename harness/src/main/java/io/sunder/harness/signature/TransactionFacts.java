@@ -144,7 +144,10 @@ final class TransactionFacts {
         } else if (transactions.aborted(transaction)
                 && next.filter(marker -> !marker.commits()).isPresent()) {
             facts.addAll(trace.ofAbortedBatch(
-                    partition.index().name(), batch.first(), next.get().first()));
+                    partition.history(),
+                    partition.index().name(),
+                    batch.first(),
+                    next.get().first()));
         }
         return facts;
     }

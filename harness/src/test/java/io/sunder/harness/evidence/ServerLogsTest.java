@@ -94,6 +94,23 @@ class ServerLogsTest {
     }
 
     @Test
+    void reportsOnlyTheSnapshotThatAFutureLogDeletesWhenItReloads() throws IOException {
+        String reload =
+                "[2026-12-25T05:00:01.000Z] INFO [ProducerStateManager partition=orders-1] Reloading the producer"
+                        + " state snapshots (ProducerStateManager)\n";
+        String delete = "[2026-12-25T05:00:01.000Z] INFO Deleted producer state snapshot /a/orders-1%s/%020d.snapshot%s"
+                + " (SnapshotFile)\n";
+        print(reload
+                + delete.formatted("", 5, "")
+                + delete.formatted(".c9ad-future", 9, "")
+                + reload
+                + delete.formatted("", 12, ".deleted")
+                + delete.formatted(".c9ad-future", 20, ""));
+        logs("2026-12-25T05:00:00Z", false).poll(Duration.ofSeconds(3));
+        assertEquals(List.of("orders-1 {replica=3, at=1000000000, future-start=20}"), rows);
+    }
+
+    @Test
     void reportsTheCreationOfAFutureLogAsTheStartOfAMove() throws IOException {
         String line =
                 "[2026-12-25T05:00:01.000Z] INFO Created log for partition orders-1 in /a/%s with properties {}\n";

@@ -2,6 +2,7 @@ package io.sunder.harness.signature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceBuilder;
 import io.sunder.histories.trace.TraceFile;
@@ -38,5 +39,39 @@ class RemoteStartsTest {
 
         assertThat(starts.separate("orders-0", 5, 8)).isEqualTo(separated);
         assertThat(starts.separate("orders-1", 5, 8)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "leader start moved,          6, true",
+        "leader start moved follower, 8, true",
+        "follower start moved leader, 6, true",
+        "leader start moved,          5, false",
+        "leader start moved,          9, false",
+        "leader moved start,          6, false",
+        "leader start begun moved,    6, false",
+        "leader start follower moved, 6, false"
+    })
+    void aFutureLogCountsOnlyIfItsBrokerHasLedWithIt(String steps, long offset, boolean separated, @TempDir Path run) {
+        StringBuilder history = new StringBuilder(SyntheticRun.header("4.4.0"));
+        int index = 0;
+        for (String step : steps.split(" ", -1)) {
+            String fields = switch (step) {
+                case "start" -> "'future-start':" + offset;
+                case "begun" -> "'move-begun':true";
+                case "moved" -> "'moved':true,'leo':10";
+                default -> "'role':'" + step + "','epoch':" + index + ",'leo':10,'hw':10";
+            };
+            history.append(("{'index':%d,'time':%d,'process':'observer','type':'info','f':'replica',"
+                            + "'value':{'orders-0':{'replica':2,%s}}}\n")
+                    .formatted(index, index + 1, fields));
+            index++;
+        }
+        ReplicaTimeline replicas = SyntheticRun.write(run, history.toString().replace('\'', '"'), List.of())
+                .history()
+                .cluster()
+                .replicas();
+
+        assertThat(RemoteStarts.separateAfterMove(replicas, "orders-0", 5, 8)).isEqualTo(separated);
     }
 }

@@ -24,6 +24,7 @@ import tools.jackson.databind.JsonNode;
  * {"orders-0":{"replica":3,"at":9500000000,"truncated-to":0,"leo":64}}                     likewise; leo is optional
  * {"orders-0":{"replica":3,"at":9500000000,"moved":true,"leo":64}}                         likewise; a move has ended
  * {"orders-0":{"replica":3,"at":9500000000,"move-begun":true}}                             likewise
+ * {"orders-0":{"replica":3,"at":9500000000,"future-start":20}}                             likewise; from the remote tier
  * {"orders-0":{"replica":3,"at":9500000000,"promotion-blocked":true}}                      likewise; at startup
  * {"orders-0":{"replica":3,"at":9500000000,"reapplied":14,"hw":60}}                        likewise; a partition epoch
  * {"orders-0":{"replica":3,"at":9500000000,"failed-flush":60}}                             likewise; up to this offset
@@ -55,6 +56,13 @@ public final class ReplicaTimeline {
      * @param time nanoseconds since start
      */
     public record BegunMove(int broker, long time) {}
+
+    /**
+     * A future log has started at the end of a remote segment, and has deleted that segment's producer snapshot.
+     *
+     * @param time nanoseconds since start
+     */
+    public record FutureStart(int broker, long time, long offset) {}
 
     /**
      * The end of a move between log directories, at which a running broker replaced its log with the future log.
@@ -132,6 +140,7 @@ public final class ReplicaTimeline {
     private final Map<String, List<ReplicaReport>> reports = new HashMap<>();
     private final Map<String, List<BegunMove>> begunMoves = new HashMap<>();
     private final Map<String, List<CompletedMove>> moves = new HashMap<>();
+    private final Map<String, List<FutureStart>> futureStarts = new HashMap<>();
     private final List<BlockedPromotion> blockedPromotions = new ArrayList<>();
     private final Map<String, List<ReappliedState>> reapplied = new HashMap<>();
     private final Map<String, List<Resignation>> resignations = new HashMap<>();
@@ -153,6 +162,13 @@ public final class ReplicaTimeline {
                         .add(new BegunMove(
                                 entry.path("replica").asInt(-1),
                                 entry.path("at").asLong(event.time())));
+            } else if (entry.has("future-start")) {
+                futureStarts
+                        .computeIfAbsent(field.getKey(), partition -> new ArrayList<>())
+                        .add(new FutureStart(
+                                entry.path("replica").asInt(-1),
+                                entry.path("at").asLong(event.time()),
+                                longField(entry, "future-start")));
             } else if (entry.path("promotion-blocked").asBoolean(false)) {
                 blockedPromotions.add(new BlockedPromotion(
                         entry.path("replica").asInt(-1), entry.path("at").asLong(event.time())));
@@ -205,6 +221,11 @@ public final class ReplicaTimeline {
 
     List<ReplicaReport> inEventOrder(String partition) {
         return Collections.unmodifiableList(reports.getOrDefault(partition, List.of()));
+    }
+
+    /** Returns the future logs of a partition that started from the remote tier. */
+    public List<FutureStart> futureStarts(String partition) {
+        return Collections.unmodifiableList(futureStarts.getOrDefault(partition, List.of()));
     }
 
     /** Returns all observations of a partition, by time. */
