@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * Checks that a coordinator acknowledges a write to its partition only after the ISR has it. The response has no offset.
  * But the record comes after all those that the coordinator had sent to its followers when the request arrived, so the
- * acknowledgement claims that the next offset is committed.
+ * acknowledgement claims that the next offset is committed. That bound holds only until the coordinator truncates its log.
  */
 final class CoordinatorWrites {
     /** A request, with the lowest offset that its record can get in the leadership that its receiver had then. */
@@ -50,12 +50,34 @@ final class CoordinatorWrites {
         Claim claim = new Claim(Kind.COORDINATOR_WRITE, response, write.minOffset + 1);
         // After an unclean election, the record can have any offset. A later leader that has it may have committed it.
         if (partition.startsAfresh(latest, own)
-                || (own.hasEnded() && latest.log().commonEndOffset(own.log()) >= claim.offset())) {
+                || (own.hasEnded() && latest.log().commonEndOffset(own.log()) >= claim.offset())
+                || mayBeCommittedAfterReelection(write)) {
             return Optional.empty();
         }
         return commits.ofPossibleLeaderships(own.leader(), request, claim)
                 .map(broken -> own.hasEnded()
                         ? broken.by(Mechanism.ACKNOWLEDGED_AS_FOLLOWER, "; it had become a follower in between")
                         : broken);
+    }
+
+    /**
+     * Returns whether the receiver may have handled the request only after it had followed another leader and was
+     * elected again. A request can wait that long, for example behind others on its connection. Its record then comes
+     * after those that earlier leaders have committed, and the ISR must have fetched it in the new leadership.
+     */
+    private boolean mayBeCommittedAfterReelection(Write write) {
+        return write.leadership.hasEnded()
+                && partition.leaderships().stream()
+                        .filter(later -> later.leader() == write.leadership.leader()
+                                && later.election().sequence() > write.request
+                                && later.firstEpoch() > write.leadership.lastEpoch())
+                        .anyMatch(later -> later.permittedOffset() > minStartOffset(later));
+    }
+
+    private long minStartOffset(LeaderTenure leadership) {
+        return partition
+                .predecessor(leadership)
+                .map(earlier -> Math.max(0, partition.committed(earlier).offset()))
+                .orElse(0L);
     }
 }

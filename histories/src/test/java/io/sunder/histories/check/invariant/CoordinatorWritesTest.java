@@ -21,6 +21,10 @@ class CoordinatorWritesTest extends TracedRun {
     private TraceMessage commit() {
         trace.partition("__consumer_offsets-0").state(1, 0, 1, 2);
         commitTen(2);
+        return requestCommit();
+    }
+
+    private TraceMessage requestCommit() {
         var offsets = List.of(new GroupApi.Offset("orders-0", 5, 0));
         return trace.request(
                 TraceBuilder.CLIENT, 1, new GroupApi.Request("OffsetCommit", "g", "m", 1, "", -1, -1, offsets));
@@ -37,6 +41,37 @@ class CoordinatorWritesTest extends TracedRun {
         trace.diverged(trace.fetch(1, 2, 11, 1, 0), 10, 0, 10);
         trace.fetched(trace.fetch(1, 2, 10, 1, 0), 10, batch(10, 10, 1));
         trace.fetched(trace.fetch(1, 2, 11, 1, 1), 11);
+    }
+
+    /** A commit arrives after offset 12 was sent. Broker 1 truncates to 10, is elected again, and sends offset 10. */
+    private TraceMessage commitThatWaitsForReelection() {
+        trace.partition("__consumer_offsets-0").state(1, 0, 1, 2, 3);
+        commitTen(2, 3);
+        trace.fetched(trace.fetch(3, 1, 10, 0, 0), 10, batch(10, 12, 0));
+        TraceMessage commit = requestCommit();
+        trace.state(2, 1, 1, 2);
+        trace.diverged(trace.fetch(1, 2, 13, 1, 0), 10, 0, 10);
+        trace.fetched(trace.fetch(1, 2, 10, 1, 0), 10);
+        trace.state(1, 2, 1, 2);
+        trace.fetched(trace.fetch(2, 1, 10, 2, 0), 10, batch(10, 10, 2));
+        return commit;
+    }
+
+    @Test
+    void aCommitThatWaitsForReelectionMayGetALowerOffset() {
+        TraceMessage commit = commitThatWaitsForReelection();
+        trace.fetch(2, 1, 11, 2, 2);
+        respond(commit, MessageBody.NO_ERROR);
+        assertLegal();
+    }
+
+    @Test
+    void reelectionAloneDoesNotCompleteACommit() {
+        assertBroken(
+                respond(commitThatWaitsForReelection(), MessageBody.NO_ERROR),
+                "premature-commit: broker 1 acknowledged OffsetCommit, whose record is at offset 13 or later of"
+                        + " __consumer_offsets-0, although ISR member 2 lacked offsets 11-13; it had become a follower"
+                        + " in between");
     }
 
     @Test
