@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Describes {@link Verdict#cleanedRecords()}, which tells whether a run tested compaction or retention. */
+/** Describes {@link Verdict#cleanedRecords()}, which shows whether a run tested compaction or retention. */
 public final class CleanupText {
     private CleanupText() {}
 
