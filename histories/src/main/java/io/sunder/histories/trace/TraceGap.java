@@ -26,7 +26,7 @@ public record TraceGap(
     }
 
     /** Returns whether the missing traffic is from or to a client. */
-    public boolean isOfClient() {
+    public boolean involvesClient() {
         return from.equals(TraceMessage.CLIENT) || to.equals(TraceMessage.CLIENT);
     }
 }

@@ -102,7 +102,7 @@ public final class ShareFetches {
             response.partitions().forEach(result -> onResult(result, message.eventsBefore()));
         } else if (entry instanceof MessageDelivery delivery && !delivery.delivered()) {
             unanswered.remove(delivery.message());
-        } else if (entry instanceof TraceGap gap && gap.isOfClient()) {
+        } else if (entry instanceof TraceGap gap && gap.involvesClient()) {
             completeUntilEvent = Math.min(completeUntilEvent, gap.eventsBefore());
         }
     }

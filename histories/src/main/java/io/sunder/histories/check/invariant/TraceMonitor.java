@@ -103,7 +103,9 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     @Override
     public void accept(TraceEntry entry) {
         mayApply |= entry instanceof MetadataChange
-                || (entry instanceof TraceGap missing && !missing.isOfClient() && missing.kind() != Kind.CONNECTION);
+                || (entry instanceof TraceGap missing
+                        && !missing.involvesClient()
+                        && missing.kind() != Kind.CONNECTION);
         // A history that is still being written may lack the faults that explain a later entry.
         if (gap.isPresent() || entry.eventsBefore() > events) {
             return;
@@ -116,7 +118,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
             } else {
                 onResponse(Optional.ofNullable(requests.remove(message.request())), message);
             }
-        } else if (entry instanceof TraceGap missing && !missing.isOfClient()) {
+        } else if (entry instanceof TraceGap missing && !missing.involvesClient()) {
             // No proof rests on the absence of a client's message.
             gap = Optional.of(missing);
         }
