@@ -1,6 +1,5 @@
 package io.sunder.harness.run;
 
-import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.fault.CombinedNodes;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.Selector;
@@ -14,7 +13,6 @@ import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.BootstrapTarget;
 import io.sunder.harness.target.LogDirs;
 import io.sunder.harness.target.Node.Role;
-import io.sunder.harness.target.QuorumSettings;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.target.TargetFile;
 import io.sunder.harness.target.Topology;
@@ -101,7 +99,7 @@ public final class TargetFit {
         if (!missing.isEmpty()) {
             missing.add("change the scenario, or use --adapt");
         }
-        missing.addAll(metadataVersionProblems());
+        missing.addAll(MetadataVersionFit.problems(scenario, target));
         missing.addAll(KafkaFit.problems(scenario, target));
         missing.addAll(TieringFit.problems(scenario, target));
         scenario.faults()
@@ -261,34 +259,6 @@ public final class TargetFit {
             rejectIfAny(List.of("the target supports none of its faults; use faults of the kind 'run'"));
         }
         return scenario.withFaults(faults);
-    }
-
-    private List<String> metadataVersionProblems() {
-        ClusterSettings cluster = scenario.cluster();
-        if (cluster.properties().keySet().stream()
-                .map(ClusterSpec::name)
-                .anyMatch(QuorumSettings.METADATA_VERSION::equals)) {
-            return List.of("metadata.version belongs among its 'features', not among its 'properties'");
-        }
-        Integer level = cluster.features().get(QuorumSettings.METADATA_VERSION);
-        if (level != null && !(target instanceof ApacheKafka)) {
-            return List.of("its metadata.version needs Apache Kafka, started by Sunder");
-        }
-        if (level != null
-                && level < LogDirs.FIRST_METADATA_LEVEL
-                && LogDirs.of(cluster.properties()).areSeveral()) {
-            return List.of(
-                    "several log directories need metadata.version " + LogDirs.FIRST_METADATA_LEVEL + " or higher");
-        }
-        boolean needsDynamicQuorum = Topology.isCombined(cluster.properties())
-                || cluster.properties().keySet().stream()
-                        .map(ClusterSpec::name)
-                        .anyMatch(QuorumSettings.BOOTSTRAP_SERVERS::equals)
-                || scenario.faults().stream().anyMatch(spec -> spec.fault().changesVoters());
-        return level != null && level < QuorumSettings.FIRST_DYNAMIC_LEVEL && needsDynamicQuorum
-                ? List.of("voter changes, bootstrap servers and combined nodes need metadata.version "
-                        + QuorumSettings.FIRST_DYNAMIC_LEVEL + " or higher")
-                : List.of();
     }
 
     private int maxBrokers() {
