@@ -30,6 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param expectations the requirements for a valid verdict
  * @param started the wall-clock time that corresponds to time 0, if known
  * @param provenance what the run tested; empty if Sunder did not record the history
+ * @param application the guarantees of the application under test, if the run has one
  */
 public record HistoryHeader(
         String run,
@@ -40,13 +41,28 @@ public record HistoryHeader(
         List<HeaderTopic> topics,
         Expectations expectations,
         Optional<Instant> started,
-        Optional<Provenance> provenance) {
+        Optional<Provenance> provenance,
+        Optional<ApplicationContract> application) {
 
     /** The value of the header's {@code format} field. */
     public static final String FORMAT = "sunder-history/1";
 
     public HistoryHeader {
         topics = List.copyOf(topics);
+    }
+
+    /** Creates a header without an application. */
+    public HistoryHeader(
+            String run,
+            long seed,
+            String target,
+            Contract contract,
+            Optional<ContractOverrides> claimed,
+            List<HeaderTopic> topics,
+            Expectations expectations,
+            Optional<Instant> started,
+            Optional<Provenance> provenance) {
+        this(run, seed, target, contract, claimed, topics, expectations, started, provenance, Optional.empty());
     }
 
     /** Creates a header without a start time, whose claim replaces every field of the contract. */
@@ -73,7 +89,22 @@ public record HistoryHeader(
     /** Returns a copy with the given wall-clock time as time 0. */
     public HistoryHeader startedAt(Instant start) {
         return new HistoryHeader(
-                run, seed, target, contract, claimed, topics, expectations, Optional.of(start), provenance);
+                run,
+                seed,
+                target,
+                contract,
+                claimed,
+                topics,
+                expectations,
+                Optional.of(start),
+                provenance,
+                application);
+    }
+
+    /** Returns a copy for a run that tests an application. */
+    public HistoryHeader with(ApplicationContract tested) {
+        return new HistoryHeader(
+                run, seed, target, contract, claimed, topics, expectations, started, provenance, Optional.of(tested));
     }
 
     /** Returns the run's contract with the claimed fields replaced, or empty if nothing is claimed. */
@@ -139,6 +170,7 @@ public record HistoryHeader(
         if (!expectations.sends()) {
             expect.put("sends", false);
         }
+        application.ifPresent(declared -> node.set("application", declared.toJson()));
         provenance.ifPresent(tested -> ProvenanceJson.put(node, tested));
         return node;
     }
@@ -165,7 +197,8 @@ public record HistoryHeader(
                 topics(node),
                 expectations(node),
                 started(node),
-                ProvenanceJson.read(node));
+                ProvenanceJson.read(node),
+                Optional.of(node.path("application")).filter(JsonNode::isObject).map(ApplicationContract::ofJson));
     }
 
     private static Optional<ContractOverrides> overrides(JsonNode node, String name) {

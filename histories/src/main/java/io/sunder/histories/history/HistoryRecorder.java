@@ -415,6 +415,11 @@ public final class HistoryRecorder implements AutoCloseable {
         return appendInfo("observer", QuorumEvent.F, event.json());
     }
 
+    /** Records an event of the application under test. */
+    public long observeApplication(ApplicationEvent event) {
+        return appendInfo("observer", ApplicationEvent.F, event.json());
+    }
+
     /** Blocks until all recorded events have been written to the operating system. */
     public void flush() {
         writer.flush();

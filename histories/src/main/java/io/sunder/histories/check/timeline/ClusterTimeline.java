@@ -1,5 +1,6 @@
 package io.sunder.histories.check.timeline;
 
+import io.sunder.histories.history.ApplicationEvent;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.LegacyNames;
@@ -75,6 +76,9 @@ public final class ClusterTimeline {
         }
         if (event.f().equals(QuorumEvent.F)) {
             event.value().flatMap(QuorumEvent::read).ifPresent(value -> quorum.put(event.index(), value));
+            return;
+        }
+        if (event.f().equals(ApplicationEvent.F)) {
             return;
         }
         replicas.onEvent(event, precision);

@@ -1,0 +1,92 @@
+package io.sunder.histories.history;
+
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * One actual or expected result of an application.
+ *
+ * @param id the value of its input's {@code send} as text, or any other name that the expected results use, such as the
+ *     key of an aggregate; empty if the result has none
+ * @param position where the result is in an output topic; empty for a sink and for an expected result
+ * @param key the record's key, for display only
+ * @param content the result's content in the form of {@link #shortForm}
+ */
+public record ApplicationResult(
+        Optional<String> id, Optional<Position> position, Optional<String> key, Optional<String> content) {
+    private static final int MAX_TEXT_LENGTH = 120;
+
+    /** A record of an output partition, such as {@code invoices-0}. */
+    public record Position(String partition, long offset) {
+        /** Returns a description such as {@code offset 12 of invoices-0}. */
+        public String describe() {
+            return "offset " + offset + " of " + partition;
+        }
+    }
+
+    /** Returns a result that has only an id. */
+    public static ApplicationResult of(String id) {
+        return new ApplicationResult(Optional.of(id), Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /** Returns a result in which no id was found. */
+    public static ApplicationResult withoutId() {
+        return new ApplicationResult(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /** Returns a copy at an offset of an output partition. */
+    public ApplicationResult at(String partition, long offset) {
+        return new ApplicationResult(id, Optional.of(new Position(partition, offset)), key, content);
+    }
+
+    /** Returns a copy with the short form of a key. */
+    public ApplicationResult withKey(String text) {
+        return new ApplicationResult(id, position, Optional.of(shortForm(text)), content);
+    }
+
+    /** Returns a copy with the short form of a content. Contents are compared as text, so pass a canonical form. */
+    public ApplicationResult withContent(String text) {
+        return new ApplicationResult(id, position, key, Optional.of(shortForm(text)));
+    }
+
+    /** Returns a short text unchanged, and otherwise its start followed by a checksum of the entire text. */
+    public static String shortForm(String text) {
+        if (text.codePointCount(0, text.length()) <= MAX_TEXT_LENGTH) {
+            return text;
+        }
+        CRC32C checksum = new CRC32C();
+        checksum.update(text.getBytes(StandardCharsets.UTF_8));
+        String start = text.substring(0, text.offsetByCodePoints(0, MAX_TEXT_LENGTH - 12));
+        return String.format(Locale.ROOT, "%s...#%08x", start, checksum.getValue());
+    }
+
+    Map<String, Object> json() {
+        Map<String, Object> json = new LinkedHashMap<>();
+        id.ifPresent(text -> json.put("id", text));
+        position.ifPresent(at -> {
+            json.put("partition", at.partition);
+            json.put("offset", at.offset);
+        });
+        key.ifPresent(text -> json.put("key", text));
+        content.ifPresent(text -> json.put("content", text));
+        return json;
+    }
+
+    static ApplicationResult read(JsonNode json) {
+        return new ApplicationResult(
+                text(json, "id"),
+                text(json, "partition")
+                        .map(name -> new Position(name, json.path("offset").asLong(-1))),
+                text(json, "key"),
+                text(json, "content"));
+    }
+
+    private static Optional<String> text(JsonNode json, String field) {
+        return json.hasNonNull(field) ? Optional.of(json.get(field).asString("")) : Optional.empty();
+    }
+}
