@@ -173,7 +173,7 @@ final class ScenarioOverrides {
         if (target.isPresent() && kafkaHome.isPresent()) {
             throw new UsageException("--target cannot be combined with --kafka-home");
         }
-        Scenario changed = scenario.withWorkload(workload(scenario.workload()));
+        Scenario changed = scenario.withWorkload(UsageException.wrapInvalid(() -> workload(scenario.workload())));
         if (timeLimit.isPresent()) {
             List<FaultSpec> late = tooLate(scenario);
             changed = changed.withFaults(changed.faults().stream()

@@ -79,6 +79,9 @@ final class UpCommand implements Callable<Integer> {
         Scenario written = named.isEmpty()
                 ? options.overrides.parse("up", DEFAULT_SCENARIO)
                 : options.overrides.parse(named.get(0), ScenarioLibrary.resolve(named.get(0)));
+        if (written.workload().application().isPresent()) {
+            throw new UsageException("the workload application starts its own instances; use 'sunder run'");
+        }
         Console console = verbosity.open();
         Interruption stop = new Interruption();
         try (console;

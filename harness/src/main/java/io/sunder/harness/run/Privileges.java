@@ -43,6 +43,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.target.BootstrapTarget;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.SecretSettings;
+import io.sunder.workloads.application.Application;
 import io.sunder.workloads.workload.Workload;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -130,9 +131,21 @@ public final class Privileges {
         if (RunClients.isCommand(client)) {
             add(Kind.COMMAND, "client", client);
         }
+        scenario.workload().application().ifPresent(this::addApplication);
         addSettings("producer", scenario.workload().get(Workload.PRODUCER));
         addSettings("consumer", scenario.workload().get(Workload.CONSUMER));
         scenario.faults().forEach(spec -> addFault("fault " + spec.id(), spec.fault()));
+    }
+
+    /** The environment and the directory decide what a command runs, and the application gets the input files. */
+    private void addApplication(Application application) {
+        Application.Program program = application.program();
+        application.commands().forEach((key, command) -> add(Kind.COMMAND, "application, " + key, command));
+        program.image().ifPresent(image -> add(Kind.IMAGE, "application", image));
+        add(Kind.PROGRAM, "application, directory", program.directory().toString());
+        new TreeMap<>(SecretSettings.masked(program.environment()))
+                .forEach((name, value) -> add(Kind.SETTING, "application, env", name + "=" + value));
+        application.files().forEach(file -> add(Kind.SETTING, "application, input", file.toString()));
     }
 
     private void addTarget(String origin, String target) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 
 /** A cluster that is reused for a sequence of short runs, each with its own topics. Not thread-safe. */
 public final class ReusableCluster implements AutoCloseable {
@@ -78,11 +79,13 @@ public final class ReusableCluster implements AutoCloseable {
 
     /**
      * Returns whether the cluster has a scenario's settings and supports its faults. A cluster for upgrades is never
-     * reused.
+     * reused, and an application, whose groups and topics have fixed names, needs a cluster of its own.
      */
     public boolean supports(Scenario scenario) {
         FaultSupport provided = RunSettings.faultSupport(settings.scenario());
         return scenario.cluster().equals(settings.scenario().cluster())
+                && Stream.of(scenario, settings.scenario())
+                        .allMatch(one -> one.workload().application().isEmpty())
                 && provided.additionalTargets().isEmpty()
                 && provided.and(RunSettings.faultSupport(scenario)).equals(provided);
     }

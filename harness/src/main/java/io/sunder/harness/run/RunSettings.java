@@ -166,6 +166,7 @@ public record RunSettings(
      */
     public void requireRunnable() {
         requireKnownProperties();
+        ApplicationFit.require(this);
         if (isSimulated()) {
             SimulatedRun.requireSupported(this);
         } else {
@@ -205,7 +206,8 @@ public record RunSettings(
     /** Returns YAML that reproduces the run. It includes command-line overrides and omits secrets. */
     String scenarioFile() {
         boolean secrets = !scenario.withoutSecrets().equals(scenario);
-        if (!secrets && textMatchesScenario()) {
+        // The paths of an application are relative to the original file, so a copy must name that directory.
+        if (!secrets && scenario.workload().application().isEmpty() && textMatchesScenario()) {
             return COMMENT.matcher(text)
                     .replaceAll(comment -> Matcher.quoteReplacement(SecretSettings.maskedText(comment.group())));
         }

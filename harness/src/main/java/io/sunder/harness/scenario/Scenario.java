@@ -216,8 +216,12 @@ public record Scenario(
 
     /** Returns a copy with {@link SecretSettings} masked. */
     public Scenario withoutSecrets() {
+        WorkloadSettings masked = workload.application()
+                .map(application -> application.replacing(SecretSettings::maskedText, SecretSettings::masked))
+                .map(workload::withApplication)
+                .orElse(workload);
         return withCluster(cluster.withProperties(SecretSettings.masked(cluster.properties())))
-                .withWorkload(workload.with(Workload.PRODUCER, SecretSettings.masked(workload.get(Workload.PRODUCER)))
+                .withWorkload(masked.with(Workload.PRODUCER, SecretSettings.masked(workload.get(Workload.PRODUCER)))
                         .with(Workload.CONSUMER, SecretSettings.masked(workload.get(Workload.CONSUMER)))
                         .with(Workload.CLIENT, SecretSettings.maskedText(workload.get(Workload.CLIENT))))
                 .withTopics(topics.stream().map(TopicSpec::withoutSecrets).toList())
@@ -236,6 +240,12 @@ public record Scenario(
         if (SecretSettings.isMasked(workload.get(Workload.CLIENT))) {
             missing.add("a part of its workload's 'client'");
         }
+        workload.application().ifPresent(application -> {
+            SecretSettings.missing(application.program().environment())
+                    .forEach(name -> missing.add(name + " (in its workload's 'env')"));
+            SecretSettings.missing(application.commands())
+                    .forEach(key -> missing.add("a part of its workload's '" + key + "'"));
+        });
         topics.forEach(topic -> SecretSettings.missing(topic.config())
                 .forEach(name -> missing.add(name + " (in its topic " + topic.name() + ")")));
         for (FaultSpec spec : faults) {

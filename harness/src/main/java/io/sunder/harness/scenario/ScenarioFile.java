@@ -75,12 +75,15 @@ public final class ScenarioFile {
         var name = errors.read(() -> name(file.required("name")));
         ClusterSettings cluster = overrides.apply(cluster(file, errors));
         Optional<YamlValue> topicList = Optional.ofNullable(file.byKey().get("topics"));
-        var topics = errors.read(() -> TopicSpec.parse(root, topicList, cluster));
+        List<String> required = Optional.ofNullable(file.byKey().get("workload"))
+                .map(ApplicationParser::topicsOf)
+                .orElse(List.of());
+        var topics = errors.read(() -> TopicSpec.parse(root, topicList, required, cluster));
         var expect = errors.read(() -> ExpectedVerdict.parse(file.required("expect")));
         var workload = errors.read(
                 () -> workload(file, expect.map(ExpectedVerdict::verdict).orElse("invalid")));
         Duration timeLimit = errors.read(() -> file.duration("time-limit")).orElse(NO_TIME_LIMIT);
-        ClusterNames names = names(TopicSpec.partitionsOf(topicList), workload, cluster);
+        ClusterNames names = names(TopicSpec.partitionsOf(topicList, required), workload, cluster);
         var faults = Optional.ofNullable(file.byKey().get("faults"))
                 .flatMap(list -> errors.read(() -> new ScheduleReader(names, timeLimit, asPlanned).read(list)));
         var nemesis = errors.read(() -> file.find("nemesis").map(one -> NemesisSpec.read(one, timeLimit)));

@@ -5,6 +5,7 @@ import io.sunder.harness.yaml.ListSyntax;
 import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.Syntax;
 import io.sunder.workloads.workload.Setting;
+import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +16,11 @@ final class SettingSyntax implements Setting.Source {
 
     private SettingSyntax() {}
 
-    static <T> KeySyntax of(Setting<T> setting) {
+    static <T> KeySyntax of(Setting<T> setting, WorkloadSettings defaults) {
         SettingSyntax probe = new SettingSyntax();
         setting.read(probe);
         KeySyntax key = KeySyntax.key(setting.key(), probe.requested, setting.description());
-        return setting.formatter()
-                .apply(setting.defaultValue())
-                .map(key::orElse)
-                .orElse(key);
+        return setting.formatter().apply(defaults.get(setting)).map(key::orElse).orElse(key);
     }
 
     @Override

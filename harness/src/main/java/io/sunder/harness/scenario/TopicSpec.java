@@ -40,8 +40,7 @@ public record TopicSpec(
         List<List<Integer>> replicas,
         Map<String, String> config,
         boolean existing) {
-    private static final Syntax NAME =
-            ScalarSyntax.matching("(?!\\.\\.?$)[A-Za-z0-9._-]{1,249}", "is not a valid topic name");
+    static final Syntax NAME = ScalarSyntax.matching("(?!\\.\\.?$)[A-Za-z0-9._-]{1,249}", "is not a valid topic name");
 
     static final MappingSyntax SYNTAX = MappingSyntax.of(
             key("name", NAME, "The topic's name.").required(),
@@ -126,14 +125,16 @@ public record TopicSpec(
      *
      * @param root the entire scenario
      * @param list the topics; if empty, a default topic is used
+     * @param required the topics that the workload names; those that are not listed are added with the defaults
      */
-    static List<TopicSpec> parse(YamlValue root, Optional<YamlValue> list, ClusterSettings cluster) {
-        if (list.isEmpty()) {
+    static List<TopicSpec> parse(
+            YamlValue root, Optional<YamlValue> list, List<String> required, ClusterSettings cluster) {
+        if (list.isEmpty() && required.isEmpty()) {
             return List.of(DEFAULT_TOPIC.fitting(cluster, root));
         }
         ParseErrors errors = new ParseErrors();
         List<TopicSpec> topics = new ArrayList<>();
-        for (YamlValue item : list.get().list()) {
+        for (YamlValue item : list.map(YamlValue::list).orElse(List.of())) {
             errors.read(() -> parse(item, cluster, errors)).ifPresent(topic -> {
                 if (topics.stream().anyMatch(other -> other.name.equals(topic.name))) {
                     errors.add(item.error("the topic '" + topic.name + "' appears twice"));
@@ -142,18 +143,35 @@ public record TopicSpec(
             });
         }
         errors.throwAny();
+        int replicas = Math.min(DEFAULT_TOPIC.replicationFactor, cluster.brokers());
+        unlisted(required, topics).forEach(topic -> topics.add(topic.withReplicationFactor(replicas)));
         return topics;
     }
 
+    /** Returns a topic like the default one for each required name that is not listed. */
+    private static List<TopicSpec> unlisted(List<String> required, List<TopicSpec> listed) {
+        return required.stream()
+                .filter(name -> listed.stream().noneMatch(topic -> topic.name.equals(name)))
+                .map(name -> new TopicSpec(
+                        name,
+                        DEFAULT_TOPIC.partitions,
+                        DEFAULT_TOPIC.replicationFactor,
+                        List.of(),
+                        DEFAULT_TOPIC.config))
+                .toList();
+    }
+
     /** Returns the partitions of the {@code topics}, even if other keys are invalid; empty if they are unknown. */
-    static List<String> partitionsOf(Optional<YamlValue> list) {
+    static List<String> partitionsOf(Optional<YamlValue> list, List<String> required) {
         return new ParseErrors()
                 .read(() -> list.map(YamlValue::list)
                         .map(items -> items.stream()
                                 .map(SYNTAX::entries)
                                 .map(topic -> new TopicSpec(
                                         topic.text("name"), topic.integer("partitions"), 1, List.of(), Map.of())))
-                        .orElse(Stream.of(DEFAULT_TOPIC))
+                        .orElse(required.isEmpty() ? Stream.of(DEFAULT_TOPIC) : Stream.empty())
+                        .toList())
+                .map(listed -> Stream.concat(listed.stream(), unlisted(required, listed).stream())
                         .flatMap(TopicSpec::partitionNames)
                         .toList())
                 .orElse(List.of());

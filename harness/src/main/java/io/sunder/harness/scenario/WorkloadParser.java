@@ -13,6 +13,7 @@ import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
+import io.sunder.workloads.workload.ApplicationWorkload;
 import io.sunder.workloads.workload.GroupWorkload;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
@@ -58,9 +59,17 @@ final class WorkloadParser {
                 .distinct()
                 .forEach(setting -> keys.merge(
                         setting.key(),
-                        SettingSyntax.of(setting),
+                        SettingSyntax.of(setting, WorkloadSettings.of(workloads.get(0))),
                         (one, other) -> key(one.name(), Syntax.ANY, one.description())));
-        return MappingSyntax.of(List.copyOf(keys.values()));
+        MappingSyntax settings = MappingSyntax.of(List.copyOf(keys.values()));
+        if (workloads.stream().noneMatch(ApplicationWorkload.class::isInstance)) {
+            return settings;
+        }
+        return workloads.size() == 1
+                ? settings.and(ApplicationSyntax.KEYS).exactlyOne("writes", "results")
+                : settings.and(ApplicationSyntax.KEYS.stream()
+                        .map(own -> key(own.name(), Syntax.ANY, own.description()))
+                        .toList());
     }
 
     /** Parses a value that has the {@link #SYNTAX}. {@code expected} is the scenario's expected verdict. */
@@ -75,6 +84,10 @@ final class WorkloadParser {
             if (entries.containsKey(setting.key())) {
                 settings = with(settings, setting, entries.get(setting.key()));
             }
+        }
+        if (settings.kind() instanceof ApplicationWorkload) {
+            settings = settings.withApplication(
+                    ApplicationParser.parse(mapping(List.of(settings.kind())).entries(value)));
         }
         if (!settings.get(Workload.PRODUCER_ACKS).isEmpty()
                 && settings.get(Workload.PRODUCER).containsKey("acks")) {
@@ -154,6 +167,7 @@ final class WorkloadParser {
 
     static Map<String, Object> entries(WorkloadSettings settings) {
         Map<String, Object> entries = YamlMapping.of(NAME, settings.kind().name());
+        settings.application().map(ApplicationParser::entries).ifPresent(entries::putAll);
         settings.entries()
                 .forEach((key, value) ->
                         entries.put(key, value instanceof Duration duration ? DurationText.format(duration) : value));

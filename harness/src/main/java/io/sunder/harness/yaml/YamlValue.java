@@ -1,6 +1,8 @@
 package io.sunder.harness.yaml;
 
 import io.sunder.histories.history.LegacyNames;
+import java.io.File;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -78,6 +80,12 @@ public final class YamlValue {
 
     public String path() {
         return path;
+    }
+
+    /** Returns the absolute directory of the document's file, or the working directory if it is not from a file. */
+    public Path directory() {
+        File file = new File(source).getAbsoluteFile();
+        return (file.isFile() ? file.toPath().getParent() : Path.of("").toAbsolutePath()).normalize();
     }
 
     public ScenarioException error(String problem) {

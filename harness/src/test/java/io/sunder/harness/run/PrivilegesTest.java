@@ -38,6 +38,11 @@ class PrivilegesTest {
             COMMAND | faults: [{at: 1s, run: a, heal: b, witness: ./evil}]
             COMMAND | faults: [{id: f, at: 1s, kill: 1, planned: {id: f, at: 1s, run: ./evil, heal: a, witness: b}}]
             PROGRAM | run: {toxiproxy: program ./evil}
+            COMMAND | workload: {name: application, command: ./evil, reads: a, writes: b, guarantee: exactly-once}
+            COMMAND | workload: {name: application, image: a, reads: a, results: ./evil, guarantee: exactly-once}
+            COMMAND | workload: {name: application, image: a, reads: a, writes: b, guarantee: exactly-once, expected: {command: ./evil}}
+            IMAGE   | workload: {name: application, image: evil, reads: a, writes: b, guarantee: exactly-once}
+            SETTING | workload: {name: application, command: ls, env: {LD_PRELOAD: evil}, reads: a, writes: b, guarantee: exactly-once}
             PROGRAM | target: evil.yaml
             PROGRAM | target: kafka-home:evil
             IMAGE   | images: {kafka: evil}

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.workloads.workload.ApplicationWorkload;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WorkloadParserTest {
     static Stream<Arguments> settings() {
         return Workload.all().stream()
+                .filter(workload -> !(workload instanceof ApplicationWorkload)) // see ApplicationParserTest
                 .flatMap(workload -> workload.settings().stream().map(setting -> Arguments.of(workload, setting)));
     }
 

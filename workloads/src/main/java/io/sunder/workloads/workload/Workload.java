@@ -115,14 +115,23 @@ public abstract class Workload {
                 new TxnWorkload(),
                 new GroupWorkload(),
                 new ShareWorkload(),
-                new FollowerReadWorkload());
+                new FollowerReadWorkload(),
+                new ApplicationWorkload());
     }
 
     /** Creates a workload that has the {@code additional} settings besides the common ones. */
     Workload(String name, String description, Setting<?>... additional) {
+        this(
+                name,
+                description,
+                Stream.concat(COMMON.stream(), Stream.of(additional)).toList());
+    }
+
+    /** Creates a workload that has only the given settings. */
+    Workload(String name, String description, List<Setting<?>> settings) {
         this.name = name;
         this.description = description;
-        this.settings = Stream.concat(COMMON.stream(), Stream.of(additional)).toList();
+        this.settings = settings;
     }
 
     /** Returns all workloads. The first is the default. */
@@ -173,6 +182,11 @@ public abstract class Workload {
     /** Returns the deliberate mistake that the clients make, if any. */
     public Optional<Mistake> mistake(WorkloadSettings configured) {
         return Optional.empty();
+    }
+
+    /** Returns the defaults that differ from those of the settings. */
+    Map<Setting<?>, Object> defaults() {
+        return Map.of();
     }
 
     /** Returns how consumers get their partitions. */

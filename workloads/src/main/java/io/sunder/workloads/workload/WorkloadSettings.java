@@ -2,6 +2,7 @@ package io.sunder.workloads.workload;
 
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
+import io.sunder.workloads.application.Application;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.EffectiveContract;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
@@ -38,17 +39,35 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
     /** Returns the value of a setting, or its default if it is unset or the workload does not have it. */
     @SuppressWarnings("unchecked")
     public <T> T get(Setting<T> setting) {
-        return (T) values.getOrDefault(setting, setting.defaultValue());
+        return (T) values.getOrDefault(setting, defaultOf(setting));
     }
 
-    /** Returns a copy with one setting changed. */
+    private Object defaultOf(Setting<?> setting) {
+        return kind.defaults().getOrDefault(setting, setting.defaultValue());
+    }
+
+    /** Returns the application under test, if the workload is {@code application}. */
+    public Optional<Application> application() {
+        return get(ApplicationWorkload.APPLICATION);
+    }
+
+    /** Returns a copy with another application under test. */
+    public WorkloadSettings withApplication(Application application) {
+        return replacing(ApplicationWorkload.APPLICATION, Optional.of(application));
+    }
+
+    /** Returns a copy with one setting changed. A setting that the workload does not have must keep its value. */
     public <T> WorkloadSettings with(Setting<T> setting, T value) {
-        if (!has(setting)) {
+        if (!has(setting) && !value.equals(get(setting))) {
             throw new IllegalArgumentException("the workload " + kind.name() + " has no setting " + setting);
         }
+        return replacing(setting, value);
+    }
+
+    private <T> WorkloadSettings replacing(Setting<T> setting, T value) {
         Map<Setting<?>, Object> changed = new HashMap<>(values);
         changed.put(setting, value);
-        changed.remove(setting, setting.defaultValue());
+        changed.remove(setting, defaultOf(setting));
         return new WorkloadSettings(kind, changed);
     }
 

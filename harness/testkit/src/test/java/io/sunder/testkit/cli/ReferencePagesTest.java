@@ -12,6 +12,7 @@ import io.sunder.harness.nemesis.FaultTemplate;
 import io.sunder.harness.nemesis.FaultTemplates;
 import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.nemesis.Precondition;
+import io.sunder.harness.scenario.ApplicationSyntax;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioSyntax;
@@ -20,7 +21,9 @@ import io.sunder.harness.target.TargetFileSyntax;
 import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.harness.yaml.KeySyntax;
 import io.sunder.harness.yaml.YamlValue;
+import io.sunder.workloads.workload.ApplicationWorkload;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -161,6 +164,21 @@ class ReferencePagesTest {
                 table("Key | Workloads | Default | Description", settings));
     }
 
+    @Test
+    void theSettingsOfApplicationsAreUpToDate() throws IOException {
+        Stream<String> rows = ApplicationSyntax.KEYS.stream()
+                .map(key -> row(
+                        code(key.name()),
+                        key.use() == KeySyntax.Use.REQUIRED
+                                ? "required"
+                                : key.defaultValue()
+                                        .map(ReferencePagesTest::code)
+                                        .orElse(""),
+                        key.description()));
+
+        assertSection("reference/applications.md", "application-settings", table("Key | Default | Description", rows));
+    }
+
     private static String setting(Setting<?> setting) {
         List<Workload> owners = Workload.all().stream()
                 .filter(one -> one.settings().contains(setting))
@@ -170,7 +188,11 @@ class ReferencePagesTest {
                 code(setting.key()),
                 owners.equals(Workload.all())
                         ? "all"
-                        : owners.stream().map(one -> code(one.name())).collect(Collectors.joining(", ")),
+                        : owners.equals(Workload.all().stream()
+                                        .filter(one -> !(one instanceof ApplicationWorkload))
+                                        .toList())
+                                ? "all but `application`"
+                                : owners.stream().map(one -> code(one.name())).collect(Collectors.joining(", ")),
                 standard instanceof Duration time ? DurationText.format(time) : standard.toString(),
                 setting.description());
     }

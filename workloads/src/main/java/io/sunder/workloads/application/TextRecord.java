@@ -1,0 +1,101 @@
+package io.sunder.workloads.application;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The key, value and headers of an input record or a result, as text. A tombstone has no value. */
+public record TextRecord(Optional<String> key, Optional<String> value, Map<String, String> headers) {
+    public TextRecord {
+        headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
+    }
+
+    /** Converts a record of a topic. */
+    static TextRecord of(ConsumerRecord<byte[], byte[]> record) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        record.headers().forEach(header -> text(header.value()).ifPresent(text -> headers.put(header.key(), text)));
+        return new TextRecord(text(record.key()), text(record.value()), headers);
+    }
+
+    /**
+     * Returns text as it is. Other data of four or eight bytes is a number, as Kafka's serializers write it, and the
+     * rest is hexadecimal.
+     */
+    static Optional<String> text(byte @Nullable [] bytes) {
+        if (bytes == null) {
+            return Optional.empty();
+        }
+        return printable(bytes)
+                .or(() -> Optional.of(
+                        switch (bytes.length) {
+                            case Integer.BYTES ->
+                                Integer.toString(ByteBuffer.wrap(bytes).getInt());
+                            case Long.BYTES ->
+                                Long.toString(ByteBuffer.wrap(bytes).getLong());
+                            default -> "0x" + HexFormat.of().formatHex(bytes);
+                        }));
+    }
+
+    private static Optional<String> printable(byte[] bytes) {
+        try {
+            return Optional.of(StandardCharsets.UTF_8
+                            .newDecoder()
+                            .decode(ByteBuffer.wrap(bytes))
+                            .toString())
+                    .filter(text -> text.chars().noneMatch(c -> c < ' ' && !Character.isWhitespace(c)));
+        } catch (CharacterCodingException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Parses a line of a file or of a command's output. Returns empty if the line does not have the format. */
+    public static Optional<TextRecord> parse(String line, Input.Format format) {
+        if (format == Input.Format.VALUES) {
+            return Optional.of(new TextRecord(Optional.empty(), Optional.of(line), Map.of()));
+        }
+        return JsonText.parse(line)
+                .filter(json -> json.has("key") || json.has("value") || json.has("headers"))
+                .map(json -> {
+                    Map<String, String> headers = new LinkedHashMap<>();
+                    json.path("headers")
+                            .forEachEntry((name, header) -> field(header).ifPresent(text -> headers.put(name, text)));
+                    return new TextRecord(field(json.path("key")), field(json.path("value")), headers);
+                });
+    }
+
+    private static Optional<String> field(JsonNode node) {
+        if (node.isMissingNode() || node.isNull()) {
+            return Optional.empty();
+        }
+        return Optional.of(node.isString() ? node.stringValue() : node.toString());
+    }
+
+    /** Returns a copy with the key, the value and the value of each header replaced. */
+    TextRecord replacing(UnaryOperator<String> replacement) {
+        Map<String, String> replaced = new LinkedHashMap<>(headers);
+        replaced.replaceAll((name, text) -> replacement.apply(text));
+        return new TextRecord(key.map(replacement), value.map(replacement), replaced);
+    }
+
+    /** Adds the fields of {@link Input.Format#RECORDS} to an object, and returns it. */
+    ObjectNode addTo(ObjectNode json) {
+        json.put("key", key.orElse(null)).put("value", value.orElse(null));
+        headers.forEach(json.putObject("headers")::put);
+        return json;
+    }
+
+    /** Returns the record as one line of JSON. */
+    public String describe() {
+        return addTo(JsonText.MAPPER.createObjectNode()).toString();
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * The client side of the workload {@code application}: its settings, the numbered input, the ids in results, and the
+ * decision whether the application has caught up. The harness starts the instances.
+ */
+package io.sunder.workloads.application;
