@@ -50,6 +50,8 @@ class ModuleDirectionsTest {
                 .definedBy("io.sunder.harness.cluster")
                 .layer("docker")
                 .definedBy("io.sunder.harness.docker")
+                .layer("application")
+                .definedBy("io.sunder.harness.application")
                 .layer("simulation")
                 .definedBy("io.sunder.harness.simulation")
                 .layer("fault")
@@ -100,10 +102,12 @@ class ModuleDirectionsTest {
                 .mayOnlyAccessLayers("yaml", "link", "target")
                 .whereLayer("docker")
                 .mayOnlyAccessLayers("toxiproxy", "link", "target", "cluster")
+                .whereLayer("application")
+                .mayOnlyAccessLayers("link", "target", "cluster", "docker")
                 .whereLayer("simulation")
                 .mayOnlyAccessLayers("yaml", "link", "target", "cluster")
                 .whereLayer("fault")
-                .mayOnlyAccessLayers("yaml", "toxiproxy", "link", "target", "cluster")
+                .mayOnlyAccessLayers("yaml", "toxiproxy", "link", "target", "cluster", "application")
                 .whereLayer("nemesis")
                 .mayOnlyAccessLayers("yaml", "link", "trace", "fault")
                 .whereLayer("scenario")
@@ -126,6 +130,7 @@ class ModuleDirectionsTest {
                         "target",
                         "cluster",
                         "docker",
+                        "application",
                         "simulation",
                         "fault",
                         "scenario",

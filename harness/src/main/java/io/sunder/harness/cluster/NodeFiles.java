@@ -3,24 +3,17 @@ package io.sunder.harness.cluster;
 import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.yaml.SecretSettings;
-import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The files of one node, in a subdirectory of the run directory such as {@code nodes/broker-1}. */
 public record NodeFiles(Path directory) {
-    private static final int TAIL_LINES = 15;
-    private static final int MAX_TAIL_BYTES = 32 * 1024;
     private static final int MAX_HEAD_BYTES = 256 * 1024;
-    private static final int MAX_LINE_LENGTH = 300;
 
     /** Returns the files of a node in a run directory. */
     public static NodeFiles of(Path runDirectory, Node node) {
@@ -73,49 +66,21 @@ public record NodeFiles(Path directory) {
 
     /** Returns the file name and the last 15 lines of the log, without stack frames, for an error message. */
     String logTail() {
-        return logTail(TAIL_LINES);
+        return new LogTail(log()).describe();
     }
 
-    /** Returns the file name and the last lines of the log, indented and truncated to 300 characters. */
+    /** Returns the file name and the last lines of the log. */
     String logTail(int maxLines) {
-        try {
-            List<String> lines = lastLines(0);
-            if (lines.isEmpty()) {
-                return log() + " is empty";
-            }
-            StringBuilder tail = new StringBuilder("last lines of " + log() + ":");
-            for (String line : lines.subList(Math.max(0, lines.size() - maxLines), lines.size())) {
-                String shown = line.length() <= MAX_LINE_LENGTH ? line : line.substring(0, MAX_LINE_LENGTH) + "...";
-                tail.append("\n    ").append(shown);
-            }
-            return tail.toString();
-        } catch (IOException e) {
-            return log() + " cannot be read: " + IoReason.of(e);
-        }
+        return new LogTail(log()).describe(maxLines);
     }
 
     /** Returns the last error that was logged after a byte position; see {@link NodeExit#lastError}. */
     Optional<String> lastError(long position) {
         try {
-            return NodeExit.lastError(lastLines(position)).map(text -> text.replace(directory + "/", ""));
+            return NodeExit.lastError(new LogTail(log()).lastLines(position))
+                    .map(text -> text.replace(directory + "/", ""));
         } catch (IOException e) {
             return Optional.empty();
-        }
-    }
-
-    /** Returns the last lines after a byte position, without stack frames. */
-    private List<String> lastLines(long position) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(log().toFile(), "r")) {
-            long length = file.length();
-            long from = Math.max(Math.min(position, length), length - MAX_TAIL_BYTES);
-            byte[] bytes = new byte[(int) (length - from)];
-            file.seek(from);
-            file.readFully(bytes);
-            return new String(bytes, StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !isStackFrame(line))
-                    .map(SecretSettings::maskedText)
-                    .toList();
         }
     }
 
@@ -136,10 +101,5 @@ public record NodeFiles(Path directory) {
         } catch (IOException e) {
             return ""; // a container's log is created with its first line
         }
-    }
-
-    /** Stack frames would displace the line that describes the error. */
-    private static boolean isStackFrame(String line) {
-        return line.startsWith("\tat ") || line.startsWith("\t... ");
     }
 }

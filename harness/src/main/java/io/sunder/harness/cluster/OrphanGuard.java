@@ -4,6 +4,7 @@ import io.sunder.harness.target.ClusterException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -35,7 +36,7 @@ public final class OrphanGuard implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(
                         "/bin/sh",
                         "-c",
-                        "trap '' INT HUP QUIT TERM; exec $(command -v setsid) /bin/sh -c 'read -r _; " + SWEEP
+                        "trap '' INT HUP QUIT TERM; exec $(command -v setsid) /bin/sh -c 'eval \"$(cat)\"; " + SWEEP
                                 + "' \"$0\" \"$1\"",
                         "sunder-guard",
                         mark)
@@ -66,6 +67,14 @@ public final class OrphanGuard implements AutoCloseable {
     /** Returns the variables to add to the program's environment. */
     public Map<String, String> environment() {
         return Map.of(MARK, mark);
+    }
+
+    /** Adds a shell command that runs before the marked processes are killed. */
+    public void alsoRun(String command) {
+        ClusterException.wrapIo("the guard shell has exited", () -> {
+            shell.getOutputStream().write((command + "\n").getBytes(StandardCharsets.UTF_8));
+            shell.getOutputStream().flush();
+        });
     }
 
     /** Kills the remaining marked processes. */

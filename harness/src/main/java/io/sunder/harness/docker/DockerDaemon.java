@@ -5,8 +5,10 @@ import com.github.dockerjava.api.command.AsyncDockerCmd;
 import com.github.dockerjava.api.command.ExecCreateCmdResponse;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.command.SyncDockerCmd;
+import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.exception.NotModifiedException;
 import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.Version;
 import com.github.dockerjava.api.model.VersionComponent;
@@ -27,6 +29,8 @@ import java.util.ServiceLoader;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 import org.testcontainers.utility.TestcontainersConfiguration;
@@ -36,6 +40,8 @@ import org.testcontainers.utility.TestcontainersConfiguration;
  * {@code ~/.testcontainers.properties}, or the default, Docker Desktop and rootless sockets. Thread-safe.
  */
 public final class DockerDaemon {
+    private static final Logger LOG = LoggerFactory.getLogger(DockerDaemon.class);
+
     /** Docker 20.10. Older versions lack features that the harness needs, and are no longer maintained. */
     private static final int MIN_API_MINOR = 41;
 
@@ -178,6 +184,17 @@ public final class DockerDaemon {
             return Optional.ofNullable(request.apply(client).exec());
         } catch (NotFoundException e) {
             return Optional.empty();
+        } catch (DockerException e) {
+            throw failure(action, e);
+        }
+    }
+
+    /** Sends a request, and ignores the errors that the daemon returns if the container has just changed state. */
+    void change(String action, SyncDockerCmd<Void> request) {
+        try {
+            request.exec();
+        } catch (NotModifiedException | ConflictException e) {
+            LOG.info("{} had no effect: {}", action, e.getMessage());
         } catch (DockerException e) {
             throw failure(action, e);
         }

@@ -2,10 +2,6 @@ package io.sunder.harness.docker;
 
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.command.SyncDockerCmd;
-import com.github.dockerjava.api.exception.ConflictException;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.InternalServerErrorException;
-import com.github.dockerjava.api.exception.NotModifiedException;
 import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.CommandOutput;
@@ -44,8 +40,7 @@ final class NodeContainer extends ClusterNode {
     private final Optional<ContainerDisk> disk;
     private volatile String id;
     private volatile ContainerLog log;
-    /** Whether the processes were suspended by a signal, which the daemon does not report as a pause. */
-    private volatile boolean suspended;
+    private volatile ContainerPause pause;
 
     NodeContainer(
             DockerDaemon daemon,
@@ -60,6 +55,7 @@ final class NodeContainer extends ClusterNode {
         this.disk = disk;
         this.id = setup.create(spec.target());
         this.log = new ContainerLog(daemon, id, files.log());
+        this.pause = new ContainerPause(daemon, id, node.name());
     }
 
     private ContainerState inspect() {
@@ -76,18 +72,11 @@ final class NodeContainer extends ClusterNode {
         if (!Boolean.TRUE.equals(state.getRunning())) {
             return NodeState.STOPPED;
         }
-        return suspended ? NodeState.PAUSED : NodeState.RUNNING;
+        return pause.isSignalled() ? NodeState.PAUSED : NodeState.RUNNING;
     }
 
-    /** Sends a request, and ignores the errors that the daemon returns if the container has just changed state. */
     private void request(String verb, SyncDockerCmd<Void> request) {
-        try {
-            request.exec();
-        } catch (NotModifiedException | ConflictException e) {
-            LOG.info("{}: {} had no effect: {}", node(), verb, e.getMessage());
-        } catch (DockerException e) {
-            throw daemon.failure(verb + " " + node(), e);
-        }
+        daemon.change(verb + " " + node(), request);
     }
 
     @Override
@@ -97,7 +86,7 @@ final class NodeContainer extends ClusterNode {
 
     @Override
     protected void launch() {
-        suspended = false;
+        pause = new ContainerPause(daemon, id, node().name());
         request("start", daemon.client().startContainerCmd(id));
         log.follow();
     }
@@ -117,33 +106,14 @@ final class NodeContainer extends ClusterNode {
         request("stop", daemon.client().stopContainerCmd(id).withTimeout(timeoutSeconds));
     }
 
-    /**
-     * Freezes the container's cgroup, or else suspends its processes with a signal. With cgroup v1, a rootless engine has
-     * no freezer, and on a busy machine the runtime gives up on a JVM that keeps creating threads.
-     */
     @Override
     protected void freeze() {
-        try {
-            daemon.client().pauseContainerCmd(id).exec();
-        } catch (ConflictException e) {
-            LOG.info("{}: pause had no effect: {}", node(), e.getMessage());
-        } catch (InternalServerErrorException e) {
-            LOG.info("{} is suspended with SIGSTOP, since {}", node(), e.getMessage());
-            new ContainerSignals(daemon, id).suspend();
-            suspended = true;
-        } catch (DockerException e) {
-            throw daemon.failure("pause " + node(), e);
-        }
+        pause.begin();
     }
 
     @Override
     protected void thaw() {
-        if (suspended) {
-            new ContainerSignals(daemon, id).resume();
-            suspended = false;
-        } else {
-            request("resume", daemon.client().unpauseContainerCmd(id));
-        }
+        pause.end();
     }
 
     @Override

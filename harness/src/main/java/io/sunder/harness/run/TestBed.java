@@ -1,5 +1,7 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.application.ApplicationInstances;
+import io.sunder.harness.application.Instance;
 import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.cluster.AttachedCluster;
 import io.sunder.harness.cluster.BrokerCluster;
@@ -46,6 +48,8 @@ final class TestBed implements AutoCloseable {
     private final TraceRecorder trace;
     /** The image of the brokers; empty if they do not run in containers. */
     private final Optional<String> image;
+
+    private volatile Optional<ApplicationInstances> instances = Optional.empty();
 
     private StartFaults startFaults = new StartFaults(List.of(), fault -> Optional.empty());
 
@@ -261,6 +265,20 @@ final class TestBed implements AutoCloseable {
                         .heal();
             }
         }
+    }
+
+    /** Returns the bootstrap servers of the application's instance with a number. */
+    String bootstrapServersOfInstance(int number) {
+        return cluster.bootstrapServers();
+    }
+
+    void attach(ApplicationInstances running) {
+        instances = Optional.of(running);
+    }
+
+    /** Returns the instances of the application, once the workload has created them. */
+    List<Instance> instances() {
+        return instances.map(ApplicationInstances::all).orElse(List.of());
     }
 
     Optional<String> image() {

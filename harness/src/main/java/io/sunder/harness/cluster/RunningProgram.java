@@ -1,0 +1,23 @@
+package io.sunder.harness.cluster;
+
+import java.util.OptionalInt;
+
+/**
+ * One execution of a user's program, with all processes that it starts. It does not outlive this JVM. Not thread-safe.
+ * Methods throw {@link io.sunder.harness.target.ClusterException} if they fail or time out.
+ */
+public interface RunningProgram {
+    /** Returns the exit status, or empty while the program is running or paused. */
+    OptionalInt exitStatus();
+
+    /** Sends SIGTERM without waiting. */
+    void terminate();
+
+    /** Suspends all processes, and returns once they are suspended. */
+    void pause();
+
+    void resume();
+
+    /** Kills all remaining processes, waits for them to exit, and releases the program's resources. */
+    void kill();
+}

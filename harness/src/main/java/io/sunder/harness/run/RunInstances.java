@@ -1,0 +1,35 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.application.ApplicationInstances;
+import io.sunder.harness.application.Instance;
+import io.sunder.harness.application.InstanceSpec;
+import io.sunder.histories.history.ApplicationEvent.InstanceChanged;
+import io.sunder.histories.history.ApplicationEvent.InstanceState;
+
+/** Connects the instances of an application to a run: to its directory, its links, its history and its console. */
+final class RunInstances {
+    private RunInstances() {}
+
+    /** Creates the instances without starting them, and makes them available to faults. The caller closes them. */
+    static ApplicationInstances create(RunContext run, TestBed bed, InstanceSpec spec, RunJournal journal) {
+        ApplicationInstances instances = ApplicationInstances.create(
+                spec,
+                run.directory().path().resolve("application"),
+                bed::bootstrapServersOfInstance,
+                (instance, change) -> {
+                    journal.recorder().observeApplication(change);
+                    if (change.state() == InstanceState.EXITED) {
+                        run.console().event(journal.elapsed(), describeExit(instance, change));
+                    }
+                },
+                run.console()::progress);
+        bed.attach(instances);
+        return instances;
+    }
+
+    private static String describeExit(Instance instance, InstanceChanged exit) {
+        return "exit    " + instance.name() + ": exited by itself with status "
+                + exit.status().orElseThrow()
+                + (instance.hasGivenUp() ? ", and stays down after " + Instance.MAX_RESTARTS + " restarts" : "");
+    }
+}
