@@ -185,6 +185,8 @@ final class ReplicationFacts {
                         .anyMatch(earlier -> earlier.broker() == current.get().broker()
                                 && earlier.epoch() < current.get().epoch()
                                 && earlier.logEnd() == truncation.truncatedTo())
+                // A follower whose log ended before the offset can only have diverged earlier.
+                && !hasDiverged(truncation, current.get(), truncation.truncatedTo())
                 && !hasDiverged(truncation, current.get(), offset);
     }
 

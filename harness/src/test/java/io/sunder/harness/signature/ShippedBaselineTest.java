@@ -827,6 +827,31 @@ class ShippedBaselineTest {
         assertEquals("new", ticket(SyntheticRun.header("3.9.0"), List.of()));
     }
 
+    /**
+     * Broker 2 leads in epoch 1 from offset 3, and in epoch 3 from offset 6. Broker 3 leads in between, and truncates a
+     * log that ends before the lost offset 5.
+     */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            both wrote a record at offset 3     | 4 | new
+            broker 2 had the record of broker 3 | 3 | KAFKA-18991
+            """)
+    void aLogThatDivergedAtTheFirstTruncatedOffsetIsRightlyTruncated(String name, int followedAt, String expected) {
+        observe("replica", "'replica':2,'role':'leader','epoch':1,'leo':3,'hw':3");
+        observe("replica", "'replica':2,'role':'follower','epoch':2,'leo':" + followedAt + ",'hw':3");
+        observe("replica", "'replica':3,'role':'leader','epoch':2,'leo':3,'hw':3");
+        add(1, "invoke", "send", "[['send','orders-0',1]]");
+        add(1, "ok", "send", "[['send','orders-0',[5,1]]]");
+        observe("replica", "'replica':2,'role':'leader','epoch':3,'leo':6,'hw':3");
+        observe("replica", "'replica':3,'role':'follower','epoch':3,'leo':4,'hw':3");
+        observe("replica", "'replica':3,'truncated-to':3");
+        add(1, "invoke", "send", "[['send','orders-0',2]]");
+        add(1, "ok", "send", "[['send','orders-0',[5,2]]]");
+        poll("[[5,2]]");
+
+        assertEquals(expected, ticket(SyntheticRun.header("3.9.0"), List.of()), name);
+    }
+
     /** Broker 3 truncates and is elected. Broker 2, which still had offset 5 afterwards, then follows it. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
