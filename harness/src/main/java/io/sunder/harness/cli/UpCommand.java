@@ -89,15 +89,19 @@ final class UpCommand implements Callable<Integer> {
                 UpListener listener =
                         new UpListener(options.applyTo(written), program, console, stop, Clock.system())) {
             RunSettings settings = options.settings(
-                    listener.scenario(), ScenarioWriter.text(listener.scenario()), new LinkEngine.Auto(), Map.of());
+                            listener.scenario(),
+                            ScenarioWriter.text(listener.scenario()),
+                            new LinkEngine.Auto(),
+                            Map.of())
+                    .preferringEmbeddedEngine();
             console.print(
                     "scenario  " + written.name() + " on " + settings.cluster().target() + ", seed "
                             + settings.scenario().seed());
             ScenarioRun.Result result =
                     new ScenarioRun(settings, console, stop, Clock.system()).execute(Instant.now(), listener);
-            new RunOutput(console, result.verdict())
-                    .appended(listener.describeAppended())
-                    .print(result.directory());
+            RunOutput output = new RunOutput(console, result.verdict());
+            listener.describeAppended().ifPresent(output::appended);
+            output.print(result.directory());
             return shutdown.exitWith(
                     listener.commandFailed()
                             ? ExitCode.INVALID

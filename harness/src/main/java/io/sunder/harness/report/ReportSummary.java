@@ -10,6 +10,7 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.verdict.CleanupText;
+import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Headline;
 import io.sunder.histories.verdict.Verdict;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
  *
  * @param heading the cause if there is one, otherwise the result or the outcome
  * @param cause the broken invariant, if the heading describes one
- * @param result the violation that followed the cause; empty if there is no cause, or nothing followed
+ * @param result the violation that followed the cause; otherwise the first loss of the user's clients, if any
  * @param facts short texts such as the target and the seed
  */
 record ReportSummary(
@@ -59,7 +60,12 @@ record ReportSummary(
                         .orElse(verdict.history()),
                 sentence(lines.get(0)),
                 cause,
-                lines.size() > 1 ? sentence(lines.get(1)) : "",
+                lines.size() > 1
+                        ? sentence(lines.get(1))
+                        : verdict.clients()
+                                .flatMap(ClientCoverage::firstLoss)
+                                .map(ReportSummary::sentence)
+                                .orElse(""),
                 facts(verdict, index),
                 mechanisms(verdict, signatures));
     }
@@ -70,6 +76,9 @@ record ReportSummary(
     }
 
     private static String outcome(Verdict verdict, HistoryIndex index) {
+        if (verdict.outcome() == Verdict.Outcome.VALID && verdict.clients().isPresent()) {
+            return "No guarantee was violated; " + verdict.clients().get().headline();
+        }
         return verdict.outcome() == Verdict.Outcome.VALID
                 ? "No guarantee was violated: " + counted(index.acknowledged(), "acknowledged record") + ", "
                         + counted(verdict.faults().size(), "fault")
@@ -91,6 +100,12 @@ record ReportSummary(
         }
         facts.add(counted(verdict.events(), "event"));
         facts.addAll(CleanupText.lines(verdict));
+        verdict.clients().ifPresent(coverage -> {
+            if (verdict.outcome() != Verdict.Outcome.VALID) {
+                facts.add(coverage.headline());
+            }
+            coverage.limits().forEach(limit -> facts.add("not checked: " + limit));
+        });
         return facts;
     }
 

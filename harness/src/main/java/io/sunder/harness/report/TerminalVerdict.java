@@ -9,6 +9,7 @@ import io.sunder.histories.history.Provenance;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.CleanupText;
+import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
@@ -29,6 +30,7 @@ public final class TerminalVerdict {
     private static final int MAX_WARNINGS = 2;
     private static final int MAX_REASONS = 4;
     private static final int MAX_EVIDENCE = 3;
+    private static final int MAX_UNCHECKED = 3;
     private static final int MAX_CLEANED_TOPICS = 2;
 
     private TerminalVerdict() {}
@@ -39,6 +41,7 @@ public final class TerminalVerdict {
                 new TerminalSummary(colour(verdict.outcome()), verdict.outcome().name(), VerdictText.describe(verdict));
         summary.addAll(Rank.ESSENTIAL, "warning", verdict.warnings(), MAX_WARNINGS);
         verdict.headline().ifPresent(headline -> addHeadline(summary, headline, verdict.violations()));
+        verdict.clients().ifPresent(coverage -> addClients(summary, coverage, verdict));
         if (verdict.outcome() == Outcome.UNKNOWN) {
             summary.addAll(Rank.ESSENTIAL, "because", verdict.unknownMessages(), MAX_REASONS);
         }
@@ -53,6 +56,26 @@ public final class TerminalVerdict {
         summary.addAll(Rank.IMPORTANT, "cleanup", CleanupText.lines(verdict), MAX_CLEANED_TOPICS);
         verdict.provenance().ifPresent(tested -> summary.add(Rank.IMPORTANT, "tested", describe(tested)));
         return summary;
+    }
+
+    private static void addClients(TerminalSummary summary, ClientCoverage coverage, Verdict verdict) {
+        // The explanation of a violation is shown as its example.
+        coverage.firstLoss()
+                .filter(loss -> verdict.violations().stream()
+                        .limit(1)
+                        .noneMatch(
+                                found -> found.examples().get(0).explanation().equals(loss)))
+                .ifPresent(loss -> summary.add(Rank.ESSENTIAL, "lost", loss));
+        summary.addAll(
+                Rank.ESSENTIAL,
+                "unchecked",
+                coverage.unchecked().stream()
+                        .map(ClientCoverage.Unchecked::describe)
+                        .toList(),
+                MAX_UNCHECKED);
+        if (!coverage.processingChecked()) {
+            summary.add(Rank.IMPORTANT, "unchecked", ClientCoverage.PROCESSING_NOT_CHECKED);
+        }
     }
 
     private static Colour colour(Outcome outcome) {

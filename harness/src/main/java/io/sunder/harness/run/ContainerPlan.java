@@ -74,7 +74,7 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
 
     /**
      * Returns the requirements of the scenario's faults. Faults on Kafka frames need the embedded engine. It is also the
-     * default without any faults, because a JUnit test or {@code sunder up} may inject such a fault later.
+     * default without any faults.
      */
     static ImageRequest request(RunSettings settings) {
         List<LinkEffect> effects = settings.scenario().faults().stream()

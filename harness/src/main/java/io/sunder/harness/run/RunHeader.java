@@ -87,6 +87,13 @@ final class RunHeader {
                 Optional.of(provenance));
     }
 
+    /** Returns how the contract of a topic of external clients, with its effective configuration, differs from the run's. */
+    static ContractOverrides overrides(TopicSpec topic, Scenario scenario, Contract common) {
+        EffectiveSettings settings =
+                new EffectiveSettings(Map.of(), List.of(), common.eligibleLeaderReplicas(), true, true);
+        return ContractOverrides.between(common, contract(topic, scenario, settings));
+    }
+
     private static ProgressLimits progressLimits(Scenario scenario) {
         return new ProgressLimits(
                 OptionalLong.of(RunWorkload.stallLimit(scenario).toMillis()),

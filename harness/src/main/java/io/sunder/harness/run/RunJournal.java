@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  */
 final class RunJournal implements AutoCloseable {
     private final Path file;
+    private final HistoryHeader header;
     private final Console console;
     private final Clock clock;
     private final long origin;
@@ -35,11 +36,16 @@ final class RunJournal implements AutoCloseable {
 
     RunJournal(Path file, HistoryHeader header, Console console, Clock clock) {
         this.file = file;
+        this.header = header;
         this.console = console;
         this.clock = clock;
         this.origin = clock.nanoTime();
         this.started = Instant.now();
         this.recorder = HistoryRecorder.create(file, header.startedAt(started), () -> clock.nanoTime() - origin);
+    }
+
+    HistoryHeader header() {
+        return header;
     }
 
     /** Returns the recorder for client operations. */

@@ -44,6 +44,11 @@ public interface RunListener {
         return false;
     }
 
+    /** Returns whether the run is unknown if the trace may lack writes of external clients, or they use acks=0. */
+    default boolean requiresCheckedClients() {
+        return false;
+    }
+
     /** Returns whether to show live progress. Return false if another program or the user shares the terminal. */
     default boolean showsProgress() {
         return true;

@@ -232,4 +232,21 @@ public record RunSettings(
     private static Scenario withNormalizedTarget(Scenario scenario) {
         return scenario.withTarget(Target.parse(scenario.target()).toString());
     }
+
+    /** Returns a copy with the embedded engine, which records a trace, unless an engine or a Toxiproxy image was chosen. */
+    public RunSettings preferringEmbeddedEngine() {
+        boolean chosen = !(engine instanceof LinkEngine.Auto)
+                || containers.images().toxiproxy().isPresent();
+        return chosen
+                ? this
+                : new RunSettings(
+                        scenario,
+                        text,
+                        store,
+                        new LinkEngine.Embedded(),
+                        readyTimeout,
+                        containers,
+                        jvmOptions,
+                        simulation);
+    }
 }

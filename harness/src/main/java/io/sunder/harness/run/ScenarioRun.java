@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -203,10 +204,15 @@ public final class ScenarioRun {
                     TraceRecorder.Recording unusedTrace = bed.trace()
                             .begin(directory.trace(), traceBytes, journal.originNanos(), journal::nextIndex)) {
                 observer.repeat(NodeJournal.POLL_INTERVAL, nodes::poll);
-                ServerLogs logs = recordClusterState(bed, observer, controller, journal, directory);
+                // External clients may create topics, whose elections decide whether a loss is legal.
+                boolean allTopics =
+                        listener.hasExternalClients() || header.application().isPresent();
+                Predicate<String> recorded = topic -> allTopics || observer.watches(topic);
+                ServerLogs logs =
+                        recordClusterState(bed, observer, () -> controller.poll(journal, recorded), journal, directory);
                 new WorkloadPhase(context(directory), bed, admin, observer, controller, journal, listener)
                         .execute(clients, nodes, topics);
-                controller.poll(journal, observer::watches);
+                controller.poll(journal, recorded);
                 conclusion(directory).saveEvidence("the nodes' last log lines", () -> logs.poll(journal.elapsed()));
                 if (target.jvm().isPresent()) {
                     logs.unusableLogs().ifPresent(warning -> journal.note("warning", List.of(warning)));
@@ -290,9 +296,9 @@ public final class ScenarioRun {
 
     /** Starts recording leaders, ISRs, replica offsets and server logs in the background. */
     private ServerLogs recordClusterState(
-            TestBed bed, Observer observer, ControllerObserver controller, RunJournal journal, RunDirectory directory) {
-        controller.poll(journal, observer::watches); // the initial states precede all operations
-        observer.repeat(ControllerObserver.INTERVAL, () -> controller.poll(journal, observer::watches));
+            TestBed bed, Observer observer, Runnable pollController, RunJournal journal, RunDirectory directory) {
+        pollController.run(); // the initial states precede all operations
+        observer.repeat(ControllerObserver.INTERVAL, pollController);
         observer.recordMetadata(journal);
         observer.recordReplicas(scenario.plannedPartitions(), journal);
         if (bed.cluster().logDirs().areSeveral()) {

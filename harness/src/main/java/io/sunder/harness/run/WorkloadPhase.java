@@ -119,6 +119,13 @@ final class WorkloadPhase {
             }
             RunWorkload.untested(listener.workloadScenario(scenario))
                     .ifPresent(problem -> journal.note("untested", List.of(problem)));
+            if (listener.hasExternalClients() || journal.header().application().isPresent()) {
+                new ExternalFinalRead(run, bed, journal, created, observer)
+                        .record(
+                                listener.workloadScenario(scenario),
+                                clients.hello().isEmpty(),
+                                listener.requiresCheckedClients());
+            }
             BrokerComparison.record(run, bed.cluster(), controllers, journal);
             listener.conclude().forEach(problem -> journal.note("client", List.of(problem)));
             end.recordStopDuringFinalRead();

@@ -15,7 +15,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the fields that the messages of several APIs have. */
-final class MessageFields {
+public final class MessageFields {
     private MessageFields() {}
 
     static String error(short code) {
@@ -44,7 +44,7 @@ final class MessageFields {
     }
 
     /** Returns the headers of the complete batches. Only the record of a transaction marker is read. */
-    static List<TracedBatch> batches(@Nullable BaseRecords records) {
+    public static List<TracedBatch> batches(@Nullable BaseRecords records) {
         List<TracedBatch> batches = new ArrayList<>();
         for (RecordBatch batch : records(records).batches()) {
             Integer count = batch.countOrNull();

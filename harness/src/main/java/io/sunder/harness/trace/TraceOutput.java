@@ -2,6 +2,8 @@ package io.sunder.harness.trace;
 
 import io.sunder.histories.history.Compression;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.trace.MessageBody;
+import io.sunder.histories.trace.ProduceApi;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceMessage;
@@ -11,6 +13,8 @@ import io.sunder.histories.trace.TraceWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.commons.io.output.CountingOutputStream;
@@ -24,6 +28,7 @@ final class TraceOutput {
     private final TraceWriter writer;
     private final long limitBytes;
     private final FetchFolder folder = new FetchFolder(this::write);
+    private final Map<String, Long> lowestOffsets = new HashMap<>();
     private Optional<String> ending = Optional.empty();
     private long sequence;
     private long messages;
@@ -50,12 +55,24 @@ final class TraceOutput {
     }
 
     void add(TraceEntry entry) {
+        if (entry instanceof TraceMessage message && message.body() instanceof ProduceApi.Response response) {
+            for (ProduceApi.Result result : response.partitions()) {
+                if (result.baseOffset() >= 0 && result.error().equals(MessageBody.NO_ERROR)) {
+                    lowestOffsets.merge(result.partition(), result.baseOffset(), Math::min);
+                }
+            }
+        }
         folder.add(entry);
     }
 
     /** Counts a message that was not decoded, because the trace has ended. */
     void omit() {
         omitted++;
+    }
+
+    /** Returns the lowest offset that a Produce response has acknowledged, by partition. */
+    Map<String, Long> lowestAcknowledgedOffsets() {
+        return lowestOffsets;
     }
 
     void connectionClosed(long connection) {

@@ -16,6 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -202,6 +204,12 @@ public final class TraceRecorder implements AutoCloseable {
         nextEvent = historyEvents;
         decoder.ifPresentOrElse(traffic -> traffic.begin(out), () -> out.end(stopReason));
         return () -> end(out);
+    }
+
+    /** Returns a copy of the lowest acknowledged offset of each partition that the current trace has writes to. */
+    public synchronized SortedMap<String, Long> lowestAcknowledgedOffsets() {
+        poll();
+        return new TreeMap<>(output.map(TraceOutput::lowestAcknowledgedOffsets).orElseGet(Map::of));
     }
 
     /** Returns whether the recorder has stopped or lost the metadata log. No later trace can then be checked. */

@@ -239,12 +239,11 @@ public final class UpListener implements RunListener, AutoCloseable {
         return problems;
     }
 
-    /** Describes the events that the user's programs have appended, and thus whether the verdict covers them. */
-    public String describeAppended() {
+    /** Describes the events that the user's programs have appended, if there are any. */
+    public Optional<String> describeAppended() {
         return parts.map(Parts::events)
                 .filter(events -> events.count() > 0)
-                .map(events -> String.format(Locale.ROOT, "%,d events of yours are in the history", events.count()))
-                .orElse("no events: the verdict covers only Sunder's own clients");
+                .map(events -> String.format(Locale.ROOT, "%,d events of yours are in the history", events.count()));
     }
 
     /** Returns whether the command exited on its own with a non-zero exit code. */

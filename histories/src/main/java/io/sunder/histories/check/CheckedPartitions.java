@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,6 +25,10 @@ import java.util.stream.Stream;
  * @param crashes one message for each checker that threw an exception
  */
 public record CheckedPartitions(List<Findings> findings, List<String> crashes, List<PartitionSummary> partitions) {
+    /** The order of findings in a report: by kind, and the most severe class first. */
+    static final Comparator<Findings> REPORT_ORDER =
+            Comparator.comparing(Findings::kind).thenComparing(Findings::anomalyClass, Comparator.reverseOrder());
+
     /**
      * The results for one partition other than its findings.
      *
@@ -81,18 +86,19 @@ public record CheckedPartitions(List<Findings> findings, List<String> crashes, L
                 .toList();
         Map<String, Integer> numbers =
                 partitions.stream().collect(Collectors.toMap(PartitionSummary::name, PartitionSummary::number));
-        Map<Findings, Findings> joined = new TreeMap<>(
-                Comparator.comparing(Findings::kind).thenComparing(Findings::anomalyClass, Comparator.reverseOrder()));
+        Map<Findings, Findings> joined = new TreeMap<>(REPORT_ORDER);
         parts.stream()
                 .flatMap(part -> part.findings.stream())
-                .forEach(found -> joined.merge(found, found, (one, other) -> join(one, other, numbers, maxExamples)));
+                .forEach(found ->
+                        joined.merge(found, found, (one, other) -> join(one, other, numbers::get, maxExamples)));
         return new CheckedPartitions(
                 List.copyOf(joined.values()),
                 parts.stream().flatMap(part -> part.crashes.stream()).toList(),
                 partitions);
     }
 
-    private static Findings join(Findings one, Findings other, Map<String, Integer> numbers, int maxExamples) {
+    /** Merges findings of one kind and class. The examples are ordered by the numbers of their partitions. */
+    static Findings join(Findings one, Findings other, ToIntFunction<String> numbers, int maxExamples) {
         return new Findings(
                 one.kind(),
                 one.anomalyClass(),
@@ -101,7 +107,7 @@ public record CheckedPartitions(List<Findings> findings, List<String> crashes, L
                 sum(one.context(), other.context()),
                 one.contextSampleSize() + other.contextSampleSize(),
                 Stream.concat(one.examples().stream(), other.examples().stream())
-                        .sorted(Comparator.comparing(example -> numbers.get(example.partition())))
+                        .sorted(Comparator.comparingInt(example -> numbers.applyAsInt(example.partition())))
                         .limit(maxExamples)
                         .toList(),
                 Stream.concat(one.extents().stream(), other.extents().stream())

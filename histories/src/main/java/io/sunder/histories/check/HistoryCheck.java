@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -130,12 +131,12 @@ public final class HistoryCheck {
         Checkers.Result checked = Checkers.run(history, TraceFile.of(file), reports);
         Verdict verdict = verdict(HistorySource.of(file), history, checked);
         ClusterHealth.check(history).findings().forEach(checked.report()::keepIfMatching);
-        for (Findings found : verdict.violations()) {
-            if (found.kind().isInvariant()) {
-                found.examples()
-                        .forEach(example -> checked.report()
-                                .keepIfMatching(new Finding(found.kind(), found.anomalyClass(), example)));
-            }
+        for (Findings found : verdict.findings()) {
+            found.examples().stream()
+                    .filter(example -> found.kind().isInvariant()
+                            || history.externalLogs().isCitedBy(example.partition(), example.events()))
+                    .forEach(example ->
+                            checked.report().keepIfMatching(new Finding(found.kind(), found.anomalyClass(), example)));
         }
         return new CheckedHistory(
                 verdict, history, checked.report().matches(), checked.report().locations());
@@ -174,9 +175,11 @@ public final class HistoryCheck {
                 history.unavailableLimitMs(),
                 warnings(history),
                 history.header().flatMap(HistoryHeader::provenance),
-                checked.cleanedRecords());
+                checked.cleanedRecords(),
+                Optional.empty());
         return withCauses(
-                ClusterHealth.check(history).addTo(verdict), InvariantCheck.of(history, verdict.violations(), trace));
+                ExternalVerdict.addTo(ClusterHealth.check(history).addTo(verdict), history, trace),
+                InvariantCheck.of(history, verdict.violations(), trace));
     }
 
     /** Puts the broken invariants before the other findings, which may be their consequences. */
@@ -198,7 +201,8 @@ public final class HistoryCheck {
                 verdict.unavailableLimitMs(),
                 concat(invariants.warnings(), verdict.warnings()),
                 verdict.provenance(),
-                verdict.cleanedRecords());
+                verdict.cleanedRecords(),
+                verdict.clients());
     }
 
     private static <T> List<T> concat(List<T> first, List<T> second) {

@@ -420,6 +420,11 @@ public final class HistoryRecorder implements AutoCloseable {
         return appendInfo("observer", ApplicationEvent.F, event.json());
     }
 
+    /** Records a step of the final read of the partitions that external clients wrote to. */
+    public long observeExternal(String f, Map<String, ?> value) {
+        return appendInfo("observer", f, value);
+    }
+
     /** Blocks until all recorded events have been written to the operating system. */
     public void flush() {
         writer.flush();

@@ -71,6 +71,8 @@ public record UnknownReason(Kind kind, String message) {
         UNREAD_RECORDS(Category.MISSING_EVIDENCE),
         /** An anomaly is legal only if something happened, such as an election, that the history does not record. */
         UNDECIDED_ANOMALY(Category.MISSING_EVIDENCE),
+        /** The user's own clients wrote records, or may have, that could not be checked. */
+        CLIENTS_NOT_CHECKED(Category.MISSING_EVIDENCE),
         /** The history does not record the heal of a fault. */
         FAULT_NOT_HEALED(Category.HARNESS),
         /** Injecting or healing a fault failed. */

@@ -36,6 +36,7 @@ import java.util.Set;
  * @param provenance what was tested; empty if the history does not say
  * @param cleanedRecords the number of acknowledged records that compaction or retention removed before the final read,
  *     by topic; it has only the topics that are compacted or have limited retention, and were read to their end
+ * @param clients which writes of the user's own clients were checked; empty if the run had no external clients
  */
 public record Verdict(
         Outcome outcome,
@@ -52,7 +53,8 @@ public record Verdict(
         long unavailableLimitMs,
         List<String> warnings,
         Optional<Provenance> provenance,
-        Map<String, Long> cleanedRecords) {
+        Map<String, Long> cleanedRecords,
+        Optional<ClientCoverage> clients) {
     /** The overall result. {@code INVALID} takes precedence over {@code UNKNOWN}, and that over {@code VALID}. */
     public enum Outcome {
         /** The history has enough evidence, and no guarantee was violated. */
@@ -208,7 +210,8 @@ public record Verdict(
                 unavailableLimitMs,
                 warnings,
                 provenance,
-                Map.of());
+                Map.of(),
+                Optional.empty());
     }
 
     /** Returns the guarantees of the effective configuration for a partition, such as {@code orders-0}. */
@@ -260,22 +263,29 @@ public record Verdict(
     public Verdict without(Set<AnomalyKind> kinds) {
         List<Findings> remaining =
                 findings.stream().filter(f -> !kinds.contains(f.kind())).toList();
+        return with(remaining, unknown, clients);
+    }
+
+    /** Returns a copy with other findings, unknown reasons and coverage, with the outcome recomputed. */
+    public Verdict with(
+            List<Findings> newFindings, List<UnknownReason> newUnknown, Optional<ClientCoverage> newClients) {
         return new Verdict(
-                Outcome.of(remaining, unknown),
+                Outcome.of(newFindings, newUnknown),
                 history,
                 events,
                 operations,
                 contract,
                 claim,
                 topicContracts,
-                remaining,
-                unknown,
+                newFindings,
+                newUnknown,
                 faults,
                 availability,
                 unavailableLimitMs,
                 warnings,
                 provenance,
-                cleanedRecords);
+                cleanedRecords,
+                newClients);
     }
 
     /** Returns the verdict as one line of JSON, in the format {@code sunder-verdict/1}. */

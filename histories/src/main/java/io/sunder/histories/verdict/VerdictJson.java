@@ -34,6 +34,7 @@ public final class VerdictJson {
         node.put("format", FORMAT);
         node.put("verdict", verdict.outcome().json());
         verdict.headline().ifPresent(headline -> node.put("headline", headline.describe()));
+        verdict.clients().ifPresent(coverage -> clients(node.putObject("your-clients"), coverage));
         node.put("history", verdict.history());
         node.put("events", verdict.events());
         ObjectNode operations = node.putObject("operations");
@@ -68,6 +69,18 @@ public final class VerdictJson {
         }
         verdict.provenance().ifPresent(tested -> ProvenanceJson.put(node, tested));
         return node;
+    }
+
+    private static void clients(ObjectNode node, ClientCoverage coverage) {
+        node.put("summary", coverage.headline());
+        numbers(node.putObject("checked"), coverage.checked());
+        node.put("lost", coverage.lost());
+        ArrayNode unchecked = node.putArray("unchecked");
+        for (ClientCoverage.Unchecked part : coverage.unchecked()) {
+            ObjectNode entry =
+                    unchecked.addObject().put("reason", part.reason().json()).put("why", part.why());
+            numbers(entry.putObject("records"), part.records());
+        }
     }
 
     private static void operation(ObjectNode node, CompletionCounts counts) {

@@ -69,7 +69,10 @@ public final class VerdictText {
             case INVALID -> "a guarantee was violated";
             case UNKNOWN -> "the evidence is insufficient";
         };
-        return Printable.line(verdict.history()) + "  (" + grouped(verdict.events()) + " events): " + summary;
+        return Printable.line(verdict.history()) + "  (" + grouped(verdict.events()) + " events): " + summary
+                + verdict.clients()
+                        .map(coverage -> "; " + Printable.line(coverage.headline()))
+                        .orElse("");
     }
 
     /** Renders everything but the outcome, with at most {@code examples} examples of each kind and class. */
@@ -82,6 +85,7 @@ public final class VerdictText {
         rendering.topicContracts(verdict);
         rendering.findings(verdict.findings());
         ClientSuspicion.of(verdict).ifPresent(suspicion -> rendering.line(suspicion.describe()));
+        verdict.clients().ifPresent(rendering::clients);
         rendering.unknown(verdict.unknownMessages());
         rendering.faults(verdict.faults());
         rendering.availability(verdict);
@@ -200,6 +204,11 @@ public final class VerdictText {
         if (!example.context().isEmpty() && printedContexts.add(example.context())) {
             appendEscaped(paint(FAINT, "      context: " + String.join("; ", example.context())));
         }
+    }
+
+    private void clients(ClientCoverage coverage) {
+        line("Not checked");
+        coverage.limits().forEach(limit -> line("  - " + limit));
     }
 
     private void unknown(List<String> reasons) {

@@ -45,6 +45,11 @@ public final class TraceBuilder {
         return this;
     }
 
+    /** Returns the partition of the following entries. */
+    public String partition() {
+        return partition;
+    }
+
     /** Sets the time of the next entry, and the number of history events before the following entries. */
     public TraceBuilder at(long millis, long events) {
         timeNanos = (millis - 1) * 1_000_000;

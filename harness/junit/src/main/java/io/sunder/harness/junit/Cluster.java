@@ -26,9 +26,11 @@ public final class Cluster {
 
     /**
      * Returns {@code bootstrap.servers} for the test's own clients, which connect through the links {@code client>j}.
+     * Their acknowledged writes are checked. They must not write to the topics of the workload; see
+     * {@link SunderTest#clientTopics}.
      */
     public String bootstrapServers() throws InterruptedException {
-        return run.live().cluster().bootstrapServers();
+        return run.bootstrapServers();
     }
 
     /** Returns the broker ids. */

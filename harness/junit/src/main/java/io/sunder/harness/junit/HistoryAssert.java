@@ -56,8 +56,9 @@ public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> 
     }
 
     /**
-     * Verifies that no acknowledged or consumed record was lost, even where the contract allows it. Also fails if the
-     * run was inconclusive, for example because the final read is incomplete.
+     * Verifies that no acknowledged or consumed record was lost, even where the contract allows it. That includes the
+     * records of the test's own clients. Also fails if the run was inconclusive, for example because the final read is
+     * incomplete, or because those clients used acks=0 or TLS.
      */
     public HistoryAssert hasNoLostWrites() {
         isNotNull();

@@ -51,7 +51,7 @@ final class SunderExtension
             }
             TestRun run = settings.isSimulated()
                     ? TestRun.simulate(settings)
-                    : TestRun.begin(settings, !annotation.scenario().isEmpty());
+                    : TestRun.begin(settings, !annotation.scenario().isEmpty(), List.of(annotation.clientTopics()));
             context.getStore(NAMESPACE).put(TestRun.class, run);
         } finally {
             thread.setContextClassLoader(originalLoader);

@@ -49,6 +49,12 @@ public @interface SunderTest {
     /** Inline scenario YAML, such as {@code topics} or {@code workload}, used when {@link #scenario} is not set. */
     String settings() default "";
 
+    /**
+     * The topics of the test's own clients. Sunder creates them, and faults can name their partitions, but its workload
+     * does not use them. A topic that {@code topics} does not list gets the settings of the first one that it lists.
+     */
+    String[] clientTopics() default {};
+
     /** The seed for random choices; repetition n of a repeated test adds n - 1. Defaults to the scenario's, or 1. */
     long seed() default 0;
 }

@@ -6,11 +6,13 @@ import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunListener;
 import io.sunder.harness.run.RunListener.LiveRun;
 import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.workloads.client.Clock;
 import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -32,10 +34,13 @@ final class TestRun implements RunListener, AutoCloseable {
     private final CompletableFuture<io.sunder.harness.run.ScenarioRun.Result> result = new CompletableFuture<>();
     private volatile Optional<RunDirectory> directory = Optional.empty();
     private final AtomicInteger faults = new AtomicInteger();
+    private final List<String> clientTopics;
+    private volatile boolean addressRequested;
     private volatile boolean historyRequested;
     private volatile boolean outcomeAsserted;
 
-    private TestRun(RunSettings settings, boolean fullScenario) {
+    private TestRun(RunSettings settings, boolean fullScenario, List<String> clientTopics) {
+        this.clientTopics = List.copyOf(clientTopics);
         this.settings = settings;
         this.fullScenario = fullScenario;
         this.overtime = new Overtime(settings.scenario().limits().minAcknowledged());
@@ -44,10 +49,11 @@ final class TestRun implements RunListener, AutoCloseable {
     /**
      * Starts a run and waits until its workload has started. A {@code fullScenario} runs at least until its time limit.
      */
-    static TestRun begin(RunSettings settings, boolean fullScenario) throws InterruptedException {
+    static TestRun begin(RunSettings settings, boolean fullScenario, List<String> clientTopics)
+            throws InterruptedException {
         // Initialize SLF4J first: threads that race to initialize it would get substitute loggers.
         LoggerFactory.getILoggerFactory();
-        TestRun run = new TestRun(settings, fullScenario);
+        TestRun run = new TestRun(settings, fullScenario, clientTopics);
         Runtime.getRuntime().addShutdownHook(run.shutdownHook);
         Thread thread = new Thread(run::execute, "sunder-test-run");
         thread.setDaemon(true);
@@ -65,7 +71,7 @@ final class TestRun implements RunListener, AutoCloseable {
     static TestRun simulate(RunSettings settings) {
         settings.requireRunnable();
         InstalledSunder sunder = InstalledSunder.get();
-        TestRun run = new TestRun(settings, true);
+        TestRun run = new TestRun(settings, true, List.of());
         RunDirectory directory =
                 RunDirectory.create(settings.store(), settings.scenario().name(), Instant.now());
         run.created(directory);
@@ -105,6 +111,26 @@ final class TestRun implements RunListener, AutoCloseable {
     @Override
     public boolean hasExternalClients() {
         return true;
+    }
+
+    /** Only a test that has the cluster's address can have clients of its own. */
+    @Override
+    public boolean requiresCheckedClients() {
+        return addressRequested;
+    }
+
+    /** Returns the bootstrap servers for the test's own clients. */
+    String bootstrapServers() throws InterruptedException {
+        String servers = live().cluster().bootstrapServers();
+        addressRequested = true;
+        return servers;
+    }
+
+    @Override
+    public Scenario workloadScenario(Scenario scenario) {
+        return scenario.withTopics(scenario.topics().stream()
+                .filter(topic -> !clientTopics.contains(topic.name()))
+                .toList());
     }
 
     @Override

@@ -9,15 +9,18 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.target.Target;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /** Builds the settings of a test's run from its annotation and JUnit's configuration parameters. */
@@ -52,16 +55,36 @@ final class TestSettings {
                 .orElse(annotation.target().isEmpty() ? read.target() : annotation.target());
         long first = annotation.seed() == 0 ? read.seed() : annotation.seed();
         long seed = parameter.apply("sunder.seed").map(TestSettings::seed).orElse(first + invocation(uniqueId) - 1);
-        Scenario scenario = read.withTarget(Target.parse(target).toString()).withSeed(seed);
+        Scenario scenario = withClientTopics(read, annotation, test)
+                .withTarget(Target.parse(target).toString())
+                .withSeed(seed);
         return new RunSettings(
-                scenario,
-                "# as run by the test " + test + ", seed " + seed + "\n" + text,
-                Path.of(parameter.apply("sunder.store").orElseGet(TestSettings::store)),
-                new LinkEngine.Auto(),
-                READY_TIMEOUT,
-                new Containers(
-                        RuntimeKind.of(parameter.apply("sunder.runtime").orElse(annotation.runtime())),
-                        ImageSettings.of(Map.of(), scenario.cluster().images(), System.getenv())));
+                        scenario,
+                        "# as run by the test " + test + ", seed " + seed + "\n" + text,
+                        Path.of(parameter.apply("sunder.store").orElseGet(TestSettings::store)),
+                        new LinkEngine.Auto(),
+                        READY_TIMEOUT,
+                        new Containers(
+                                RuntimeKind.of(parameter.apply("sunder.runtime").orElse(annotation.runtime())),
+                                ImageSettings.of(Map.of(), scenario.cluster().images(), System.getenv())))
+                .preferringEmbeddedEngine();
+    }
+
+    private static Scenario withClientTopics(Scenario scenario, SunderTest annotation, String test) {
+        List<String> names = List.of(annotation.clientTopics());
+        if (scenario.topics().stream().map(TopicSpec::name).allMatch(names::contains)) {
+            throw new ExtensionConfigurationException(
+                    "@SunderTest of " + test + ": clientTopics " + names
+                            + " leave no topic for Sunder's workload; list another one in the settings, such as 'topics: [{name: background}]'");
+        }
+        TopicSpec first = scenario.topics().get(0);
+        Stream<TopicSpec> added = names.stream()
+                .distinct()
+                .filter(name -> scenario.topics().stream().map(TopicSpec::name).noneMatch(name::equals))
+                .map(name -> new TopicSpec(
+                        name, first.partitions(), first.replicationFactor(), first.replicas(), first.config()));
+        return scenario.withTopics(
+                Stream.concat(scenario.topics().stream(), added).toList());
     }
 
     private static long seed(String text) {

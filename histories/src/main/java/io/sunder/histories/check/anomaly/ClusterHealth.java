@@ -90,7 +90,8 @@ public final class ClusterHealth {
                 verdict.unavailableLimitMs(),
                 verdict.warnings(),
                 verdict.provenance(),
-                verdict.cleanedRecords());
+                verdict.cleanedRecords(),
+                verdict.clients());
     }
 
     private Findings summary(Finding finding) {

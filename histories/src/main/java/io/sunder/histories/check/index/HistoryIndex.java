@@ -45,6 +45,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private Optional<HistoryHeader> header = Optional.empty();
     private final Transactions transactions = new Transactions();
     private final Flushes flushes = new Flushes();
+    private final ExternalLogs externalLogs = new ExternalLogs();
     private final Groups groups = new Groups(this::partition, faults);
     private final SendIndexer sends = new SendIndexer(this::partition, partitionIds, values, transactions);
     private final ReadIndexer reads = new ReadIndexer(this::partition, transactions, groups, finalReads);
@@ -180,7 +181,9 @@ public final class HistoryIndex implements HistoryVisitor {
     @Override
     public void observed(Event event) {
         times.add(event.index(), event.time());
-        cluster.onObserved(event);
+        if (!externalLogs.onObserved(event)) {
+            cluster.onObserved(event);
+        }
     }
 
     @Override
@@ -277,6 +280,11 @@ public final class HistoryIndex implements HistoryVisitor {
 
     public Transactions transactions() {
         return transactions;
+    }
+
+    /** Returns the final read of the partitions that external clients wrote to. */
+    public ExternalLogs externalLogs() {
+        return externalLogs;
     }
 
     public Flushes flushes() {

@@ -63,7 +63,8 @@ final class InternalTopic {
     }
 
     private Stream<LossyElections.Loss> losses(PartitionTimeline timeline, long writtenEvent, long detectedEvent) {
-        LossyElections elections = new LossyElections(partition.history(), timeline);
+        LossyElections elections = new LossyElections(
+                partition.history(), timeline, partition.history().contract(timeline.name()));
         return timeline.elections().stream()
                 .filter(election ->
                         election.earliestEvent() <= detectedEvent && writtenEvent < steppedDownBy(timeline, election))

@@ -41,17 +41,17 @@ public final class LossyElections {
     private final NodeTimeline nodes;
     private final Contract contract;
 
-    LossyElections(HistoryIndex history, PartitionTimeline timeline) {
+    LossyElections(HistoryIndex history, PartitionTimeline timeline, Contract contract) {
         this.history = history;
         this.timeline = timeline;
         this.nodes = history.cluster().nodes();
-        this.contract = history.contract(timeline.name());
+        this.contract = contract;
     }
 
     /** Returns whether the history shows the election of a leader epoch, and nothing permits it to lose a record. */
     public static boolean forbidLoss(HistoryIndex history, String partition, int leaderEpoch) {
         PartitionTimeline timeline = history.cluster().partition(partition);
-        LossyElections rule = new LossyElections(history, timeline);
+        LossyElections rule = new LossyElections(history, timeline, history.contract(partition));
         return timeline.elections().stream()
                 .filter(election -> election.wasObserved() && election.after().epoch() == leaderEpoch)
                 .anyMatch(election ->

@@ -27,7 +27,7 @@ final class Truncations {
         this.timeline = partition.timeline();
         this.prefix = prefix;
         this.deposed = deposed;
-        this.lossy = new LossyElections(partition.history(), timeline);
+        this.lossy = new LossyElections(partition.history(), timeline, partition.contract());
     }
 
     /** Returns one truncation for each election, in order. */

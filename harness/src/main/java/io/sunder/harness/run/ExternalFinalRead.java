@@ -1,0 +1,167 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.cluster.Deadline;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.histories.history.ApplicationContract;
+import io.sunder.histories.history.ContractOverrides;
+import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.trace.ExternalRead;
+import io.sunder.histories.trace.FinalBatches;
+import io.sunder.histories.trace.FinalBatches.Status;
+import io.sunder.histories.trace.TracedBatch;
+import io.sunder.workloads.client.BrokerConnection;
+import io.sunder.workloads.client.PartitionNames;
+import io.sunder.workloads.workload.Workload;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.KafkaException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records the final batch headers of the partitions that external clients wrote to, for the comparison with the trace.
+ * Its requests bypass the links.
+ */
+final class ExternalFinalRead {
+    private static final Logger LOG = LoggerFactory.getLogger(ExternalFinalRead.class);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(6);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
+
+    /** The wait for the markers of open transactions. That of a client that has exited comes only with its timeout. */
+    private static final Duration MARKER_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final int MAX_BATCHES_PER_EVENT = 2_000;
+
+    private final RunContext run;
+    private final TestBed bed;
+    private final RunJournal journal;
+    private final RunTopics topics;
+    private final Observer observer;
+    private final Map<String, ContractOverrides> contracts = new HashMap<>();
+
+    ExternalFinalRead(RunContext run, TestBed bed, RunJournal journal, RunTopics topics, Observer observer) {
+        this.run = run;
+        this.bed = bed;
+        this.journal = journal;
+        this.topics = topics;
+        this.observer = observer;
+    }
+
+    /**
+     * Reads every partition outside the workload's topics in which the trace shows an acknowledged write.
+     *
+     * @param workload the scenario with only the topics of Sunder's workload
+     * @param builtInClient false if the workload runs a client program, which may choose its own client id
+     * @param required see {@link ExternalRead#required}
+     */
+    void record(Scenario workload, boolean builtInClient, boolean required) throws InterruptedException {
+        List<String> own = journal.header()
+                .application()
+                .map(ApplicationContract::reads)
+                .orElseGet(() -> workload.topics().stream().map(TopicSpec::name).toList());
+        String prefix =
+                builtInClient ? workload.workload().get(Workload.PRODUCER).getOrDefault("client.id", "sunder-") : "";
+        journal.recorder().observeExternal(ExternalRead.F, new ExternalRead(own, prefix, required).json());
+        Map<String, Long> written = bed.trace().lowestAcknowledgedOffsets();
+        written.keySet().removeIf(partition -> own.contains(PartitionNames.topic(partition)));
+        if (written.isEmpty()) {
+            return;
+        }
+        run.console().progress("reading the partitions that your clients wrote to");
+        written.keySet().forEach(partition -> observer.watch(PartitionNames.topic(partition)));
+        boolean shared = bed.cluster().target().existingCluster().isPresent();
+        Deadline deadline = Deadline.after(timeout());
+        Deadline markers = Deadline.after(MARKER_TIMEOUT);
+        for (Map.Entry<String, Long> partition : written.entrySet()) {
+            FinalBatches log = read(partition.getKey(), shared ? partition.getValue() : 0, deadline, markers);
+            record(log);
+            deadline = log.status() == Status.UNREAD ? deadline : Deadline.after(timeout());
+        }
+    }
+
+    private Duration timeout() {
+        return run.stop().isRequested() ? STOP_TIMEOUT : run.scenario().limits().recovery();
+    }
+
+    /** Starts again after any failure, because a new leader may have another log. */
+    private FinalBatches read(String partition, long fromOffset, Deadline deadline, Deadline markers)
+            throws InterruptedException {
+        RunEnd.MissingPartitions missing = new RunEnd.MissingPartitions(topics::missing);
+        Deadline stopped = Deadline.after(STOP_TIMEOUT);
+        do {
+            Optional<ClusterView.PartitionView> view = observer.partition(partition);
+            if (view.isPresent() && view.get().leader().isPresent()) {
+                try (BrokerConnection leader =
+                        bed.brokers().connect(view.get().leader().getAsInt(), REQUEST_TIMEOUT)) {
+                    BatchReader reader = new BatchReader(leader, partition, fromOffset);
+                    readToEnd(reader, markers);
+                    ContractOverrides contract = contract(
+                            PartitionNames.topic(partition),
+                            view.get().replicas().size());
+                    return new FinalBatches(
+                            partition,
+                            Status.COMPLETE,
+                            reader.startOffset(),
+                            reader.position(),
+                            contract,
+                            reader.batches());
+                } catch (IOException | KafkaException | RunException e) {
+                    LOG.info("the final read of {} failed: {}", partition, e.toString());
+                }
+            }
+            missing.poll(
+                    view.isEmpty() ? List.of(partition) : List.of(), run.clock().nanoTime());
+            if (!missing.confirmed().isEmpty()) {
+                return FinalBatches.none(partition, Status.DELETED);
+            }
+            run.clock().sleep(RETRY_INTERVAL.toNanos());
+        } while (!deadline.passed() && !(run.stop().isRequested() && stopped.passed()));
+        return FinalBatches.none(partition, Status.UNREAD);
+    }
+
+    private void readToEnd(BatchReader reader, Deadline markers) throws IOException {
+        Deadline stalled = Deadline.after(timeout());
+        while (!reader.isComplete()) {
+            if (reader.fetch()) {
+                stalled = Deadline.after(timeout());
+            } else if (stalled.passed() || run.stop().isRequested()) {
+                throw new IOException("the high watermark stays at " + reader.position());
+            }
+        }
+        while (reader.awaitsMarker() && !markers.passed() && !run.stop().isRequested()) {
+            reader.fetch();
+        }
+    }
+
+    private ContractOverrides contract(String topic, int replicas) throws InterruptedException {
+        if (!contracts.containsKey(topic)) {
+            HistoryHeader header = journal.header();
+            TopicSpec spec = new TopicSpec(topic, 1, Math.max(1, replicas), List.of(), topics.configuration(topic));
+            contracts.put(topic, RunHeader.overrides(spec, run.scenario(), header.contract()));
+        }
+        return contracts.get(topic);
+    }
+
+    private void record(FinalBatches log) {
+        List<TracedBatch> batches = log.batches();
+        int from = 0;
+        do {
+            int to = Math.min(batches.size(), from + MAX_BATCHES_PER_EVENT);
+            FinalBatches part = new FinalBatches(
+                    log.partition(),
+                    to == batches.size() ? log.status() : Status.CONTINUED,
+                    log.startOffset(),
+                    log.endOffset(),
+                    log.contract(),
+                    batches.subList(from, to));
+            journal.recorder().observeExternal(FinalBatches.F, part.json());
+            from = to;
+        } while (from < batches.size());
+    }
+}

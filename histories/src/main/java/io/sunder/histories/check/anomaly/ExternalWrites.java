@@ -1,0 +1,209 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.index.ExternalLogs;
+import io.sunder.histories.check.index.ExternalRecords;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.ProducedBatch;
+import io.sunder.histories.check.index.ProducedBatches;
+import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.HistoryHeader.HeaderTopic;
+import io.sunder.histories.trace.ExternalRead;
+import io.sunder.histories.trace.FinalBatches;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TraceSummary;
+import io.sunder.histories.verdict.ClientCoverage;
+import io.sunder.histories.verdict.ClientCoverage.Reason;
+import io.sunder.histories.verdict.ClientCoverage.Unchecked;
+import io.sunder.histories.verdict.Extent;
+import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.UnknownReason;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Checks the writes of external clients, which only the protocol trace shows. An acknowledged batch must be in the final
+ * log at its offsets, an idempotent batch must be there only once, and a commit marker must follow the batches of a
+ * transaction whose commit was acknowledged.
+ *
+ * <p>A client can have any id, so its writes are recognized by their partition: the history has no sends to it.
+ */
+public final class ExternalWrites {
+    /**
+     * The result of the check.
+     *
+     * @param anomalies the lost and duplicated batches, by partition
+     * @param findings one entry for each range of consecutive batches in {@code anomalies}
+     */
+    public record Result(
+            List<BatchAnomaly> anomalies,
+            List<Findings> findings,
+            List<UnknownReason> unknown,
+            ClientCoverage coverage) {}
+
+    private final HistoryIndex history;
+    private final ExternalRead read;
+    private final long startEvent;
+    private final Set<String> recordedPartitions;
+    private final ProducedBatches batches = new ProducedBatches(this::isExternal);
+    private final SortedSet<String> clientsInWorkloadTopics = new TreeSet<>();
+    private final SortedMap<String, Long> checked = new TreeMap<>();
+    private final Map<Reason, SortedMap<String, Long>> unchecked = new EnumMap<>(Reason.class);
+    private final List<BatchAnomaly> anomalies = new ArrayList<>();
+
+    private ExternalWrites(HistoryIndex history, ExternalLogs.Start start, Set<String> recordedPartitions) {
+        this.history = history;
+        this.read = start.read();
+        this.startEvent = start.event();
+        this.recordedPartitions = recordedPartitions;
+    }
+
+    /**
+     * Checks a run. The result is empty, and the trace is not read, unless the run had external clients.
+     *
+     * @param recordedPartitions the partitions to which the history has sends
+     * @throws io.sunder.histories.history.HistoryException if the trace is damaged
+     */
+    public static Optional<Result> check(HistoryIndex history, TraceFile trace, Set<String> recordedPartitions) {
+        return history.externalLogs()
+                .start()
+                .map(start -> new ExternalWrites(history, start, recordedPartitions).check(trace));
+    }
+
+    private boolean isExternal(TraceMessage request, String partition) {
+        if (!read.workloadTopics().contains(HeaderTopic.nameOf(partition))) {
+            return true;
+        }
+        boolean own =
+                request.from().equals(TraceMessage.CLIENT) && request.clientId().startsWith(read.ownClientPrefix());
+        if (!own) {
+            clientsInWorkloadTopics.add(ProducedBatches.client(request));
+        }
+        return !own;
+    }
+
+    private Result check(TraceFile trace) {
+        TraceSummary summary = trace.read(batches);
+        batches.writes().forEach(this::check);
+        List<BatchRange> ranges = BatchRange.of(history, anomalies);
+        if (!ranges.isEmpty()) {
+            trace.read(entry -> ranges.forEach(range -> range.follow(entry)));
+        }
+        boolean followed = summary.status() == TraceSummary.Status.COMPLETE
+                && summary.unparsed() + summary.unreadableConnections() == 0;
+        List<Findings> findings =
+                ranges.stream().map(range -> range.findings(followed)).toList();
+        List<Findings> losses = findings.stream()
+                .filter(found -> found.kind().isAcknowledgedLoss())
+                .toList();
+        checked.values().removeIf(count -> count == 0);
+        ClientCoverage coverage = new ClientCoverage(
+                checked,
+                losses.stream().mapToLong(Findings::count).sum(),
+                losses.stream().findFirst().map(found -> found.examples().get(0).explanation()),
+                unchecked(summary),
+                history.header().flatMap(HistoryHeader::application).isPresent());
+        List<UnknownReason> unknown = coverage.unchecked().stream()
+                .filter(part -> preventsValid(part.reason()))
+                .map(part ->
+                        new UnknownReason(UnknownReason.Kind.CLIENTS_NOT_CHECKED, "not checked: " + part.describe()))
+                .toList();
+        return new Result(List.copyOf(anomalies), findings, unknown, coverage);
+    }
+
+    private void check(String partition, ProducedBatches.Writes writes) {
+        String topic = HeaderTopic.nameOf(partition);
+        Optional<ExternalLogs.Log> log = history.externalLogs().log(partition);
+        Optional<Reason> ofPartition = Optional.empty();
+        if (read.workloadTopics().contains(topic)) {
+            ofPartition = Optional.of(Reason.WORKLOAD_TOPIC);
+        } else if (recordedPartitions.contains(partition)) {
+            ofPartition = Optional.of(Reason.IN_HISTORY);
+        }
+        skip(topic, writes.unacknowledgedRecords(), ofPartition.orElse(Reason.ACKS_0));
+        FinalBatches.Status status = log.map(found -> found.last().status()).orElse(FinalBatches.Status.UNREAD);
+        List<ProducedBatch> comparable = new ArrayList<>();
+        for (ProducedBatch batch : writes.acknowledged()) {
+            ofPartition
+                    .or(() -> whyNotRead(batch, status))
+                    .ifPresentOrElse(reason -> skip(topic, batch.records(), reason), () -> comparable.add(batch));
+        }
+        if (!comparable.isEmpty()) {
+            comparable.forEach(batch -> checked.merge(topic, (long) batch.records(), Long::sum));
+            ExternalPartition comparison = new ExternalPartition(history, batches, log.orElseThrow(), startEvent);
+            anomalies.addAll(comparison.check(comparable, (batch, reason) -> {
+                checked.merge(topic, (long) -batch.records(), Long::sum);
+                skip(topic, batch.records(), reason);
+            }));
+        }
+    }
+
+    private Optional<Reason> whyNotRead(ProducedBatch batch, FinalBatches.Status status) {
+        if (ExternalRecords.completedEvent(batch, history.times(), startEvent + 1) > startEvent) {
+            return Optional.of(Reason.AFTER_FINAL_READ);
+        }
+        return switch (status) {
+            case COMPLETE -> Optional.empty();
+            case DELETED -> Optional.of(Reason.DELETED);
+            case CONTINUED, UNREAD -> Optional.of(Reason.UNREAD);
+        };
+    }
+
+    private void skip(String topic, long records, Reason reason) {
+        if (records > 0) {
+            unchecked.computeIfAbsent(reason, any -> new TreeMap<>()).merge(topic, records, Long::sum);
+        }
+    }
+
+    private List<Unchecked> unchecked(TraceSummary summary) {
+        Map<Reason, SortedMap<String, Long>> all = new EnumMap<>(unchecked);
+        if (summary.status() == TraceSummary.Status.ABSENT) {
+            all.put(Reason.NO_TRACE, new TreeMap<>());
+        } else if (summary.status() == TraceSummary.Status.TRUNCATED
+                || batches.gap().isPresent()) {
+            all.put(Reason.INCOMPLETE_TRACE, new TreeMap<>());
+        }
+        return all.entrySet().stream()
+                .map(part -> new Unchecked(part.getKey(), part.getValue(), why(part.getKey(), summary)))
+                .toList();
+    }
+
+    private String why(Reason reason, TraceSummary summary) {
+        return switch (reason) {
+            case NO_TRACE -> "any write of your clients, since there is no protocol trace: " + summary.reason();
+            case INCOMPLETE_TRACE ->
+                summary.status() == TraceSummary.Status.TRUNCATED
+                        ? "any write after " + Extent.seconds(summary.endNanos()) + ", where the protocol trace ends: "
+                                + summary.reason()
+                        : "any write that the protocol trace lacks: "
+                                + batches.gap().orElseThrow().detail();
+            case ACKS_0 -> "sent with acks=0, which is never acknowledged";
+            case UNREAD -> "the final read did not reach the end of the partition";
+            case NO_MARKER -> "the commit was acknowledged, but the final read found no marker";
+            case WORKLOAD_TOPIC ->
+                String.join(", ", clientsInWorkloadTopics) + " wrote to a topic of Sunder's workload, whose consumers"
+                        + " report such records as phantoms; use another topic, in JUnit one of clientTopics";
+            case IN_HISTORY -> "the events that you appended are checked instead";
+            case NOT_COMMITTED -> "in transactions without an acknowledged commit";
+            case DELETED -> "removed by retention, compaction or a request to delete records or topics";
+            case AFTER_FINAL_READ -> "acknowledged after the final read had begun";
+        };
+    }
+
+    /** Returns whether a run with such writes is unknown. The others had no guarantee, or are checked elsewhere. */
+    private boolean preventsValid(Reason reason) {
+        return switch (reason) {
+            case UNREAD, NO_MARKER, WORKLOAD_TOPIC -> true;
+            case NO_TRACE, INCOMPLETE_TRACE, ACKS_0 -> read.required();
+            case IN_HISTORY, NOT_COMMITTED, DELETED, AFTER_FINAL_READ -> false;
+        };
+    }
+}

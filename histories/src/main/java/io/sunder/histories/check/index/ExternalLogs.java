@@ -1,0 +1,67 @@
+package io.sunder.histories.check.index;
+
+import io.sunder.histories.history.Event;
+import io.sunder.histories.trace.ExternalRead;
+import io.sunder.histories.trace.FinalBatches;
+import io.sunder.histories.trace.TracedBatch;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The final read of the partitions that external clients wrote to. */
+public final class ExternalLogs {
+    /** The start of the read, and the index of its event. */
+    public record Start(ExternalRead read, long event) {}
+
+    /**
+     * The read of one partition.
+     *
+     * @param last its last event, whose index is {@code event}
+     * @param batches the batches of all its events, by base offset
+     */
+    public record Log(FinalBatches last, long event, NavigableMap<Long, TracedBatch> batches) {
+        /** Returns the batch that has an offset. */
+        public Optional<TracedBatch> at(long offset) {
+            return Optional.ofNullable(batches.floorEntry(offset))
+                    .map(Map.Entry::getValue)
+                    .filter(batch -> offset <= batch.lastOffset());
+        }
+    }
+
+    private final Map<String, Log> logs = new HashMap<>();
+    private Optional<Start> start = Optional.empty();
+
+    /** Adds an event of the observer, and returns whether it belongs to this read. */
+    boolean onObserved(Event event) {
+        if (event.f().equals(ExternalRead.F)) {
+            start = Optional.of(new Start(ExternalRead.read(event.partitions()), event.index()));
+        } else if (event.f().equals(FinalBatches.F)) {
+            FinalBatches part = FinalBatches.read(event.partitions());
+            NavigableMap<Long, TracedBatch> batches =
+                    log(part.partition()).map(Log::batches).orElseGet(TreeMap::new);
+            part.batches().forEach(batch -> batches.put(batch.baseOffset(), batch));
+            logs.put(part.partition(), new Log(part, event.index(), batches));
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** Returns the start of the read; empty if the run had no external clients, or ended before the read. */
+    public Optional<Start> start() {
+        return start;
+    }
+
+    /** Returns the read of a partition, which may be incomplete. */
+    public Optional<Log> log(String partition) {
+        return Optional.ofNullable(logs.get(partition));
+    }
+
+    /** Returns whether the events of a finding include the read of its partition, so that it concerns external writes. */
+    public boolean isCitedBy(String partition, List<Long> events) {
+        return log(partition).filter(log -> events.contains(log.event)).isPresent();
+    }
+}
