@@ -1,5 +1,6 @@
 package io.sunder.harness.report;
 
+import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.trace.BrokerApi;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MessageBody;
@@ -48,7 +49,7 @@ final class DiagramLanes {
         String role = controllers.contains(end) && !brokers.contains(end) ? "controller" : "broker";
         Lane lane = end.equals(TraceMessage.CLIENT)
                 ? new Lane("client", ArrowLabel.abbreviate(message.clientId()))
-                : new Lane(role, ArrowLabel.abbreviate(end));
+                : new Lane(InstanceNames.number(end).isPresent() ? "client" : role, ArrowLabel.abbreviate(end));
         numbers.putIfAbsent(lane, numbers.size());
         return numbers.getOrDefault(lane, 0);
     }

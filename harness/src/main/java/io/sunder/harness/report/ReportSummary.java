@@ -80,8 +80,12 @@ record ReportSummary(
             return "No guarantee was violated; " + verdict.clients().get().headline();
         }
         return verdict.outcome() == Verdict.Outcome.VALID
-                ? "No guarantee was violated: " + counted(index.acknowledged(), "acknowledged record") + ", "
-                        + counted(verdict.faults().size(), "fault")
+                ? "No guarantee was violated: "
+                        + verdict.application()
+                                .map(application ->
+                                        counted(application.results().orElse(0), "result"))
+                                .orElseGet(() -> counted(index.acknowledged(), "acknowledged record"))
+                        + ", " + counted(verdict.faults().size(), "fault")
                 : "No violation was found, but there is too little evidence for a valid verdict";
     }
 
@@ -99,6 +103,7 @@ record ReportSummary(
             facts.add(Extent.seconds(index.times().lastTime()));
         }
         facts.add(counted(verdict.events(), "event"));
+        verdict.application().ifPresent(application -> facts.add(application.describe()));
         facts.addAll(CleanupText.lines(verdict));
         verdict.clients().ifPresent(coverage -> {
             if (verdict.outcome() != Verdict.Outcome.VALID) {

@@ -17,6 +17,7 @@ import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.ApplicationSummary;
 import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.Cause;
@@ -106,6 +107,7 @@ public final class RunReport {
                 .filter(found -> !found.kind().concernsNode())
                 .flatMap(found -> found.extents().stream())
                 .map(Extent::partition)
+                .filter(name -> !name.equals(ApplicationSummary.NO_PARTITION))
                 .toList());
         IntStream.range(0, index.partitionCount())
                 .mapToObj(partition -> index.partition(partition).name())

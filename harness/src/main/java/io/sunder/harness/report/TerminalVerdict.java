@@ -14,6 +14,7 @@ import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Headline;
+import io.sunder.histories.verdict.RiskySetting;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Availability;
 import io.sunder.histories.verdict.Verdict.CompletionCounts;
@@ -52,7 +53,10 @@ public final class TerminalVerdict {
         ClientSuspicion.of(verdict).ifPresent(suspicion -> summary.add(Rank.IMPORTANT, "client", suspicion.describe()));
         counts(verdict, AnomalyClass.UNDECIDED).ifPresent(text -> summary.add(Rank.OPTIONAL, "undecided", text));
         counts(verdict, AnomalyClass.ALLOWED).ifPresent(text -> summary.add(Rank.OPTIONAL, "allowed", text));
-        summary.add(Rank.OPTIONAL, "workload", workload(verdict));
+        if (!verdict.riskySettings().isEmpty()) {
+            summary.add(Rank.IMPORTANT, "risky", RiskySetting.summarize(verdict.riskySettings()));
+        }
+        summary.add(verdict.application().isPresent() ? Rank.IMPORTANT : Rank.OPTIONAL, "workload", workload(verdict));
         summary.addAll(Rank.IMPORTANT, "cleanup", CleanupText.lines(verdict), MAX_CLEANED_TOPICS);
         verdict.provenance().ifPresent(tested -> summary.add(Rank.IMPORTANT, "tested", describe(tested)));
         return summary;
@@ -97,7 +101,9 @@ public final class TerminalVerdict {
         if (headline.cause().isEmpty()) {
             Findings first = violations.get(0);
             // The headline of a loss says what it is. Other headlines only name the kind.
-            if (!first.kind().isAcknowledgedLoss() && first.kind() != AnomalyKind.VANISHED_READ) {
+            if (!first.kind().isAcknowledgedLoss()
+                    && first.kind() != AnomalyKind.VANISHED_READ
+                    && !first.kind().concernsApplication()) {
                 summary.add(Rank.IMPORTANT, "meaning", first.kind().description());
             }
             List<String> steps = first.extents().stream()
@@ -127,9 +133,10 @@ public final class TerminalVerdict {
 
     private static String workload(Verdict verdict) {
         List<String> parts = new ArrayList<>();
+        verdict.application().ifPresent(application -> parts.add(application.describe()));
         for (OperationKind kind : List.of(OperationKind.SEND, OperationKind.TXN, OperationKind.POLL)) {
             CompletionCounts counts = verdict.operations().get(kind.json());
-            if (counts != null) {
+            if (counts != null && verdict.application().isEmpty()) {
                 long all = counts.ok() + counts.fail() + counts.info();
                 parts.add(counted(all, kind == OperationKind.TXN ? "transaction" : kind.json())
                         + (all == counts.ok() ? "" : String.format(Locale.ROOT, " (%,d ok)", counts.ok())));

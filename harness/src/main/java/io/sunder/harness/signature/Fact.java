@@ -136,6 +136,22 @@ public enum Fact {
             "the group never assigned the partition, although it assigned others after this one had appeared"),
     STATIC_CLASSIC_MEMBERS("the group had static members of the classic protocol"),
     STATIC_COOPERATIVE_MEMBERS("the group had static members of the classic protocol with the cooperative assignor"),
+    COMMIT_BEFORE_RESULT(
+            "an instance committed the offset of an input, and ended before it had produced or stored the result"),
+    RESULT_DROPPED(
+            "an instance committed the offset of an input and kept running, but never produced or stored the result"),
+    RESULT_WRITE_FAILED(
+            "an instance committed the offset of an input, although a write of its results failed or got no response"),
+    RESULT_UNACKNOWLEDGED("an instance committed the offset of an input, although it sent its results with acks=0"),
+    RESULT_TRUNCATED("a write of results was acknowledged with acks=1, and then truncated"),
+    RESULT_LOST_BY_BROKER("a write of results was acknowledged with acks=all, and the cluster lost it"),
+    INPUT_SKIPPED("an instance committed the offset of an input that it had not fetched"),
+    RESULT_BEFORE_COMMIT(
+            "an instance was interrupted between a result and the commit of its input, which was then processed again"),
+    COMMIT_NOT_RETURNED("a coordinator acknowledged a commit, and later returned a lower offset"),
+    INPUT_FETCHED_AGAIN("an instance fetched an input again without resuming from a committed offset"),
+    RETRY_WITHOUT_IDEMPOTENCE("an instance without idempotence sent a result again that a broker had appended"),
+    ABORTED_INPUT_READ("an instance fetched the input of an aborted transaction with read_uncommitted"),
     AFTER_ELECTION(true, "the leader changed"),
     AFTER_UNCLEAN_ELECTION(true, "a replica outside the ISR was elected"),
     AFTER_TRUNCATION(true, "a replica truncated the offset"),

@@ -76,6 +76,10 @@ public final class Signatures {
         List<Findings> invariants = byInvariant.getOrDefault(true, List.of());
         TraceFacts trace = new TraceFacts(invariants, run);
         for (Findings found : byInvariant.getOrDefault(false, List.of())) {
+            if (found.kind().concernsApplication()) {
+                addOfApplication(groups, found, checked.history());
+                continue;
+            }
             Map<String, Long> unlocated = new TreeMap<>(found.byPartition());
             for (AnomalyLocations locations : checked.locations()) {
                 if (locations.kind() == found.kind() && locations.anomalyClass() == AnomalyClass.VIOLATION) {
@@ -130,6 +134,20 @@ public final class Signatures {
             }
         }
         return groups.isEmpty() ? List.of() : withFactsOfQuorum(groups.values(), checked, trace);
+    }
+
+    /** Each example stands for the extent at the same position, and has its cause if the trace shows one. */
+    private static void addOfApplication(Map<Signature, ViolationGroup> groups, Findings found, HistoryIndex history) {
+        for (int i = 0; i < found.examples().size(); i++) {
+            AnomalyExample example = found.examples().get(i);
+            Set<Fact> facts = TraceFacts.ofInvariant(example)
+                    .orElseGet(() -> Circumstances.ofFaults(history, 0, EventIndex.NEVER));
+            add(
+                    groups,
+                    new Signature(found.kind(), facts),
+                    found.extents().get(i).count(),
+                    example.partition());
+        }
     }
 
     /** A leader that has missed its removal is another bug than one that ignores it. */

@@ -346,6 +346,18 @@ final class TraceFacts {
             case HIGH_WATERMARK_CAUGHT_UP -> Set.of(Fact.END_OFFSET_BELOW_EPOCH_START, Fact.HIGH_WATERMARK_CAUGHT_UP);
             case HIGH_WATERMARK_STILL_BEHIND ->
                 Set.of(Fact.END_OFFSET_BELOW_EPOCH_START, Fact.HIGH_WATERMARK_STILL_BEHIND);
+            case COMMIT_BEFORE_RESULT -> Set.of(Fact.COMMIT_BEFORE_RESULT);
+            case RESULT_DROPPED -> Set.of(Fact.RESULT_DROPPED);
+            case RESULT_WRITE_FAILED -> Set.of(Fact.RESULT_WRITE_FAILED);
+            case RESULT_UNACKNOWLEDGED -> Set.of(Fact.RESULT_UNACKNOWLEDGED);
+            case RESULT_TRUNCATED -> Set.of(Fact.RESULT_TRUNCATED);
+            case RESULT_LOST_BY_BROKER -> Set.of(Fact.RESULT_LOST_BY_BROKER);
+            case INPUT_SKIPPED -> Set.of(Fact.INPUT_SKIPPED);
+            case RESULT_BEFORE_COMMIT -> Set.of(Fact.RESULT_BEFORE_COMMIT);
+            case COMMIT_NOT_RETURNED -> Set.of(Fact.COMMIT_NOT_RETURNED);
+            case INPUT_FETCHED_AGAIN -> Set.of(Fact.INPUT_FETCHED_AGAIN);
+            case RETRY_WITHOUT_IDEMPOTENCE -> Set.of(Fact.RETRY_WITHOUT_IDEMPOTENCE);
+            case ABORTED_INPUT_READ -> Set.of(Fact.ABORTED_INPUT_READ);
         };
     }
 }

@@ -171,7 +171,7 @@ public record TrialResult(
     private static List<String> detailsOf(Findings found, Verdict verdict) {
         List<String> lines = new ArrayList<>();
         found.extents().get(0).causes().forEach(cause -> lines.add(cause.text()));
-        if (!found.kind().isInvariant()) { // the message has its explanation
+        if (found.examples().get(0).step().isEmpty()) { // the message has its explanation
             lines.add("for example, " + found.examples().get(0).explanation());
         }
         found.examples().get(0).context().forEach(event -> lines.add("context: " + event));

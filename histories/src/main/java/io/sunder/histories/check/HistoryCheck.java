@@ -1,6 +1,7 @@
 package io.sunder.histories.check;
 
 import io.sunder.histories.check.anomaly.ClusterHealth;
+import io.sunder.histories.check.application.ApplicationCheck;
 import io.sunder.histories.check.finding.AnomalyLocations;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
@@ -134,6 +135,7 @@ public final class HistoryCheck {
         for (Findings found : verdict.findings()) {
             found.examples().stream()
                     .filter(example -> found.kind().isInvariant()
+                            || found.kind().concernsApplication()
                             || history.externalLogs().isCitedBy(example.partition(), example.events()))
                     .forEach(example ->
                             checked.report().keepIfMatching(new Finding(found.kind(), found.anomalyClass(), example)));
@@ -176,9 +178,14 @@ public final class HistoryCheck {
                 warnings(history),
                 history.header().flatMap(HistoryHeader::provenance),
                 checked.cleanedRecords(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
         return withCauses(
-                ExternalVerdict.addTo(ClusterHealth.check(history).addTo(verdict), history, trace),
+                ApplicationCheck.addTo(
+                        ExternalVerdict.addTo(ClusterHealth.check(history).addTo(verdict), history, trace),
+                        history,
+                        trace),
                 InvariantCheck.of(history, verdict.violations(), trace));
     }
 
@@ -202,7 +209,9 @@ public final class HistoryCheck {
                 concat(invariants.warnings(), verdict.warnings()),
                 verdict.provenance(),
                 verdict.cleanedRecords(),
-                verdict.clients());
+                verdict.clients(),
+                verdict.application(),
+                verdict.riskySettings());
     }
 
     private static <T> List<T> concat(List<T> first, List<T> second) {

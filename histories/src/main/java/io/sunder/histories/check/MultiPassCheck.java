@@ -3,6 +3,8 @@ package io.sunder.histories.check;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.history.ApplicationContract;
+import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryPacker;
 import io.sunder.histories.history.HistoryPacker.PackedPiece;
 import io.sunder.histories.history.HistoryPacker.PartitionLoad;
@@ -26,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -33,6 +36,7 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Checks a history that is too large for one heap, with the same verdict as {@link HistoryCheck}. The history is parsed
@@ -210,7 +214,18 @@ public final class MultiPassCheck {
         }
         CheckedPartitions all =
                 CheckedPartitions.join(results.stream().map(PassResult::checked).toList(), maxExamples);
-        return HistoryCheck.verdict(name, index(partition -> false, Set.of()), all, trace);
+        return HistoryCheck.verdict(name, index(applicationInput(), Set.of()), all, trace);
+    }
+
+    /** The results of an application are compared with all of its input, so the verdict needs those records. */
+    private Predicate<String> applicationInput() {
+        Optional<ApplicationContract> application = pieces.stream()
+                .flatMap(piece -> piece.header().stream())
+                .findFirst()
+                .flatMap(json ->
+                        HistoryHeader.ofJson(JsonMapper.shared().readTree(json)).application());
+        return partition ->
+                application.filter(contract -> contract.isInput(partition)).isPresent();
     }
 
     /**

@@ -2,6 +2,7 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
+import io.sunder.histories.history.ApplicationEvent;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.QuorumEvent;
@@ -50,6 +51,10 @@ final class ClusterTrace implements HistoryVisitor {
                         "node " + value.path("node") + " " + value.path("state").asString("") + cause);
             } else if (event.f().equals(RecoveryReport.F)) {
                 add(event, Kind.CLUSTER, "the wait for recovery ends");
+            } else if (event.f().equals(ApplicationEvent.F)) {
+                ApplicationEvent.read(value)
+                        .filter(one -> !(one instanceof ApplicationEvent.Results) || proof.contains(event.index()))
+                        .ifPresent(one -> add(event, Kind.CLUSTER, one.describe()));
             } else if (event.f().equals(QuorumEvent.F)) {
                 // Reads and writes are too many for a timeline, so it has only those that the finding refers to.
                 QuorumEvent.read(value)

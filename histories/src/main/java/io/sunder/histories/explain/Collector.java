@@ -2,6 +2,7 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.explain.Selection.SliceOperation;
+import io.sunder.histories.history.ApplicationEvent;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.OpenOperation;
@@ -103,6 +104,7 @@ final class Collector implements HistoryVisitor {
     public void observed(Event event) {
         if (event.f().equals("node")
                 || event.f().equals(RecoveryReport.F)
+                || event.f().equals(ApplicationEvent.F)
                 || event.f().equals(QuorumEvent.F)) {
             contextEvents.add(event.index());
             return;

@@ -2,6 +2,8 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.ApplicationTimeline;
+import io.sunder.histories.check.timeline.ApplicationTimeline.Recorded;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
@@ -10,11 +12,15 @@ import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.explain.RecordFinder.Subject;
+import io.sunder.histories.history.ApplicationEvent.ResultSet;
 import io.sunder.histories.history.Event;
+import io.sunder.histories.history.HistoryHeader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Merges faults, elections and the final read into a record's timeline. */
 final class RecordTimeline {
@@ -48,6 +54,7 @@ final class RecordTimeline {
         timeline.faults();
         timeline.cluster(trace.stateChanges());
         timeline.replicas();
+        timeline.application();
         timeline.all.removeIf(entry -> entry.time() < timeline.from && entry.kind() == Kind.END_OFFSET);
         timeline.all.sort(Comparator.comparingLong(TimelineEntry::time)
                 .thenComparingLong(TimelineEntry::event)
@@ -64,6 +71,43 @@ final class RecordTimeline {
                 Kind.FINAL_READ,
                 "the final read, by process " + read.process() + ", starts, and the log end offset is "
                         + read.targetOffset() + "; " + reach + trace.finalReadValues()));
+    }
+
+    /** Adds the life cycle of the instances and the record's results, if the record is the input of an application. */
+    private void application() {
+        if (historyIndex
+                .header()
+                .flatMap(HistoryHeader::application)
+                .filter(contract -> contract.isInput(subject.partitionName()))
+                .isEmpty()) {
+            return;
+        }
+        ApplicationTimeline application = historyIndex.cluster().application();
+        application.changes().stream()
+                .filter(change -> change.timeNanos() >= from
+                        && change.event()
+                                < application.catchUp().map(Recorded::event).orElse(Long.MAX_VALUE))
+                .limit(FIRST)
+                .forEach(change -> add(change, change.value().describe()));
+        application.catchUp().ifPresent(end -> add(end, end.value().describe()));
+        Set<String> ids = subject.values()
+                .longStream()
+                .mapToObj(historyIndex.values()::text)
+                .collect(Collectors.toSet());
+        application.results(ResultSet.ACTUAL).orElse(List.of()).stream()
+                .filter(result -> result.value().id().filter(ids::contains).isPresent())
+                .limit(FIRST)
+                .forEach(result -> add(
+                        result,
+                        "a result with its id is "
+                                + result.value()
+                                        .position()
+                                        .map(position -> "at " + position.describe())
+                                        .orElse("in the sink")));
+    }
+
+    private void add(Recorded<?> recorded, String text) {
+        all.add(new TimelineEntry(recorded.event(), recorded.timeNanos(), Kind.CLUSTER, text));
     }
 
     private void faults() {

@@ -45,6 +45,10 @@ public enum AnomalyKind {
     GROUP_SKIP("group-skip", "a group skipped a visible record, and none of its members received it"),
     TWICE_PROCESSED("twice-processed", "two committed transactions of a group consumed the same record"),
     LOST_PROCESSING("lost-processing", "a group's transactions skipped a record, and none of them consumed it"),
+    LOST_RESULT("lost-result", "an application finished an input, and its result is missing"),
+    DUPLICATE_RESULT("duplicate-result", "an application produced a result more often than expected"),
+    UNEXPECTED_RESULT("unexpected-result", "an application produced a result with an unexpected id or content"),
+    REORDERED_RESULT("reordered-result", "the results of one input key are not in the order of their inputs"),
     COMMIT_AHEAD("commit-ahead", "a group committed an offset beyond the records that it had received"),
     NONMONOTONIC_SEND("nonmonotonic-send", "the acknowledged offsets of one client decrease"),
     INT_NONMONOTONIC_SEND("int-nonmonotonic-send", "offsets decrease within one operation that sent several records"),
@@ -134,6 +138,11 @@ public enum AnomalyKind {
     /** Returns whether findings of this kind name a node, such as {@code broker-2}, in place of a partition. */
     public boolean concernsNode() {
         return EnumSet.range(LOST_METADATA, NODE_EXIT).contains(this);
+    }
+
+    /** Returns whether this kind describes the results of an application. Each of its examples stands for one extent. */
+    public boolean concernsApplication() {
+        return EnumSet.range(LOST_RESULT, REORDERED_RESULT).contains(this);
     }
 
     /** Returns whether a log truncation can cause this kind of anomaly. */

@@ -52,7 +52,8 @@ public record ClientSuspicion(Provenance.Software client, List<AnomalyKind> kind
                 .flatMap(found -> found.byPartition().keySet().stream())
                 .collect(Collectors.toSet());
         List<AnomalyKind> kinds = verdict.violations().stream()
-                .filter(found -> !OF_NODES.contains(found.kind()))
+                .filter(found ->
+                        !OF_NODES.contains(found.kind()) && !found.kind().concernsApplication())
                 .filter(found -> !damaged.containsAll(found.byPartition().keySet()))
                 .map(Findings::kind)
                 .distinct()

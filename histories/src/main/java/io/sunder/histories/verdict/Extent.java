@@ -73,6 +73,11 @@ public record Extent(
             return kind.json() + " in " + partition + (offsets.isEmpty() ? "" : ": " + describeOffsets());
         }
         String number = String.format(Locale.ROOT, "%,d", count);
+        if (kind.concernsApplication()) {
+            return number
+                    + describeResults(kind)
+                    + (offsets.isEmpty() ? "" : ", for " + describeOffsets() + " of " + partition);
+        }
         String records = (count == 1 ? " record of " : " records of ") + partition;
         String summary = number + " " + kind.json() + (count == 1 ? " anomaly in " : " anomalies in ") + partition;
         if (kind.isAcknowledgedLoss()) {
@@ -82,6 +87,16 @@ public record Extent(
                     number + records + (count == 1 ? " was read and is now missing" : " were read and are now missing");
         }
         return offsets.isEmpty() ? summary : summary + ": " + describeOffsets();
+    }
+
+    private String describeResults(AnomalyKind kind) {
+        return (count == 1 ? " result is " : " results are ")
+                + switch (kind) {
+                    case LOST_RESULT -> "missing";
+                    case DUPLICATE_RESULT -> count == 1 ? "a duplicate" : "duplicates";
+                    case REORDERED_RESULT -> "out of order";
+                    default -> "unexpected";
+                };
     }
 
     private String describeOffsets() {
@@ -109,6 +124,9 @@ public record Extent(
         if (kind.isAcknowledgedLoss() || kind == AnomalyKind.VANISHED_READ) {
             return (kind.isAcknowledgedLoss() ? "acknowledged " : "read ") + span + ", loss confirmed at "
                     + seconds(detectedNanos);
+        }
+        if (kind.concernsApplication()) {
+            return (offsets.isEmpty() ? "detected " : "input sent ") + span;
         }
         if (kind.concernsNode()) {
             return span;

@@ -120,8 +120,9 @@ public record Findings(
         }
     }
 
-    /** Returns the number of anomalies that are omitted if at most {@code shown} examples are displayed. */
+    /** Returns the number of anomalies that are omitted if at most {@code shown} examples are displayed. The examples of an
+     * application stand for all of its anomalies, so only examples can be omitted. */
     public long omitted(int shown) {
-        return count - Math.min(shown, examples.size());
+        return (kind.concernsApplication() ? examples.size() : count) - Math.min(shown, examples.size());
     }
 }

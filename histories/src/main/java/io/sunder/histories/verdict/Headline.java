@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * The summary of an invalid verdict: first the cause, then the result. At least one of them is present.
  *
- * @param cause the first broken invariant, whose example has a {@link FaultyStep}; empty if the run has no protocol
+ * @param cause the first broken invariant or explained anomaly of an application, whose example has a {@link FaultyStep}; empty if the run has no protocol
  *     trace, or if no invariant was broken
  * @param result the first other violation, for example {@code 3 acknowledged records of orders-0 are missing:
  *     offsets 27-29}; if there is a cause, only a violation that was detected later in the same partition
@@ -29,6 +29,9 @@ public record Headline(Optional<Finding> cause, Optional<String> result) {
                         .filter(example -> example.step().isPresent())
                         .map(example -> new Finding(found.kind(), found.anomalyClass(), example)))
                 .min(Comparator.comparingLong(found -> stepOf(found).sequence()));
+        if (cause.filter(found -> found.kind().concernsApplication()).isPresent()) {
+            return Optional.of(new Headline(cause, resultOf(cause.get(), violations)));
+        }
         Predicate<Extent> follows = extent -> cause.isEmpty()
                 || (extent.partition().equals(cause.get().example().partition())
                         && extent.detectedNanos() >= stepOf(cause.get()).timeNanos());
@@ -42,6 +45,16 @@ public record Headline(Optional<Finding> cause, Optional<String> result) {
                         .map(found -> found.kind().description())
                         .findFirst());
         return violations.isEmpty() ? Optional.empty() : Optional.of(new Headline(cause, result));
+    }
+
+    /** An example of an application stands for the extent at the same position. */
+    private static Optional<String> resultOf(Finding cause, List<Findings> violations) {
+        return violations.stream()
+                .filter(found -> found.kind() == cause.kind())
+                .map(found -> found.extents()
+                        .get(found.examples().indexOf(cause.example()))
+                        .headline(found.kind()))
+                .findFirst();
     }
 
     private static FaultyStep stepOf(Finding finding) {

@@ -37,6 +37,12 @@ public record UnknownReason(Kind kind, String message) {
         NO_REMOTE_READ(Category.VACUOUS),
         /** The run did not reach a state that its scenario is about, such as the last epoch of a producer. */
         STATE_NOT_REACHED(Category.VACUOUS),
+        /** No result was expected of the application, or it received no input before the last fault ended. */
+        APPLICATION_NOT_TESTED(Category.VACUOUS),
+        /** The application did not finish its input after the last heal. */
+        APPLICATION_NOT_CAUGHT_UP(Category.CLUSTER),
+        /** The actual or the expected results of the application could not be obtained. */
+        RESULTS_UNAVAILABLE(Category.HARNESS),
         /** The run was stopped before the end of its schedule. */
         STOPPED_EARLY(Category.VACUOUS),
         /** The cluster did not become ready, so no workload ran. */

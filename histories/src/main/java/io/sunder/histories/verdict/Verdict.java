@@ -37,6 +37,8 @@ import java.util.Set;
  * @param cleanedRecords the number of acknowledged records that compaction or retention removed before the final read,
  *     by topic; it has only the topics that are compacted or have limited retention, and were read to their end
  * @param clients which writes of the user's own clients were checked; empty if the run had no external clients
+ * @param application the work of the application under test; empty if the run has none
+ * @param riskySettings the settings of the user's own clients that can lose or duplicate records
  */
 public record Verdict(
         Outcome outcome,
@@ -54,7 +56,9 @@ public record Verdict(
         List<String> warnings,
         Optional<Provenance> provenance,
         Map<String, Long> cleanedRecords,
-        Optional<ClientCoverage> clients) {
+        Optional<ClientCoverage> clients,
+        Optional<ApplicationSummary> application,
+        List<RiskySetting> riskySettings) {
     /** The overall result. {@code INVALID} takes precedence over {@code UNKNOWN}, and that over {@code VALID}. */
     public enum Outcome {
         /** The history has enough evidence, and no guarantee was violated. */
@@ -176,6 +180,7 @@ public record Verdict(
         faults = List.copyOf(faults);
         availability = Collections.unmodifiableMap(new LinkedHashMap<>(availability));
         warnings = List.copyOf(warnings);
+        riskySettings = List.copyOf(riskySettings);
         cleanedRecords = Collections.unmodifiableMap(new LinkedHashMap<>(cleanedRecords));
     }
 
@@ -211,7 +216,9 @@ public record Verdict(
                 warnings,
                 provenance,
                 Map.of(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
     }
 
     /** Returns the guarantees of the effective configuration for a partition, such as {@code orders-0}. */
@@ -285,7 +292,32 @@ public record Verdict(
                 warnings,
                 provenance,
                 cleanedRecords,
-                newClients);
+                newClients,
+                application,
+                riskySettings);
+    }
+
+    /** Returns a copy with another application and other risky settings. */
+    public Verdict with(Optional<ApplicationSummary> newApplication, List<RiskySetting> newSettings) {
+        return new Verdict(
+                outcome,
+                history,
+                events,
+                operations,
+                contract,
+                claim,
+                topicContracts,
+                findings,
+                unknown,
+                faults,
+                availability,
+                unavailableLimitMs,
+                warnings,
+                provenance,
+                cleanedRecords,
+                clients,
+                newApplication,
+                newSettings);
     }
 
     /** Returns the verdict as one line of JSON, in the format {@code sunder-verdict/1}. */

@@ -35,6 +35,10 @@ public final class VerdictJson {
         node.put("verdict", verdict.outcome().json());
         verdict.headline().ifPresent(headline -> node.put("headline", headline.describe()));
         verdict.clients().ifPresent(coverage -> clients(node.putObject("your-clients"), coverage));
+        verdict.application().ifPresent(application -> application(node.putObject("application"), application));
+        verdict.riskySettings()
+                .forEach(setting ->
+                        riskySetting(node.withArrayProperty("risky-settings").addObject(), setting));
         node.put("history", verdict.history());
         node.put("events", verdict.events());
         ObjectNode operations = node.putObject("operations");
@@ -81,6 +85,19 @@ public final class VerdictJson {
                     unchecked.addObject().put("reason", part.reason().json()).put("why", part.why());
             numbers(entry.putObject("records"), part.records());
         }
+    }
+
+    private static void application(ObjectNode node, ApplicationSummary application) {
+        node.put("guarantee", application.contract().guarantee().json()).put("inputs", application.inputs());
+        application.results().ifPresent(results -> node.put("results", results));
+        node.put("instances", application.instances()).put("restarts", application.restarts());
+    }
+
+    private static void riskySetting(ObjectNode node, RiskySetting setting) {
+        node.put("setting", setting.kind().json());
+        strings(node.putArray("clients"), setting.clients());
+        strings(node.putArray("topics"), setting.topics());
+        node.put("summary", setting.describe());
     }
 
     private static void operation(ObjectNode node, CompletionCounts counts) {

@@ -83,7 +83,9 @@ public final class VerdictText {
                 .ifPresent(claim -> rendering.line("  checked against the claim " + guarantees(claim)
                         + "; the configuration gives " + guarantees(verdict.contract())));
         rendering.topicContracts(verdict);
+        verdict.application().ifPresent(application -> rendering.line("  " + application.describe()));
         rendering.findings(verdict.findings());
+        verdict.riskySettings().forEach(setting -> rendering.line("Risky setting: " + setting.describe()));
         ClientSuspicion.of(verdict).ifPresent(suspicion -> rendering.line(suspicion.describe()));
         verdict.clients().ifPresent(rendering::clients);
         rendering.unknown(verdict.unknownMessages());

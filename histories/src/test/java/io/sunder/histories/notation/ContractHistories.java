@@ -64,9 +64,27 @@ public final class ContractHistories {
                 node: 3 exited self
                 """);
         quorum(rows);
+        application(rows);
         replicas(rows);
         progress(rows);
         return rows;
+    }
+
+    private static void application(Map<String, String> rows) {
+        String history = """
+                1: send a 10 of k @ 0
+                1: send a 11 of k @ 1
+                CHANGE
+                2: end a=2
+                2: assign-beginning a
+                2: read a 0=10 1=11
+                application: {"kind":"catch-up","offsets":{"a":2}}
+                application: {"kind":"results","of":"actual","last":true,"results":[RESULTS]}
+                """;
+        Map.of("lost", "10", "duplicate", "10,11,11", "unexpected", "10,11,12", "reordered", "11,10")
+                .forEach((kind, ids) -> rows.put(
+                        "`" + kind + "-result`",
+                        history.replace("RESULTS", ids.replaceAll("\\d+", "{\"id\":\"$0\"}"))));
     }
 
     private static void quorum(Map<String, String> rows) {
@@ -574,7 +592,8 @@ public final class ContractHistories {
     public static String of(String row, String column) {
         Column under = COLUMNS.get(column);
         String limit = row.equals("`unavailable`") ? "max-unavailable-ms=60000 " : "";
-        String text = ("header " + limit + under.header()).strip() + "\n" + LED
+        String application = row.endsWith("-result`") ? "app.reads=a app.writes=b app.order=per-key " : "";
+        String text = ("header " + limit + application + under.header()).strip() + "\n" + LED
                 + ROWS.get(row).replace("CHANGE\n", under.change());
         int commit = text.indexOf(COMMIT_NOW);
         if (commit < 0) {

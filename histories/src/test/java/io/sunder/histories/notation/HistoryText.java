@@ -54,6 +54,8 @@ import java.util.stream.Collectors;
  * observer: a 2 resigned-in=5              the broker has unloaded its coordinator
  * node: 2 started | node: 2 exited self    the start of a node, or its exit with the cause
  * recovery: {"limit-ms":60000,...}         the state of the cluster after the wait for recovery, as JSON
+ * header app.reads=a app.order=per-key     the header field of an application
+ * application: {"kind":"catch-up",...}     an event about the application, as JSON
  * @12.4s                                   the clock; otherwise every event takes a millisecond
  * # anything                               a comment
  * </pre>
@@ -101,6 +103,7 @@ public final class HistoryText {
     private void header(String fields) {
         List<String> contract = new ArrayList<>();
         List<String> claim = new ArrayList<>();
+        List<String> application = new ArrayList<>();
         String expect = "";
         for (String field : fields.isEmpty() ? new String[0] : fields.split(" +", -1)) {
             String[] parts = field.split("=", 2);
@@ -110,6 +113,10 @@ public final class HistoryText {
                 expect = ",\"expect\":{\"final-read\":false,\"" + parts[0] + "\":" + parts[1] + "}";
             } else if (parts[0].equals("sends")) {
                 expect = ",\"expect\":{\"min-acknowledged\":1,\"final-read\":false,\"sends\":" + parts[1] + "}";
+            } else if (parts[0].equals("app.reads") || parts[0].equals("app.writes")) {
+                application.add("\"" + parts[0].substring("app.".length()) + "\":[\"" + parts[1] + "\"]");
+            } else if (parts[0].startsWith("app.")) {
+                application.add(jsonField(parts[0].substring("app.".length()), parts[1]));
             } else if (parts[0].startsWith("claim.")) {
                 claim.add(jsonField(parts[0].substring("claim.".length()), parts[1]));
             } else {
@@ -118,7 +125,9 @@ public final class HistoryText {
         }
         lines.add("{\"format\":\"sunder-history/1\",\"run\":\"drawn\",\"seed\":1,\"target\":\"none\",\"contract\":{"
                 + String.join(",", contract) + "}"
-                + (claim.isEmpty() ? "" : ",\"claim\":{" + String.join(",", claim) + "}") + expect + "}");
+                + (claim.isEmpty() ? "" : ",\"claim\":{" + String.join(",", claim) + "}")
+                + (application.isEmpty() ? "" : ",\"application\":{" + String.join(",", application) + "}") + expect
+                + "}");
     }
 
     private static String jsonField(String name, String value) {
@@ -139,7 +148,7 @@ public final class HistoryText {
             String[] parts = rest.split(" ", -1);
             String cause = parts.length > 1 ? ",\"cause\":\"" + parts[1] + "\"" : "";
             row("\"observer\"", "info", who, "{\"node\":%s,\"state\":\"%s\"%s}".formatted(verb, parts[0], cause), "");
-        } else if (who.equals("recovery") || who.equals("quorum")) {
+        } else if (who.equals("recovery") || who.equals("quorum") || who.equals("application")) {
             row("\"observer\"", "info", who, what, "");
         } else if (who.equals("observer")) {
             observer(verb, rest);
@@ -170,11 +179,10 @@ public final class HistoryText {
                 row(process, "ok", "txn", microOps(rest, true), consumed);
             }
             case "commit" -> row(process, "ok", "txn", microOps(rest, true), consumed);
-            case "abort" -> row(process, "fail", "txn", microOps(begun(process), false), consumed);
-            case "doubt" ->
+            case "abort", "doubt" ->
                 row(
                         process,
-                        "info",
+                        verb.equals("abort") ? "fail" : "info",
                         "txn",
                         microOps(rest.isEmpty() ? begun(process) : rest, !rest.isEmpty()),
                         consumed);

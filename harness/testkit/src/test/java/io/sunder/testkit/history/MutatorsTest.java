@@ -29,6 +29,10 @@ class MutatorsTest {
             Map.entry("misplaced-replica", "generated histories have no log directories; see BrokerStateTest"),
             Map.entry("offline-log-dir", "generated histories have no log directories; see BrokerStateTest"),
             Map.entry("incomplete-flush", "generated histories have no flushes; see FlushesTest"),
+            Map.entry("lost-result", "generated histories have no application; see ApplicationCheckTest"),
+            Map.entry("duplicate-result", "generated histories have no application; see ApplicationCheckTest"),
+            Map.entry("unexpected-result", "generated histories have no application; see ApplicationCheckTest"),
+            Map.entry("reordered-result", "generated histories have no application; see ApplicationCheckTest"),
             Map.entry("no-progress", "needs minutes without a fault; see ProgressTest"),
             Map.entry(
                     "hanging-transaction",

@@ -75,23 +75,7 @@ public final class ClusterHealth {
         List<Findings> all = List.copyOf(merged.values());
         List<UnknownReason> reasons =
                 Stream.concat(verdict.unknown().stream(), unknown.stream()).toList();
-        return new Verdict(
-                Verdict.Outcome.of(all, reasons),
-                verdict.history(),
-                verdict.events(),
-                verdict.operations(),
-                verdict.contract(),
-                verdict.claim(),
-                verdict.topicContracts(),
-                all,
-                reasons,
-                verdict.faults(),
-                verdict.availability(),
-                verdict.unavailableLimitMs(),
-                verdict.warnings(),
-                verdict.provenance(),
-                verdict.cleanedRecords(),
-                verdict.clients());
+        return verdict.with(all, reasons, verdict.clients());
     }
 
     private Findings summary(Finding finding) {

@@ -47,6 +47,7 @@ public final class ClusterTimeline {
     private final Map<String, PartitionTimeline> partitions = new ConcurrentHashMap<>();
     private final Map<String, LocalStart> localStarts = new TreeMap<>();
     private final SortedMap<Long, QuorumEvent> quorum = new TreeMap<>();
+    private final ApplicationTimeline application = new ApplicationTimeline();
     private final ArrayDeque<Long> recentRows = new ArrayDeque<>();
     private Precision precision = Precision.EXACT;
 
@@ -79,6 +80,7 @@ public final class ClusterTimeline {
             return;
         }
         if (event.f().equals(ApplicationEvent.F)) {
+            ApplicationEvent.of(event).ifPresent(value -> application.add(value, event.index(), event.time()));
             return;
         }
         replicas.onEvent(event, precision);
@@ -175,6 +177,11 @@ public final class ClusterTimeline {
     /** Returns the events of the controller quorum and of the metadata workload, by event index. */
     public SortedMap<Long, QuorumEvent> quorum() {
         return Collections.unmodifiableSortedMap(quorum);
+    }
+
+    /** Returns the events about the application under test. */
+    public ApplicationTimeline application() {
+        return application;
     }
 
     public ReplicaTimeline replicas() {

@@ -1,0 +1,175 @@
+package io.sunder.histories.check.application;
+
+import io.sunder.histories.check.application.ApplicationTrace.Commit;
+import io.sunder.histories.check.application.ApplicationTrace.Fetch;
+import io.sunder.histories.check.application.ApplicationTrace.Resumption;
+import io.sunder.histories.check.application.ApplicationTrace.Write;
+import io.sunder.histories.check.application.Inputs.Fate;
+import io.sunder.histories.check.application.Inputs.Input;
+import io.sunder.histories.check.timeline.ApplicationTimeline;
+import io.sunder.histories.check.timeline.ApplicationTimeline.Incarnation;
+import io.sunder.histories.history.ApplicationContract;
+import io.sunder.histories.history.ApplicationResult.Position;
+import io.sunder.histories.verdict.Extent;
+import io.sunder.histories.verdict.FaultyStep.Mechanism;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Explains duplicated and unexpected results by the fetches of their input, and by the writes at their offsets. */
+final class ExtraResultCauses {
+    private final ApplicationContract contract;
+    private final ApplicationTimeline timeline;
+    private final ApplicationTrace trace;
+    private final List<Write> unacknowledged;
+
+    ExtraResultCauses(ApplicationContract contract, ApplicationTimeline timeline, ApplicationTrace trace) {
+        this.contract = contract;
+        this.timeline = timeline;
+        this.trace = trace;
+        this.unacknowledged = trace.writes().stream()
+                .filter(write -> write.acks() != 0
+                        && write.batch().producerId() < 0
+                        && write.exchange().reachedBroker())
+                .filter(write ->
+                        write.baseOffset().isEmpty() || !write.exchange().wasAnswered())
+                .toList();
+    }
+
+    /** Explains the result of an input whose transaction was aborted. */
+    Optional<Cause> ofUnexpected(Input input) {
+        return trace.fetchesOf(input).stream()
+                .filter(fetch -> input.fate() == Fate.ABORTED && !fetch.readCommitted())
+                .findFirst()
+                .map(fetch -> new Cause(
+                        Mechanism.ABORTED_INPUT_READ,
+                        fetch.exchange().sender(),
+                        fetch.exchange().sender().describe() + " fetched " + input.describe()
+                                + " with read_uncommitted, and the transaction of that input was aborted",
+                        fetch.response(),
+                        List.of(fetch.exchange())));
+    }
+
+    /** Explains the copies of a result, which have positions unless they are in a sink. */
+    Optional<Cause> ofDuplicate(Input input, List<Position> copies) {
+        List<Fetch> fetches = trace.fetchesOf(input);
+        List<Write> writes =
+                copies.stream().flatMap(copy -> trace.writerOf(copy).stream()).toList();
+        // An instance may fetch an input and never process it, so prefer the fetches that the writes followed.
+        List<Fetch> processed = writes.stream()
+                .flatMap(write -> fetchBefore(write, fetches).stream())
+                .distinct()
+                .sorted(Comparator.comparingLong(fetch -> fetch.response().sequence()))
+                .toList();
+        if (processed.size() > 1) {
+            return Optional.of(reprocessed(input, processed.get(0), processed.get(1), writes));
+        }
+        Optional<Cause> retry = processed.stream()
+                .flatMap(fetch -> writes.stream().flatMap(write -> retried(input, fetch, write, copies).stream()))
+                .findFirst();
+        if (retry.isPresent() || fetches.size() < 2 || writes.size() > 1) {
+            return retry;
+        }
+        int second = Math.max(1, processed.isEmpty() ? 1 : fetches.indexOf(processed.get(0)));
+        return Optional.of(reprocessed(input, fetches.get(second - 1), fetches.get(second), writes));
+    }
+
+    private static Optional<Fetch> fetchBefore(Write write, List<Fetch> fetches) {
+        return fetches.stream()
+                .filter(fetch ->
+                        fetch.exchange().sender().equals(write.exchange().sender())
+                                && fetch.response().sequence()
+                                        < write.exchange().sequence())
+                .reduce((earlier, later) -> later);
+    }
+
+    /** Some clients build new batches for a retry, so the attempts need not have the same checksum. */
+    private Optional<Cause> retried(Input input, Fetch fetch, Write retry, List<Position> copies) {
+        Incarnation instance = retry.exchange().sender();
+        List<Write> known =
+                copies.stream().flatMap(copy -> trace.writerOf(copy).stream()).toList();
+        return unacknowledged.stream()
+                .filter(attempt -> attempt.exchange().sender().equals(instance)
+                        && attempt.partition().equals(retry.partition()))
+                .filter(attempt -> attempt.exchange().sequence()
+                                > fetch.response().sequence()
+                        && attempt.exchange().sequence() < retry.exchange().sequence())
+                .filter(attempt -> known.size() < copies.size() || known.contains(attempt))
+                .findFirst()
+                .map(attempt -> new Cause(
+                        Mechanism.RETRY_WITHOUT_IDEMPOTENCE,
+                        instance,
+                        instance.describe() + " sent the result for " + input.describe()
+                                + " again without idempotence, after its Produce request for "
+                                + attempt.partition() + " at "
+                                + Extent.seconds(attempt.exchange().request().timeNanos()) + " "
+                                + attempt.exchange()
+                                        .error(attempt.partition())
+                                        .filter(error -> attempt.exchange().wasAnswered())
+                                        .map("failed with "::concat)
+                                        .orElse("got no response"),
+                        retry.exchange().request(),
+                        List.of(fetch.exchange(), attempt.exchange(), retry.exchange())));
+    }
+
+    private Cause reprocessed(Input input, Fetch first, Fetch second, List<Write> writes) {
+        Incarnation former = first.exchange().sender();
+        Incarnation successor = second.exchange().sender();
+        List<Exchange> evidence = new ArrayList<>(List.of(first.exchange(), second.exchange()));
+        writes.stream().limit(2).map(Write::exchange).forEach(evidence::add);
+        Optional<Resumption> resumption = trace.resumptions(input.partition()).stream()
+                .filter(one -> one.exchange().sender().equals(successor)
+                        && one.exchange().sequence() < second.exchange().sequence())
+                .reduce((earlier, later) -> later)
+                .filter(one -> one.offset() <= input.offset()
+                        && one.exchange().sequence() > first.exchange().sequence());
+        if (resumption.isEmpty()) {
+            String text = former.describe() + " fetched " + input.describe() + ", and " + successor.describe()
+                    + " fetched it again at " + Extent.seconds(second.response().timeNanos())
+                    + " without resuming from a committed offset" + outcome(writes);
+            return new Cause(Mechanism.INPUT_FETCHED_AGAIN, successor, text, second.response(), evidence);
+        }
+        Exchange resumed = resumption.get().exchange();
+        evidence.add(resumed);
+        String resumes = "; " + successor.describe()
+                + (resumption.get().offset() < 0
+                        ? " found no committed offset"
+                        : " resumed from offset " + resumption.get().offset());
+        Optional<Commit> lost = trace.commits(input.partition()).stream()
+                .filter(commit -> commit.succeeded()
+                        && commit.exchange().response().orElseThrow().sequence() < resumed.sequence())
+                .reduce((earlier, later) -> later)
+                .filter(commit -> commit.offset() > input.offset());
+        lost.ifPresent(commit -> evidence.add(commit.exchange()));
+        String text = lost.map(commit ->
+                        "the coordinator acknowledged offset " + commit.offset() + " of " + input.partition() + " to "
+                                + commit.exchange().sender().describe() + ", and later did not return it" + resumes)
+                .orElseGet(() -> former.describe() + " fetched " + input.describe() + ", and "
+                        + interruption(first, second) + " before it committed that input" + resumes + outcome(writes));
+        return new Cause(
+                lost.isPresent() ? Mechanism.COMMIT_NOT_RETURNED : Mechanism.RESULT_BEFORE_COMMIT,
+                former,
+                text,
+                resumed.response().orElseThrow(),
+                evidence);
+    }
+
+    private String interruption(Fetch first, Fetch second) {
+        return timeline.interruptions(first.exchange().sender()).stream()
+                .filter(change ->
+                        change.timeNanos() >= first.exchange().request().timeNanos()
+                                && change.timeNanos() <= second.response().timeNanos())
+                .reduce((earlier, later) -> later)
+                .map(Cause::describe)
+                .orElse("lost the partition");
+    }
+
+    private String outcome(List<Write> writes) {
+        if (contract.isSink()) {
+            return ", and the result was stored again";
+        }
+        boolean outside = writes.stream().anyMatch(write -> write.transaction().isEmpty());
+        return ", and the result was produced again" + (outside ? ", outside a transaction" : "");
+    }
+}

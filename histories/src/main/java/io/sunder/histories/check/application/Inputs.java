@@ -1,0 +1,160 @@
+package io.sunder.histories.check.application;
+
+import io.sunder.histories.check.index.FinalReads;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionIndex;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.ApplicationContract;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.history.ValueIds;
+import io.sunder.histories.verdict.Findings.RecordValue;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+
+/** The records that Sunder sent to the input topics of an application, by id. */
+final class Inputs {
+    /** What became of an input. */
+    enum Fate {
+        /** The final read returned it, so the application must process it. */
+        COMMITTED,
+        /** It was acknowledged or read, but the broker has lost or removed it. It may have been processed. */
+        REMOVED,
+        /** Its send had an unknown outcome, and no read returned it. */
+        UNKNOWN,
+        /** Its transaction was aborted. */
+        ABORTED,
+        /** Its send certainly failed. */
+        FAILED
+    }
+
+    /**
+     * One input.
+     *
+     * @param offset its first offset in the final read, or else its last known offset; negative if there is none
+     * @param key the value id of its key, or {@link Event#NO_RECORD_KEY}
+     * @param copies how often the final read returned it
+     * @param events the events of its send and its last read
+     */
+    record Input(RecordValue id, String partition, long offset, long key, Fate fate, int copies, List<Long> events) {
+        /** Returns a description such as {@code offset 150 of orders-0}. */
+        String describe() {
+            return offset < 0 ? "input " + id + " of " + partition : "offset " + offset + " of " + partition;
+        }
+
+        /** Returns whether the application may or may not have seen this input. */
+        boolean isOptional() {
+            return fate == Fate.REMOVED || fate == Fate.UNKNOWN;
+        }
+    }
+
+    private final Map<String, Input> byId = new LinkedHashMap<>();
+    private final Map<String, NavigableMap<Long, Input>> committed = new TreeMap<>();
+    private final Map<String, Set<Long>> reusedOffsets = new HashMap<>();
+    private final Set<String> keys = new HashSet<>();
+
+    Inputs(HistoryIndex history, ApplicationContract contract) {
+        for (int partition = 0; partition < history.partitionCount(); partition++) {
+            if (contract.isInput(history.partition(partition).name())) {
+                addPartition(history, partition);
+            }
+        }
+        for (Input input : byId.values()) {
+            if (input.fate == Fate.REMOVED && committed(input.partition).containsKey(input.offset)) {
+                reusedOffsets
+                        .computeIfAbsent(input.partition, name -> new HashSet<>())
+                        .add(input.offset);
+            }
+        }
+    }
+
+    private void addPartition(HistoryIndex history, int number) {
+        PartitionIndex partition = history.partition(number);
+        Records records = partition.records();
+        // A slice omits the request that marks the final read.
+        long finalRead = history.finalRead(number)
+                .map(FinalReads.PartitionFinalRead::requestEvent)
+                .orElse(history.expectations().complete() ? EventIndex.NEVER : Records.NONE);
+        for (int row = 0; row < records.size(); row++) {
+            if (records.sent(row) && !records.isCopy(row)) {
+                Input input = input(history.values(), partition, row, finalRead);
+                byId.put(input.id.text(), input);
+                if (input.fate == Fate.COMMITTED) {
+                    committed
+                            .computeIfAbsent(input.partition, name -> new TreeMap<>())
+                            .put(input.offset, input);
+                }
+                if (input.key != Event.NO_RECORD_KEY) {
+                    keys.add(history.values().text(input.key));
+                }
+            }
+        }
+    }
+
+    private static Input input(ValueIds values, PartitionIndex partition, int row, long finalReadEvent) {
+        Records records = partition.records();
+        long[] offsets = records.occurrences(row)
+                .intStream()
+                .filter(copy -> records.lastRead(copy) > finalReadEvent)
+                .mapToLong(records::offset)
+                .sorted()
+                .toArray();
+        long known = records.offset(row) >= 0 ? records.offset(row) : records.claimedOffset(row);
+        return new Input(
+                new RecordValue(values.text(records.value(row)), values.isInteger(records.value(row))),
+                partition.name(),
+                offsets.length > 0 ? offsets[0] : known,
+                partition.sendAttributes().recordKey(row),
+                offsets.length > 0 ? Fate.COMMITTED : fateOfMissing(records, row),
+                offsets.length,
+                LongStream.of(records.invoked(row), records.completed(row), records.lastRead(row))
+                        .filter(event -> event != Records.NONE)
+                        .boxed()
+                        .toList());
+    }
+
+    private static Fate fateOfMissing(Records records, int row) {
+        if (records.failed(row)) {
+            return records.inTransaction(row) ? Fate.ABORTED : Fate.FAILED;
+        }
+        return records.acked(row) || records.wasRead(row) ? Fate.REMOVED : Fate.UNKNOWN;
+    }
+
+    Optional<Input> withId(String id) {
+        return Optional.ofNullable(byId.get(id));
+    }
+
+    /** Returns the committed input by partition and offset. */
+    List<Input> committed() {
+        return committed.values().stream().flatMap(log -> log.values().stream()).toList();
+    }
+
+    /** Returns the committed input of a partition by offset. */
+    NavigableMap<Long, Input> committed(String partition) {
+        return committed.getOrDefault(partition, Collections.emptyNavigableMap());
+    }
+
+    /** Returns whether a result with one of these ids belongs to one input, and not to all inputs of a key. */
+    boolean areNamedBy(Set<String> ids) {
+        return ids.isEmpty() || (byId.keySet().containsAll(ids) && !keys.containsAll(ids));
+    }
+
+    /** Returns whether the application may have processed other input than the final read returned, or some twice. */
+    boolean isAmbiguous() {
+        return byId.values().stream().anyMatch(input -> input.fate == Fate.REMOVED || input.copies > 1);
+    }
+
+    /** Returns the offsets at which the broker replaced an input. A consumer may skip or repeat records because of it. */
+    Set<Long> reusedOffsets(String partition) {
+        return reusedOffsets.getOrDefault(partition, Set.of());
+    }
+}

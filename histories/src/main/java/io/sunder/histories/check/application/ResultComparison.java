@@ -1,0 +1,283 @@
+package io.sunder.histories.check.application;
+
+import io.sunder.histories.check.application.Inputs.Fate;
+import io.sunder.histories.check.application.Inputs.Input;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.ApplicationTimeline.Recorded;
+import io.sunder.histories.history.ApplicationContract;
+import io.sunder.histories.history.ApplicationContract.Compare;
+import io.sunder.histories.history.ApplicationContract.Expected;
+import io.sunder.histories.history.ApplicationContract.Guarantee;
+import io.sunder.histories.history.ApplicationEvent.CatchUp;
+import io.sunder.histories.history.ApplicationResult;
+import io.sunder.histories.history.ApplicationResult.Position;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Compares the actual results of an application with the expected ones, as a multiset for each id. Contents are compared
+ * only if the expected results have them.
+ */
+final class ResultComparison {
+    private static final int MAX_LISTED_COPIES = 3;
+
+    private final HistoryIndex history;
+    private final ApplicationContract contract;
+    private final Inputs inputs;
+    private final Optional<CatchUp> catchUp;
+    private final Map<Optional<String>, List<ApplicationResult>> expected = new LinkedHashMap<>();
+    private final Map<Optional<String>, List<Recorded<ApplicationResult>>> actual = new LinkedHashMap<>();
+    private final boolean comparesContent;
+    private final boolean idsNameInputs;
+    private final boolean ambiguousInput;
+    private final List<ResultAnomaly> anomalies = new ArrayList<>();
+    private long pending;
+
+    ResultComparison(
+            HistoryIndex history,
+            ApplicationContract contract,
+            Inputs inputs,
+            List<ApplicationResult> expectedResults,
+            List<Recorded<ApplicationResult>> actualResults) {
+        this.history = history;
+        this.contract = contract;
+        this.inputs = inputs;
+        this.catchUp = history.cluster().application().catchUp().map(Recorded::value);
+        expectedResults.forEach(result ->
+                expected.computeIfAbsent(result.id(), id -> new ArrayList<>()).add(result));
+        actualResults.forEach(result -> actual.computeIfAbsent(result.value().id(), id -> new ArrayList<>())
+                .add(result));
+        comparesContent =
+                expectedResults.stream().anyMatch(result -> result.content().isPresent());
+        ambiguousInput = inputs.isAmbiguous();
+        idsNameInputs = contract.expected() == Expected.ONE_PER_INPUT
+                || inputs.areNamedBy(expected.keySet().stream()
+                        .flatMap(Optional::stream)
+                        .filter(id -> history.expectations().complete()
+                                || inputs.withId(id).isPresent())
+                        .collect(Collectors.toSet()));
+        Set<Optional<String>> ids = new LinkedHashSet<>(expected.keySet());
+        ids.addAll(actual.keySet());
+        ids.forEach(this::compare);
+    }
+
+    List<ResultAnomaly> anomalies() {
+        return anomalies;
+    }
+
+    /** Returns the number of missing results whose input the application has not finished. */
+    long pending() {
+        return pending;
+    }
+
+    /** Returns the input that a result's id names. The id of an aggregate names none. */
+    Optional<Input> inputOf(Optional<String> id) {
+        return id.filter(any -> idsNameInputs).flatMap(inputs::withId);
+    }
+
+    /** Returns the actual results of an input. */
+    List<Recorded<ApplicationResult>> resultsOf(Input input) {
+        return actual.getOrDefault(Optional.of(input.id().text()), List.of());
+    }
+
+    private void compare(Optional<String> id) {
+        Optional<Input> input = inputOf(id);
+        if ((input.isEmpty() && mayBeOmitted(id))
+                || input.filter(Input::isOptional).isPresent()) {
+            return;
+        }
+        boolean wasWritten = input.stream().allMatch(one -> one.fate() == Fate.COMMITTED);
+        List<ApplicationResult> wanted = wasWritten ? expected.getOrDefault(id, List.of()) : List.of();
+        List<Recorded<ApplicationResult>> found = actual.getOrDefault(id, List.of());
+        if (contract.compare() == Compare.ALL) {
+            compare(id, input, wanted, found);
+        } else if (found.isEmpty() || wanted.isEmpty() || isFinished(input)) {
+            List<ApplicationResult> last = wanted.subList(Math.max(0, wanted.size() - 1), wanted.size());
+            compare(id, input, last, latest(found, last));
+        }
+    }
+
+    /** A slice has all results, but only some of the input. */
+    private boolean mayBeOmitted(Optional<String> id) {
+        return !history.expectations().complete() && id.isPresent() && contract.expected() == Expected.ONE_PER_INPUT;
+    }
+
+    /** Output partitions have no order among each other, so the last result of any of them may be the latest. */
+    private List<Recorded<ApplicationResult>> latest(
+            List<Recorded<ApplicationResult>> found, List<ApplicationResult> wanted) {
+        Map<Optional<String>, Recorded<ApplicationResult>> lastByPartition = new LinkedHashMap<>();
+        found.forEach(result -> lastByPartition.put(result.value().position().map(Position::partition), result));
+        return lastByPartition.values().stream()
+                .max(Comparator.comparing(result ->
+                        wanted.stream().anyMatch(one -> content(one).equals(content(result.value())))))
+                .stream()
+                .toList();
+    }
+
+    private void compare(
+            Optional<String> id,
+            Optional<Input> input,
+            List<ApplicationResult> wanted,
+            List<Recorded<ApplicationResult>> found) {
+        Map<Optional<String>, Long> wantedCounts =
+                wanted.stream().collect(Collectors.groupingBy(this::content, Collectors.counting()));
+        Map<Optional<String>, List<Recorded<ApplicationResult>>> byContent = found.stream()
+                .collect(Collectors.groupingBy(
+                        result -> content(result.value()), LinkedHashMap::new, Collectors.toList()));
+        long missing = wanted.size();
+        List<Recorded<ApplicationResult>> wrong = new ArrayList<>();
+        for (Map.Entry<Optional<String>, List<Recorded<ApplicationResult>>> same : byContent.entrySet()) {
+            long count = wantedCounts.getOrDefault(same.getKey(), 0L);
+            long extra =
+                    same.getValue().size() - count * input.map(Input::copies).orElse(1);
+            missing -= Math.min(count, same.getValue().size());
+            if (count == 0) {
+                wrong.addAll(same.getValue());
+            } else if (extra > 0) {
+                duplicated(id, input, same.getValue(), extra);
+            }
+        }
+        if (!wrong.isEmpty()) {
+            unexpected(
+                    id,
+                    input,
+                    wrong,
+                    wanted.stream()
+                            .filter(one -> !byContent.containsKey(content(one)))
+                            .findFirst());
+        }
+        // A result with the wrong content takes the place of the right one.
+        if (missing > wrong.size()) {
+            lost(id, input, missing - wrong.size());
+        }
+    }
+
+    private Optional<String> content(ApplicationResult result) {
+        return result.content().filter(any -> comparesContent);
+    }
+
+    /** A recorded result can depend on several inputs, as in a join, so it is due only after all input. */
+    private boolean isFinished(Optional<Input> input) {
+        if (catchUp.isEmpty()) {
+            return false;
+        }
+        boolean caughtUp = catchUp.get().problem().isEmpty();
+        if (input.isEmpty() || contract.expected() == Expected.RECORDED) {
+            return caughtUp;
+        }
+        Long finished = catchUp.get().offsets().get(input.get().partition());
+        return finished == null ? caughtUp : input.get().offset() < finished;
+    }
+
+    private void lost(Optional<String> id, Optional<Input> input, long count) {
+        if (!isFinished(input)) {
+            pending += count;
+            return;
+        }
+        Optional<String> doubt = doubtAboutAggregate(input)
+                .or(() -> input.filter(
+                                one -> inputs.reusedOffsets(one.partition()).contains(one.offset()))
+                        .map(one -> "the broker had another input at " + one.describe() + " before"))
+                .or(this::cleanedOutput);
+        String description = (count == 1 ? "the result " : count + " results ") + subject(id, input)
+                + (count == 1 ? " is" : " are") + " missing, although the application has finished its input";
+        anomalies.add(new ResultAnomaly(AnomalyKind.LOST_RESULT, ruling(doubt), input, List.of(), count, description));
+    }
+
+    private void duplicated(
+            Optional<String> id, Optional<Input> input, List<Recorded<ApplicationResult>> copies, long extra) {
+        Ruling ruling = contract.guarantee() == Guarantee.AT_LEAST_ONCE
+                ? Ruling.permitted("the application guarantees at-least-once processing")
+                : ruling(doubtAboutAggregate(input)
+                        .or(() -> input.filter(one ->
+                                        !inputs.reusedOffsets(one.partition()).isEmpty())
+                                .map(one ->
+                                        "the broker truncated " + one.partition() + ", which can reset a consumer")));
+        String description =
+                "the result " + subject(id, input) + " appears " + copies.size() + " times" + places(copies, ": at ");
+        anomalies.add(new ResultAnomaly(AnomalyKind.DUPLICATE_RESULT, ruling, input, copies, extra, description));
+    }
+
+    private void unexpected(
+            Optional<String> id,
+            Optional<Input> input,
+            List<Recorded<ApplicationResult>> wrong,
+            Optional<ApplicationResult> instead) {
+        ApplicationResult first = wrong.get(0).value();
+        String problem = instead.map(right -> " is " + quoted(first) + ", expected " + quoted(right))
+                .orElseGet(() -> " is not expected"
+                        + input.map(ResultComparison::whyNotExpected)
+                                .orElse(id.isPresent() && idsNameInputs ? ": no input has this id" : ""));
+        String description = (contract.compare() == Compare.LATEST ? "the last result " : "the result ")
+                + subject(id, input)
+                + places(wrong.subList(0, 1), " at ")
+                + problem;
+        anomalies.add(new ResultAnomaly(
+                AnomalyKind.UNEXPECTED_RESULT,
+                ruling(doubtAboutAggregate(input)),
+                input,
+                wrong,
+                wrong.size(),
+                description));
+    }
+
+    private static String whyNotExpected(Input input) {
+        return switch (input.fate()) {
+            case ABORTED -> ": the transaction of its input was aborted";
+            case FAILED -> ": the send of its input failed";
+            case COMMITTED, REMOVED, UNKNOWN -> "";
+        };
+    }
+
+    private Optional<String> doubtAboutAggregate(Optional<Input> input) {
+        return ambiguousInput && input.isEmpty() && !idsNameInputs
+                ? Optional.of("the broker lost, removed or duplicated input on which the result may depend")
+                : Optional.empty();
+    }
+
+    private Optional<String> cleanedOutput() {
+        return contract.writes().stream()
+                .filter(topic -> {
+                    Contract output = history.contract(topic + "-0");
+                    return output.retention() == Contract.RecordRetention.LIMITED
+                            || (output.cleanupPolicy() == Contract.CleanupPolicy.COMPACT
+                                    && contract.compare() == Compare.ALL);
+                })
+                .map(topic -> "retention or compaction may have removed results from " + topic)
+                .findFirst();
+    }
+
+    private static Ruling ruling(Optional<String> doubt) {
+        return doubt.map(Ruling::undecided).orElse(Ruling.FORBIDDEN);
+    }
+
+    private static String subject(Optional<String> id, Optional<Input> input) {
+        return input.map(one -> "for " + one.describe()
+                        + (one.offset() < 0 ? "" : " (id " + one.id().text() + ")"))
+                .orElseGet(() -> id.map(text -> "with the id " + ApplicationResult.shortForm(text))
+                        .orElse("without an id"));
+    }
+
+    private static String places(List<Recorded<ApplicationResult>> results, String prefix) {
+        List<String> places = results.stream()
+                .flatMap(result -> result.value().position().stream())
+                .limit(MAX_LISTED_COPIES)
+                .map(Position::describe)
+                .toList();
+        return places.isEmpty() ? "" : prefix + String.join(", ", places);
+    }
+
+    private static String quoted(ApplicationResult result) {
+        return result.content().map(text -> "'" + text + "'").orElse("empty");
+    }
+}

@@ -1,0 +1,98 @@
+package io.sunder.histories.check.application;
+
+import io.sunder.histories.check.application.Inputs.Input;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.ApplicationTimeline.Recorded;
+import io.sunder.histories.history.ApplicationResult;
+import io.sunder.histories.history.ApplicationResult.Position;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Checks that the results of one input key appear in the order of their inputs. Only inputs of one partition have an
+ * order, and only results in one output partition or in a sink.
+ *
+ * <p>Redelivery repeats results, and a former owner of a partition can write its copies late. The order therefore holds
+ * if one copy of each result can be chosen so that the chosen copies are in the order of their inputs.
+ */
+final class ResultOrder {
+    /** The results whose order is defined. */
+    private record Sequence(String inputPartition, long key, Optional<String> outputPartition) {}
+
+    /** The places of an input's results in the list of all results. */
+    private record Copies(Input input, NavigableSet<Integer> places) {}
+
+    private ResultOrder() {}
+
+    static List<ResultAnomaly> check(List<Recorded<ApplicationResult>> results, ResultComparison comparison) {
+        Map<Sequence, SortedMap<Long, Copies>> sequences = new LinkedHashMap<>();
+        for (int place = 0; place < results.size(); place++) {
+            ApplicationResult result = results.get(place).value();
+            Optional<Input> ordered = comparison
+                    .inputOf(result.id())
+                    .filter(input -> input.copies() == 1 && input.key() != Event.NO_RECORD_KEY);
+            if (ordered.isPresent()) {
+                Input input = ordered.get();
+                sequences
+                        .computeIfAbsent(
+                                new Sequence(
+                                        input.partition(),
+                                        input.key(),
+                                        result.position().map(Position::partition)),
+                                any -> new TreeMap<>())
+                        .computeIfAbsent(input.offset(), any -> new Copies(input, new TreeSet<>()))
+                        .places
+                        .add(place);
+            }
+        }
+        List<ResultAnomaly> anomalies = new ArrayList<>();
+        sequences.values().forEach(byOffset -> check(List.copyOf(byOffset.values()), results, anomalies));
+        return anomalies;
+    }
+
+    /** Choosing the earliest possible copy of each result leaves the most choices for the later ones. */
+    private static void check(
+            List<Copies> inInputOrder, List<Recorded<ApplicationResult>> results, List<ResultAnomaly> anomalies) {
+        Copies previous = inInputOrder.get(0);
+        int chosen = -1;
+        for (Copies copies : inInputOrder) {
+            Integer next = copies.places.higher(chosen);
+            if (next == null) {
+                anomalies.add(
+                        anomaly(copies.input, results.get(copies.places.last()), previous.input, results.get(chosen)));
+            } else {
+                chosen = next;
+                previous = copies;
+            }
+        }
+    }
+
+    private static ResultAnomaly anomaly(
+            Input later, Recorded<ApplicationResult> early, Input earlier, Recorded<ApplicationResult> late) {
+        String description = "the result for " + later.describe() + at(early) + " precedes that for offset "
+                + earlier.offset() + at(late) + ", which has the same key";
+        return new ResultAnomaly(
+                AnomalyKind.REORDERED_RESULT,
+                Ruling.FORBIDDEN,
+                Optional.of(later),
+                List.of(early, late),
+                1,
+                description);
+    }
+
+    private static String at(Recorded<ApplicationResult> result) {
+        return result.value()
+                .position()
+                .map(position -> " (at " + position.describe() + ")")
+                .orElse("");
+    }
+}

@@ -1,0 +1,110 @@
+package io.sunder.histories.check.timeline;
+
+import io.sunder.histories.history.ApplicationEvent;
+import io.sunder.histories.history.ApplicationEvent.CatchUp;
+import io.sunder.histories.history.ApplicationEvent.InstanceChanged;
+import io.sunder.histories.history.ApplicationEvent.InstanceState;
+import io.sunder.histories.history.ApplicationEvent.ResultSet;
+import io.sunder.histories.history.ApplicationResult;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Collects the events about the application under test: the life cycle of its instances, its progress and results. */
+public final class ApplicationTimeline {
+    /** A value from the history, with the index and time of its event. */
+    public record Recorded<T>(T value, long event, long timeNanos) {}
+
+    /**
+     * One process of an instance, from a start to the next.
+     *
+     * @param number counts the starts of the instance from 1; 0 before its first recorded start
+     */
+    public record Incarnation(int instance, int number) {
+        /** Returns a name such as {@code instance 2}. */
+        public String describe() {
+            return "instance " + instance;
+        }
+    }
+
+    private final List<Recorded<InstanceChanged>> changes = new ArrayList<>();
+    private final Map<ResultSet, List<Recorded<ApplicationResult>>> results = new EnumMap<>(ResultSet.class);
+    private final Set<ResultSet> complete = EnumSet.noneOf(ResultSet.class);
+    private final Map<ResultSet, String> problems = new EnumMap<>(ResultSet.class);
+    private Optional<Recorded<CatchUp>> catchUp = Optional.empty();
+    private long lastEvent;
+
+    void add(ApplicationEvent value, long event, long timeNanos) {
+        lastEvent = event;
+        if (value instanceof InstanceChanged change) {
+            changes.add(new Recorded<>(change, event, timeNanos));
+        } else if (value instanceof CatchUp reached) {
+            catchUp = Optional.of(new Recorded<>(reached, event, timeNanos));
+        } else if (value instanceof ApplicationEvent.Results chunk) {
+            List<Recorded<ApplicationResult>> all = results.computeIfAbsent(chunk.set(), set -> new ArrayList<>());
+            chunk.results().forEach(result -> all.add(new Recorded<>(result, event, timeNanos)));
+            if (chunk.last()) {
+                complete.add(chunk.set());
+            }
+        } else if (value instanceof ApplicationEvent.ResultsUnavailable failure) {
+            problems.put(failure.set(), failure.problem());
+        }
+    }
+
+    /** Returns the changes of all instances, in event order. */
+    public List<Recorded<InstanceChanged>> changes() {
+        return Collections.unmodifiableList(changes);
+    }
+
+    /** Returns the end of the wait for the application to process its input. */
+    public Optional<Recorded<CatchUp>> catchUp() {
+        return catchUp;
+    }
+
+    /** Returns a set of results in their order, or empty unless the set is complete. */
+    public Optional<List<Recorded<ApplicationResult>>> results(ResultSet set) {
+        return Optional.ofNullable(results.get(set))
+                .filter(all -> complete.contains(set) && !problems.containsKey(set));
+    }
+
+    /** Returns the recorded reason why a set of results is unavailable. */
+    public Optional<String> problem(ResultSet set) {
+        return Optional.ofNullable(problems.get(set));
+    }
+
+    /** Returns the index of the last event about the application. */
+    public long lastEvent() {
+        return lastEvent;
+    }
+
+    /** Returns the incarnation of an instance that was the last to start before a time. */
+    public Incarnation incarnation(int instance, long timeNanos) {
+        long starts = changes.stream()
+                .filter(change -> change.value.instance() == instance && change.timeNanos <= timeNanos)
+                .filter(change -> change.value.state() == InstanceState.STARTED)
+                .count();
+        return new Incarnation(instance, (int) starts);
+    }
+
+    /** Returns the pauses and the end of an incarnation. The shutdown after the application's work is not among them. */
+    public List<Recorded<InstanceChanged>> interruptions(Incarnation incarnation) {
+        long workEnded = catchUp.map(Recorded::event).orElse(EventIndex.NEVER);
+        List<Recorded<InstanceChanged>> found = new ArrayList<>();
+        int starts = 0;
+        for (Recorded<InstanceChanged> change : changes) {
+            InstanceState state = change.value.state();
+            if (change.value.instance() == incarnation.instance && change.event < workEnded) {
+                starts += state == InstanceState.STARTED ? 1 : 0;
+                if (starts == incarnation.number && (state.isTerminal() || state == InstanceState.PAUSED)) {
+                    found.add(change);
+                }
+            }
+        }
+        return found;
+    }
+}
