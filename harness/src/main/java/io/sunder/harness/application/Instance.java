@@ -107,7 +107,7 @@ public final class Instance {
 
     /** Kills all processes of the instance (SIGKILL), and waits for them to exit. */
     public synchronized void kill() {
-        require("kill", State.RUNNING, State.PAUSED).kill();
+        require("kill", State.RUNNING, State.PAUSED, State.STOPPING).kill();
         end(State.STOPPED, change(InstanceState.KILLED));
     }
 

@@ -46,7 +46,12 @@ public final class AttachedCluster extends BrokerCluster {
     }
 
     private String advertised(Node broker) {
-        return BrokerEndpoint.plain(directAddress(broker.id())).toString();
+        return advertisedDirectly(broker.id());
+    }
+
+    @Override
+    public String advertisedDirectly(int brokerId) {
+        return BrokerEndpoint.plain(directAddress(brokerId)).toString();
     }
 
     @Override

@@ -201,6 +201,13 @@ public abstract class BrokerCluster implements AutoCloseable {
                 new Node(brokerId, broker(brokerId).node().role()), Purpose.DIRECT);
     }
 
+    /** Returns the {@code host:port} that responses from a {@link #directAddress} contain for a broker. */
+    public String advertisedDirectly(int brokerId) {
+        Node broker = Node.broker(brokerId);
+        Purpose listener = addresses.topology().listens(broker, Purpose.DIRECT) ? Purpose.DIRECT : Purpose.CLIENT;
+        return Addresses.format(addresses.addressFromHarness(broker, listener));
+    }
+
     /** Returns the address of each controller's listener, by {@link #kafkaId}. These addresses bypass the mesh. */
     public Map<Integer, InetSocketAddress> controllerAddresses() {
         Map<Integer, InetSocketAddress> listeners = new LinkedHashMap<>();

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,6 +31,7 @@ public final class ClusterNames {
     private final Set<String> internal;
     private final int brokers;
     private final int controllers;
+    private final int instances;
 
     /** Creates the names of a scenario without internal topics. Partitions are named {@code topic-number}. */
     public ClusterNames(Collection<String> partitions, int brokers, int controllers) {
@@ -47,12 +49,28 @@ public final class ClusterNames {
         this.partitions = Set.copyOf(partitions);
         this.brokers = brokers;
         this.controllers = controllers;
+        this.instances = 0;
+    }
+
+    private ClusterNames(ClusterNames cluster, int instances) {
+        this.internal = cluster.internal;
+        this.partitions = cluster.partitions;
+        this.brokers = cluster.brokers;
+        this.controllers = cluster.controllers;
+        this.instances = instances;
+    }
+
+    /** Returns a copy for a scenario whose application has this number of instances. */
+    public ClusterNames withInstances(int count) {
+        return new ClusterNames(this, count);
     }
 
     /** Returns the functions that look up each kind of name in {@link NameSyntax}, for {@link ParseErrors#check}. */
     public Map<String, Consumer<YamlValue>> resolvers() {
         return Map.of(
                 NameSyntax.NODE.name(), value -> node(value.text(), value),
+                NameSyntax.NODE_OR_INSTANCE.name(), value -> nodeOrInstance(value.text(), value),
+                NameSyntax.MESSAGE_END.name(), this::messageEnd,
                 NameSyntax.NODE_ID.name(), this::id,
                 NameSyntax.BROKER_ID.name(), this::broker,
                 NameSyntax.LINK.name(), value -> LinkFault.link(value, this),
@@ -130,21 +148,52 @@ public final class ClusterNames {
 
     /** Reads one node or a list of nodes. */
     Selector nodes(YamlValue value) {
+        return oneOrList(value, this::node);
+    }
+
+    /** Reads one or more nodes, or one or more instances. */
+    Selector nodesOrInstances(YamlValue value) {
+        return oneOrList(value, this::nodeOrInstance);
+    }
+
+    private static Selector oneOrList(YamlValue value, BiFunction<String, YamlValue, Selector> one) {
         if (!value.isList()) {
-            return node(value.text(), value);
+            return one.apply(value.text(), value);
         }
         List<Selector> parts =
-                value.list().stream().map(part -> node(part.text(), part)).toList();
+                value.list().stream().map(part -> one.apply(part.text(), part)).toList();
         if (parts.isEmpty()) {
             throw value.error("at least one node was expected");
         }
         return new Selector.All(parts);
     }
 
+    /** Like {@link #node}, but also accepts an instance. */
+    Selector nodeOrInstance(String text, YamlValue at) {
+        if (!(Selector.parse(text).orElse(null) instanceof InstanceSelector instance)) {
+            return node(text, at);
+        }
+        if (instances == 0) {
+            throw at.error("'" + instance + "' needs the workload 'application', which starts the instances");
+        }
+        if (instance.number() > instances) {
+            throw at.error("there is no " + instance + "; the workload's 'instances' is " + instances);
+        }
+        return instance;
+    }
+
+    /** Reads the sender or receiver of a message, and returns the id of that node or instance. */
+    public int messageEnd(YamlValue value) {
+        return nodeOrInstance(value.text(), value) instanceof InstanceSelector instance ? instance.id() : id(value);
+    }
+
     /** Parses a selector, and reports errors at the position of {@code at}. */
     Selector node(String text, YamlValue at) {
         Selector selector = Selector.parse(text)
                 .orElseThrow(() -> at.error("'" + text.trim() + "' is not a node; " + advice(text.trim(), at)));
+        if (selector.isInstance()) {
+            throw at.error("'" + selector + "' is not a node; " + InstanceSelector.USES);
+        }
         if (selector instanceof Selector.ById byId && !exists(byId.id())) {
             throw at.error("there is no node " + byId.id() + "; brokers are 1.." + brokers + ", controllers 101.."
                     + (100 + controllers));
@@ -166,6 +215,9 @@ public final class ClusterNames {
         if (text.equals(LinkFault.CLIENTS)) {
             return "clients only open connections, so for traffic to them write 'from: client' and"
                     + " 'direction: response'";
+        }
+        if (text.startsWith(InstanceSelector.KEYWORD)) {
+            return "an instance of the application is written instance(1) or instance(any), and counted from 1";
         }
         if (text.matches("(broker|controller)-?\\d+")) {
             return "the names are broker-1 to broker-" + brokers + ", and controller-101 to controller-"

@@ -88,7 +88,12 @@ public interface Fault {
 
     /** Returns whether the rest of the cluster must recover while this fault stays active. */
     default boolean allowsRecovery() {
-        return kind().terminatesNodes();
+        return kind().terminatesNodes() && !isOnInstances();
+    }
+
+    /** Returns whether the fault affects only instances of the application. It then needs nothing from the target. */
+    default boolean isOnInstances() {
+        return false;
     }
 
     /** Returns what the brokers' storage lacks for this fault, to complete the sentence "the fault needs ...". */

@@ -1,9 +1,12 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.application.Instance;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.target.Node.Role;
 import io.sunder.harness.target.Target.Replication;
+import io.sunder.histories.history.InstanceNames;
+import io.sunder.histories.trace.TraceMessage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,6 +27,7 @@ public final class FaultContext {
     private final HealCheck healCheck;
     private Optional<VoterChanges> voterChanges = Optional.empty();
     private Optional<RunningTopics> topics = Optional.empty();
+    private Supplier<List<Instance>> instances = List::of;
     private final Set<String> lockedResources = ConcurrentHashMap.newKeySet();
 
     public FaultContext(BrokerCluster cluster, LinkMesh mesh, Roles roles, Administrator administrator) {
@@ -41,6 +45,12 @@ public final class FaultContext {
     /** Enables the faults that change a topic. Must be called before any fault is prepared. */
     public FaultContext withTopics(RunningTopics running) {
         topics = Optional.of(running);
+        return this;
+    }
+
+    /** Enables the faults on the application's instances. Must be called before any fault is prepared. */
+    public FaultContext withInstances(Supplier<List<Instance>> running) {
+        instances = running;
         return this;
     }
 
@@ -65,7 +75,7 @@ public final class FaultContext {
      *     numbers of one step must not depend on how many another step drew.
      */
     public Optional<Prepared> prepare(Fault fault, Supplier<RandomGenerator> random) {
-        if (!cluster.target().supportsFault(fault.family())) {
+        if (!fault.isOnInstances() && !cluster.target().supportsFault(fault.family())) {
             throw new FaultException(
                     cluster.target() + " does not support faults of the kind '" + fault.family() + "'");
         }
@@ -80,6 +90,9 @@ public final class FaultContext {
         if (unresolved.get()) {
             return Optional.empty();
         }
+        InstanceSelector.problemOf(resolved).ifPresent(problem -> {
+            throw new FaultException(problem);
+        });
         Fault concrete = resolved.resolve(this, random.get());
         requireSuitableNodes(concrete);
         Optional<Injection> injection = concrete.inject(this, random.get());
@@ -113,6 +126,14 @@ public final class FaultContext {
         return cluster;
     }
 
+    /** Returns the instance with an id. */
+    Instance instance(int id) {
+        return instances.get().stream()
+                .filter(instance -> InstanceNames.id(instance.number()) == id)
+                .findFirst()
+                .orElseThrow(() -> new FaultException("this run has no " + InstanceNames.nameOfId(id)));
+    }
+
     HealCheck healCheck() {
         return healCheck;
     }
@@ -141,7 +162,7 @@ public final class FaultContext {
 
     /** Returns the id under which a link's end takes part in network partitions: on a combined node, the broker's. */
     String machine(String end) {
-        return cluster.hasCombinedNodes() && !end.equals(LinkFault.CLIENTS)
+        return cluster.hasCombinedNodes() && !TraceMessage.isClient(end)
                 ? Integer.toString(cluster.kafkaId(Integer.parseInt(end)))
                 : end;
     }

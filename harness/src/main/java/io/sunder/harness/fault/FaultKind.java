@@ -51,6 +51,11 @@ public record FaultKind(
         return of(KeySyntax.key(name, NameSyntax.NODES, description), example, reader);
     }
 
+    /** Returns a kind whose value is one or more nodes, or one or more instances of the application. */
+    static FaultKind ofNodesOrInstances(String name, String description, String example, Reader<YamlValue> reader) {
+        return of(KeySyntax.key(name, NameSyntax.NODES_OR_INSTANCES, description), example, reader);
+    }
+
     /** Returns the key in YAML. */
     public String name() {
         return key.name();

@@ -8,11 +8,11 @@ import java.util.random.RandomGenerator;
 
 /** Kills nodes with SIGKILL. The heal restarts them with their data. The witness is that the processes are gone. */
 public record KillFault(Selector nodes) implements NodeFault {
-    static final FaultKind KIND = FaultKind.ofNodes(
+    static final FaultKind KIND = FaultKind.ofNodesOrInstances(
                     "kill",
-                    "kills nodes (SIGKILL), then restarts them",
+                    "kills nodes or instances (SIGKILL), then restarts them",
                     "leader(orders-0)",
-                    (value, names) -> new KillFault(names.nodes(value)))
+                    (value, names) -> new KillFault(names.nodesOrInstances(value)))
             .terminatingNodes()
             .withSynonyms("restart", "crash", "sigkill");
 
@@ -28,7 +28,15 @@ public record KillFault(Selector nodes) implements NodeFault {
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return Optional.of(new KillInjection(context, nodes, List.of(Effect.CRASH)));
+        return Optional.of(
+                isOnInstances()
+                        ? new InstanceInjection(context, nodes, InstanceInjection.Action.KILL)
+                        : new KillInjection(context, nodes, List.of(Effect.CRASH)));
+    }
+
+    @Override
+    public boolean isOnInstances() {
+        return nodes.isInstance();
     }
 
     /** Also the base class of injections that change the disk of a killed broker. */

@@ -13,6 +13,7 @@ import io.sunder.harness.yaml.ChoiceSyntax;
 import io.sunder.harness.yaml.MappingSyntax;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
+import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.history.LinkNames;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,13 +41,16 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
                     key("link", NameSyntax.LINK, "The connections that one node opens to another, such as 2-to-1."),
                     key(
                                     "from",
-                                    ChoiceSyntax.keywordOr(List.of(CLIENTS), NameSyntax.NODES),
+                                    ChoiceSyntax.keywordOr(List.of(CLIENTS), NameSyntax.NODES_OR_INSTANCES),
                                     "The side that opens the connections. A follower opens them to its leader.")
                             .needing("to"),
                     key("to", NameSyntax.NODES, "The side that accepts the connections.")
                             .needing("from"),
                     key("links", LinkGroup.SYNTAX, "A group of links."),
-                    key("node", NameSyntax.NODES, "Restricts 'links' to those that start or end at these nodes.")
+                    key(
+                                    "node",
+                                    NameSyntax.NODES_OR_INSTANCES,
+                                    "Restricts 'links' to those that start or end at these nodes.")
                             .needing("links"))
             .exactlyOne("link", "from", "links");
 
@@ -78,14 +82,14 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     /** Reads the keys of {@link #LINKS}. */
     static Links links(Entries entries, ClusterNames names) {
         if (entries.has("links")) {
-            return new OfGroup(LinkGroup.of(entries), entries.find("node").map(names::nodes));
+            return new OfGroup(LinkGroup.of(entries), entries.find("node").map(names::nodesOrInstances));
         }
         if (entries.has("link")) {
             return link(entries.required("link"), names);
         }
         YamlValue from = entries.required("from");
         Selector to = names.nodes(entries.required("to"));
-        return new Between(from.is(CLIENTS) ? Optional.empty() : Optional.of(names.nodes(from)), to);
+        return new Between(from.is(CLIENTS) ? Optional.empty() : Optional.of(names.nodesOrInstances(from)), to);
     }
 
     /** Reads a link such as {@code 2-to-1}. */
@@ -100,7 +104,8 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
                         : ends[1],
                 link);
         return new Between(
-                ends[0].trim().equals(CLIENTS) ? Optional.empty() : Optional.of(names.node(ends[0], link)), to);
+                ends[0].trim().equals(CLIENTS) ? Optional.empty() : Optional.of(names.nodeOrInstance(ends[0], link)),
+                to);
     }
 
     @Override
@@ -160,6 +165,9 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
 
     @Override
     public Optional<Fault> onClientLinks() {
+        if (isOnInstances()) {
+            return Optional.of(this);
+        }
         Links ofClients = links instanceof Between between
                 ? new Between(Optional.empty(), between.to())
                 : new OfGroup(LinkGroup.CLIENT, ((OfGroup) links).node());
@@ -183,6 +191,15 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
                 .filter(from -> toBrokers && from.isFollower())
                 .<Fault>map(from -> between(effect, direction.reversed(), between.to(), from))
                 .orElse(this);
+    }
+
+    @Override
+    public boolean isOnInstances() {
+        return links instanceof Between between
+                ? between.from().filter(Selector::isInstance).isPresent()
+                        && !between.to().isInstance()
+                : ((OfGroup) links).group() == LinkGroup.CLIENT
+                        && ((OfGroup) links).node().filter(Selector::isInstance).isPresent();
     }
 
     @Override
@@ -216,9 +233,10 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     }
 
     private static Predicate<LinkId> on(Between links) {
-        Set<String> sources = links.from().map(LinkFault::names).orElse(Set.of(CLIENTS));
+        Optional<Set<String>> sources = links.from().map(LinkFault::names);
         Set<String> sinks = names(links.to());
-        return link -> sources.contains(link.from()) && sinks.contains(link.to());
+        return link -> sources.map(named -> named.contains(link.from())).orElseGet(link::isFromClient)
+                && sinks.contains(link.to());
     }
 
     private static Predicate<LinkId> on(OfGroup links) {
@@ -228,8 +246,8 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
                         .orElse(true);
     }
 
-    /** Returns the node ids as they appear in link names. */
+    /** Returns the nodes or instances as they appear in link names. */
     static Set<String> names(Selector nodes) {
-        return nodes.ids().stream().map(id -> Integer.toString(id)).collect(Collectors.toSet());
+        return nodes.ids().stream().map(InstanceNames::nameOfId).collect(Collectors.toSet());
     }
 }

@@ -8,8 +8,9 @@ import io.sunder.harness.yaml.KeySyntax;
 import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.Syntax;
 import io.sunder.harness.yaml.YamlValue.Entries;
+import io.sunder.histories.trace.TraceMessage;
 
-/** The links that carry one type of traffic. A link's endpoints are node ids or {@code client}. */
+/** The links that carry one type of traffic. A link's endpoints are node ids, {@code client} or an instance. */
 public enum LinkGroup {
     /** All links between nodes. */
     NODES,
@@ -19,7 +20,7 @@ public enum LinkGroup {
     CONTROLLER,
     /** From controller to controller: the quorum's votes and fetches. */
     QUORUM,
-    /** From clients to brokers. */
+    /** From clients, including instances, to brokers. */
     CLIENT;
 
     static final Syntax SYNTAX = ScalarSyntax.constants(LinkGroup.class, "is not a group of links");
@@ -27,8 +28,6 @@ public enum LinkGroup {
     /** The {@code links} of a network partition. */
     static final KeySyntax PARTITIONED =
             key("links", SYNTAX, "The links that may be affected.").orElse(NODES);
-
-    private static final String CLIENTS = "client";
 
     /** Reads the key {@code links}. */
     static LinkGroup of(Entries entries) {
@@ -43,19 +42,19 @@ public enum LinkGroup {
     /** Returns whether the link belongs to this group. */
     boolean contains(LinkId link) {
         return switch (this) {
-            case NODES -> !link.from().equals(CLIENTS);
+            case NODES -> !link.isFromClient();
             case FETCH -> isBroker(link.from()) && isBroker(link.to());
             case CONTROLLER -> isBroker(link.from()) && isController(link.to());
             case QUORUM -> isController(link.from()) && isController(link.to());
-            case CLIENT -> link.from().equals(CLIENTS);
+            case CLIENT -> link.isFromClient();
         };
     }
 
     private static boolean isBroker(String end) {
-        return !end.equals(CLIENTS) && Integer.parseInt(end) < Node.FIRST_CONTROLLER;
+        return !TraceMessage.isClient(end) && Integer.parseInt(end) < Node.FIRST_CONTROLLER;
     }
 
     private static boolean isController(String end) {
-        return !end.equals(CLIENTS) && Node.Role.of(Integer.parseInt(end)) == Node.Role.CONTROLLER;
+        return !TraceMessage.isClient(end) && Node.Role.of(Integer.parseInt(end)) == Node.Role.CONTROLLER;
     }
 }

@@ -120,8 +120,13 @@ final class LinkInjection implements Injection {
 
     @Override
     public FaultEffects effects() {
+        // The links of instances excuse nothing that Sunder's clients observe.
+        List<String> disrupted = links.keySet().stream()
+                .filter(link -> !link.isFromInstance())
+                .map(this::name)
+                .toList();
         FaultEffects disruption = effect.disruptsLink()
-                ? Effect.PARTITION.on(targets()).and(Effect.CONTROLLER_PARTITION.on(isolatedFromController()))
+                ? Effect.PARTITION.on(disrupted).and(Effect.CONTROLLER_PARTITION.on(isolatedFromController()))
                 : FaultEffects.NONE;
         return disruption.and(Effect.EXIT.on(misledByController()));
     }

@@ -8,6 +8,7 @@ import io.sunder.harness.yaml.ListSyntax;
 import io.sunder.harness.yaml.MappingSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue.Entries;
+import io.sunder.histories.trace.TraceMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -115,6 +116,6 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
     }
 
     private int position(String name) {
-        return name.equals("client") ? -1 : order.indexOf(Integer.valueOf(name));
+        return TraceMessage.isClient(name) ? -1 : order.indexOf(Integer.valueOf(name));
     }
 }

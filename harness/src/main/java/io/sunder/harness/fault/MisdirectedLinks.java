@@ -42,7 +42,7 @@ public record MisdirectedLinks(Replication replication, Topology topology, boole
         String partition = partitions.get(0);
         String miss = "these links carry no records of " + partition + ", because ";
         Selector leader = new ByPartitionRole(Selector.PartitionRole.LEADER, partition);
-        if (ends.from().isEmpty()) {
+        if (isFromClients(ends)) {
             return Optional.of(miss + "clients connect to its leader. Write " + form(link, ends.from(), leader));
         }
         miss += "'from' opens the connections, and a follower opens them to its leader. ";
@@ -69,8 +69,12 @@ public record MisdirectedLinks(Replication replication, Topology topology, boole
                 && all(to, one -> !one.isService() && !one.isController());
     }
 
+    private static boolean isFromClients(Between ends) {
+        return ends.from().map(Selector::isInstance).orElse(true);
+    }
+
     private boolean misses(Between ends, String partition) {
-        if (ends.from().isEmpty()) {
+        if (isFromClients(ends)) {
             return !followersServeClients && all(ends.to(), one -> one.isFollower() && isFollower(one, partition));
         }
         return replication == Replication.PULL

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  */
 public final class NameSyntax {
     private static final String ID = "(?:broker-|controller-)?[0-9]+";
+    private static final String INSTANCE = InstanceSelector.KEYWORD + "\\((?:[0-9]+|any)\\)";
     private static final String PARTITION_NAME = "[A-Za-z0-9._-]+-[0-9]+";
     private static final String SELECTOR = "(?:not\\()*(?:" + ID
             + "|(?:" + keywords(Stream.of(PartitionRole.values()).map(YamlValue::keyword)) + ")\\(" + PARTITION_NAME
@@ -33,6 +34,19 @@ public final class NameSyntax {
     /** One node or a list of nodes. */
     static final Syntax NODES = new NamedSyntax("nodes", ChoiceSyntax.oneOrList(NODE));
 
+    /** One node, or one instance of the application. */
+    static final NamedSyntax NODE_OR_INSTANCE = new NamedSyntax(
+            "node-or-instance",
+            idOr(SELECTOR + "|" + INSTANCE, "a node").examples(examples("instance(1)", "instance(any)")));
+
+    /** One or more nodes, or one or more instances. */
+    static final Syntax NODES_OR_INSTANCES =
+            new NamedSyntax("nodes-or-instances", ChoiceSyntax.oneOrList(NODE_OR_INSTANCE));
+
+    /** The sender or receiver of a message: a node that is given by its id or its name, or an instance. */
+    public static final NamedSyntax MESSAGE_END =
+            new NamedSyntax("message-end", idOr(ID + "|" + INSTANCE, "the id of a node"));
+
     /** A node that is given by its id or its name, and not by a role. */
     public static final NamedSyntax NODE_ID = new NamedSyntax("node-id", idOr(ID, "the id of a node"));
 
@@ -44,7 +58,7 @@ public final class NameSyntax {
     static final NamedSyntax LINK = new NamedSyntax(
             "link",
             ScalarSyntax.matching(
-                            "(?:client|" + SELECTOR + ") *(?:" + LinkNames.TO + "|>) *(?:" + SELECTOR
+                            "(?:client|" + INSTANCE + "|" + SELECTOR + ") *(?:" + LinkNames.TO + "|>) *(?:" + SELECTOR
                                     + "|[a-z][a-z0-9_]*)",
                             YamlValue::text)
                     .examples("2-to-1", "client-to-1", "follower(orders-0)-to-leader(orders-0)"));
@@ -81,11 +95,12 @@ public final class NameSyntax {
         return keywords.collect(Collectors.joining("|"));
     }
 
-    private static String[] examples() {
+    private static String[] examples(String... more) {
         return Stream.of(
                         Stream.of(PartitionRole.values()).map(role -> YamlValue.keyword(role) + "(orders-0)"),
                         Stream.of(ClusterRole.values()).map(YamlValue::keyword),
-                        Stream.of("broker-1", "coordinator(sunder)", "txn-coordinator(sunder-transactor-1)"))
+                        Stream.of("broker-1", "coordinator(sunder)", "txn-coordinator(sunder-transactor-1)"),
+                        Stream.of(more))
                 .flatMap(Function.identity())
                 .toArray(String[]::new);
     }

@@ -43,7 +43,7 @@ record PartitionTraffic(List<String> partitions, Roles roles, Replication replic
         Predicate<String> leads = end -> leader.isPresent() && end.equals(Integer.toString(leader.getAsInt()));
         Predicate<String> replicates =
                 end -> roles.replicas(partition).stream().map(String::valueOf).anyMatch(end::equals);
-        if (link.from().equals(LinkFault.CLIENTS)) {
+        if (link.isFromClient()) {
             return leads.test(link.to()) || (roles.followersServeClients() && replicates.test(link.to()));
         }
         return replication == Replication.PUSH

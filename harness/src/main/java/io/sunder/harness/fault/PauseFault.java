@@ -9,11 +9,11 @@ import java.util.random.RandomGenerator;
 
 /** Pauses nodes with SIGSTOP until the heal. The witness is the operating system reporting them as stopped. */
 public record PauseFault(Selector nodes) implements NodeFault {
-    static final FaultKind KIND = FaultKind.ofNodes(
+    static final FaultKind KIND = FaultKind.ofNodesOrInstances(
                     "pause",
-                    "freezes nodes (SIGSTOP), then lets them continue (SIGCONT)",
+                    "freezes nodes or instances (SIGSTOP), then lets them continue (SIGCONT)",
                     "[2, controller]",
-                    (value, names) -> new PauseFault(names.nodes(value)))
+                    (value, names) -> new PauseFault(names.nodesOrInstances(value)))
             .withSynonyms("freeze", "suspend", "hang", "sigstop");
 
     @Override
@@ -28,7 +28,15 @@ public record PauseFault(Selector nodes) implements NodeFault {
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return Optional.of(new PauseInjection(context, nodes));
+        return Optional.of(
+                isOnInstances()
+                        ? new InstanceInjection(context, nodes, InstanceInjection.Action.PAUSE)
+                        : new PauseInjection(context, nodes));
+    }
+
+    @Override
+    public boolean isOnInstances() {
+        return nodes.isInstance();
     }
 
     private static final class PauseInjection extends NodeInjection {

@@ -53,6 +53,11 @@ public interface Roles {
     /** Returns the coordinator of a group or transactional id, or empty if none is known. */
     OptionalInt coordinator(CoordinatorRole role, String name);
 
+    /** Returns the ids of the application's instances that are alive. */
+    default List<Integer> instances() {
+        return List.of();
+    }
+
     /** Returns the id of a service in the target file, or empty if there is no such service. */
     default OptionalInt service(String name) {
         return OptionalInt.empty();

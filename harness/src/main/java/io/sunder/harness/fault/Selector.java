@@ -2,6 +2,7 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.target.Node;
 import io.sunder.harness.yaml.YamlValue;
+import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.trace.ProtocolEvent;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -25,6 +26,7 @@ public sealed interface Selector
                 Selector.ByCoordinator,
                 Selector.ByService,
                 Selector.ByClusterRole,
+                InstanceSelector,
                 EventSelector {
     /** The forms that {@link #parse} accepts, for messages and help. */
     String FORMS = "a node (2, broker-2), leader(TOPIC-PARTITION), follower(..), followers(..), isr-follower(..),"
@@ -62,16 +64,22 @@ public sealed interface Selector
         return false;
     }
 
+    /** Returns whether the selector selects only instances of the application. */
+    default boolean isInstance() {
+        return false;
+    }
+
     /** Returns a copy in which each {@code event(ROLE)} is replaced. */
     default Selector mapEventRoles(Function<ProtocolEvent.Role, Selector> replacement) {
         return this;
     }
 
-    /** Returns a selector for these node ids. */
+    /** Returns a selector for these ids of nodes or instances. */
     static Selector of(List<Integer> ids) {
-        return ids.size() == 1
-                ? new ById(ids.get(0))
-                : new All(ids.stream().<Selector>map(ById::new).toList());
+        List<Selector> parts = ids.stream()
+                .<Selector>map(id -> InstanceNames.isInstance(id) ? new InstanceSelector(id) : new ById(id))
+                .toList();
+        return parts.size() == 1 ? parts.get(0) : new All(parts);
     }
 
     /** Selects a node by id: brokers start at 1, and controllers at 101. */
@@ -147,6 +155,11 @@ public sealed interface Selector
         @Override
         public boolean isFollower() {
             return parts.stream().allMatch(Selector::isFollower);
+        }
+
+        @Override
+        public boolean isInstance() {
+            return parts.stream().allMatch(Selector::isInstance);
         }
 
         @Override
@@ -373,6 +386,9 @@ public sealed interface Selector
     private static Optional<Selector> parseCall(String role, String name) {
         if (role.equals("service")) {
             return Optional.of(new ByService(name));
+        }
+        if (role.equals(InstanceSelector.KEYWORD)) {
+            return InstanceSelector.of(name);
         }
         if (role.equals(EventSelector.KEYWORD)) {
             return EventSelector.of(name);

@@ -13,11 +13,11 @@ import java.util.random.RandomGenerator;
  * The heal restarts the nodes. The witness is that each process exited without being killed.
  */
 public record StopFault(Selector nodes) implements NodeFault {
-    static final FaultKind KIND = FaultKind.ofNodes(
+    static final FaultKind KIND = FaultKind.ofNodesOrInstances(
                     "stop",
-                    "stops nodes with a controlled shutdown (SIGTERM), then restarts them",
+                    "stops nodes or instances with a controlled shutdown (SIGTERM), then restarts them",
                     "leader(orders-0)",
-                    (value, names) -> new StopFault(names.nodes(value)))
+                    (value, names) -> new StopFault(names.nodesOrInstances(value)))
             .terminatingNodes()
             .withSynonyms("restart", "shutdown", "terminate", "sigterm");
 
@@ -39,7 +39,15 @@ public record StopFault(Selector nodes) implements NodeFault {
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
-        return Optional.of(new StopInjection(context, nodes));
+        return Optional.of(
+                isOnInstances()
+                        ? new InstanceInjection(context, nodes, InstanceInjection.Action.STOP)
+                        : new StopInjection(context, nodes));
+    }
+
+    @Override
+    public boolean isOnInstances() {
+        return nodes.isInstance();
     }
 
     /**

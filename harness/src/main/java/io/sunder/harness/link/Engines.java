@@ -2,6 +2,7 @@ package io.sunder.harness.link;
 
 import io.sunder.harness.toxiproxy.EngineAddress;
 import io.sunder.harness.toxiproxy.ToxiproxyServer;
+import io.sunder.histories.history.InstanceNames;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The engines of a mesh: either one for all links, or one per source node.
@@ -56,6 +58,14 @@ record Engines(Collection<EngineApi> all, Function<String, EngineApi> selector, 
     static Engines program(Path program) throws IOException {
         Programs programs = new Programs(program);
         return new Engines(programs.engines, programs::of, programs);
+    }
+
+    /** Returns these engines for the links of instances, followed by existing ones for all other links. */
+    Engines forInstancesBefore(Engines existing) {
+        return new Engines(
+                Stream.concat(all.stream(), existing.all.stream()).toList(),
+                from -> (InstanceNames.number(from).isPresent() ? selector : existing.selector).apply(from),
+                owned);
     }
 
     EngineApi of(LinkId link) {

@@ -1,13 +1,15 @@
 package io.sunder.harness.link;
 
+import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.history.LinkNames;
+import io.sunder.histories.trace.TraceMessage;
 import java.util.regex.Pattern;
 
 /**
  * Identifies a directed link. Written as {@code 2>1} for broker 2 to broker 1, {@code 2>101} for broker 2 to controller
  * 101, and {@code client>1} for clients to broker 1.
  *
- * @param from the connecting side: a node id or {@code client}; letters, digits, {@code _}, {@code .}, {@code -}
+ * @param from the connecting side: a node id, {@code client} or {@code instance-N}; letters, digits, {@code _}, {@code .}, {@code -}
  * @param to the id of the accepting node
  */
 public record LinkId(String from, String to) implements Comparable<LinkId> {
@@ -34,6 +36,16 @@ public record LinkId(String from, String to) implements Comparable<LinkId> {
      */
     public LinkId withoutPort() {
         return new LinkId(from, to.replaceFirst("\\..*", ""));
+    }
+
+    /** Returns whether the link starts at clients: at Sunder's own, or at an instance of an application. */
+    public boolean isFromClient() {
+        return TraceMessage.isClient(from);
+    }
+
+    /** Returns whether the link starts at an instance of an application. */
+    public boolean isFromInstance() {
+        return InstanceNames.number(from).isPresent();
     }
 
     private static void requirePart(String part) {

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -65,6 +66,18 @@ public final class LinkMesh implements AutoCloseable {
      */
     public static LinkMesh connect(Map<String, EngineAddress> apis, Map<String, EngineSockets> sockets) {
         return connect(Engines.each(apis, sockets));
+    }
+
+    /** Like {@link #connect(Map, Map)}, with an embedded engine in this process for the links of instances. */
+    public static LinkMesh connectWithInstances(
+            Map<String, EngineAddress> apis, Map<String, EngineSockets> sockets, long seed) {
+        Engines existing = Engines.each(apis, sockets);
+        existing.requireReachable();
+        try {
+            return new LinkMesh(Engines.embedded(seed).forInstancesBefore(existing));
+        } catch (IOException e) {
+            throw new LinkException("cannot start the embedded link engine", e);
+        }
     }
 
     private static LinkMesh connect(Engines engines) {
@@ -157,7 +170,7 @@ public final class LinkMesh implements AutoCloseable {
     }
 
     /**
-     * Makes the client links rewrite broker addresses in responses, so that clients keep using links. Embedded engine
+     * Makes the given links rewrite broker addresses in responses, so that their clients keep using them. Embedded engine
      * only.
      *
      * @param advertised the {@code host:port} that the cluster advertises for each link's broker
@@ -167,18 +180,22 @@ public final class LinkMesh implements AutoCloseable {
                 .map(each ->
                         each.getValue() + "=" + format(endpoint(each.getKey()).listen()))
                 .collect(Collectors.joining(","));
-        onClientLinks("downstream", new LinkEffect.LinkToxic("kafka_addresses", Map.of("addresses", pairs)));
+        addFrameToxic(
+                advertised::containsKey,
+                "downstream",
+                new LinkEffect.LinkToxic("kafka_addresses", Map.of("addresses", pairs)));
     }
 
     /** Makes the client links downgrade ApiVersions requests to version 3. Embedded engine only. */
     public void downgradeApiVersionsRequests() {
-        onClientLinks("upstream", new LinkEffect.LinkToxic("kafka_downgrade_api_versions", Map.of()));
+        addFrameToxic(
+                LinkId::isFromClient, "upstream", new LinkEffect.LinkToxic("kafka_downgrade_api_versions", Map.of()));
     }
 
-    private void onClientLinks(String stream, LinkEffect.LinkToxic toxic) {
+    private void addFrameToxic(Predicate<LinkId> chosen, String stream, LinkEffect.LinkToxic toxic) {
         try {
             for (Link link : links.values()) {
-                if (link.endpoint().id().from().equals("client")) {
+                if (chosen.test(link.endpoint().id())) {
                     link.add(toxic.type(), stream, toxic);
                 }
             }
@@ -239,7 +256,7 @@ public final class LinkMesh implements AutoCloseable {
         return proxies;
     }
 
-    /** Makes every engine capture the frames of new connections. Returns no source if one is a real Toxiproxy. */
+    /** Makes every engine capture the frames of new connections. Returns no source if one is a real Toxiproxy. An engine in this process is the first. */
     public List<CaptureSource> capture(FrameCapture.Selection selection, FrameCapture.Context context)
             throws IOException {
         List<CaptureSource> sources = new ArrayList<>();

@@ -4,6 +4,7 @@ import static io.sunder.harness.yaml.KeySyntax.key;
 
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.NameSyntax;
+import io.sunder.harness.fault.Selector;
 import io.sunder.harness.trace.TraceRecorder;
 import io.sunder.harness.yaml.KeySyntax;
 import io.sunder.harness.yaml.ScalarSyntax;
@@ -11,10 +12,12 @@ import io.sunder.harness.yaml.Suggestion;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
+import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.trace.ProtocolEvent;
 import io.sunder.histories.trace.ProtocolEvent.Kind;
 import io.sunder.histories.trace.ProtocolEvent.Role;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +29,7 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * Selects protocol events. An empty text, or an absent role, matches every event.
  *
- * @param nodes the required node of each role
+ * @param nodes the required node or instance of each role
  */
 public record EventFilter(Kind kind, String api, String error, String partition, Map<Role, Integer> nodes) {
     static final List<KeySyntax> KEYS = List.of(
@@ -39,9 +42,9 @@ public record EventFilter(Kind kind, String api, String error, String partition,
                     "The API of a request or response."),
             key("error", ScalarSyntax.TEXT, "The error of a response or of its partition, or NONE."),
             key("partition", NameSyntax.OBSERVED_PARTITION, "A partition that the event concerns."),
-            key("sender", NameSyntax.NODE_ID, "The node that sends the message.")
+            key("sender", NameSyntax.MESSAGE_END, "The node or instance that sends the message.")
                     .withSynonyms("from"),
-            key("receiver", NameSyntax.NODE_ID, "The node that receives the message.")
+            key("receiver", NameSyntax.MESSAGE_END, "The node or instance that receives the message.")
                     .withSynonyms("to"),
             key("leader", NameSyntax.BROKER_ID, "The leader of the partition."),
             key("broker", NameSyntax.BROKER_ID, "The broker that the event is about.")
@@ -84,8 +87,17 @@ public record EventFilter(Kind kind, String api, String error, String partition,
         Map<Role, Integer> nodes = new EnumMap<>(Role.class);
         for (Role role : Role.values()) {
             requireApplicable(entries, YamlValue.keyword(role), kind.roles().contains(role));
-            entries.find(YamlValue.keyword(role)).ifPresent(node -> nodes.put(role, names.id(node)));
+            entries.find(YamlValue.keyword(role)).ifPresent(node -> nodes.put(role, names.messageEnd(node)));
         }
+        Role client = kind == Kind.REQUEST ? Role.SENDER : Role.RECEIVER;
+        nodes.forEach((role, id) -> {
+            if (InstanceNames.isInstance(id)
+                    && (role != client
+                            || !EnumSet.of(Kind.REQUEST, Kind.RESPONSE).contains(kind))) {
+                throw entries.required(YamlValue.keyword(role))
+                        .error("an instance is only the 'sender' of a request or the 'receiver' of a response");
+            }
+        });
         return new EventFilter(
                 kind,
                 entries.find("api").map(EventFilter::api).orElse(""),
@@ -128,7 +140,18 @@ public record EventFilter(Kind kind, String api, String error, String partition,
                 && (api.isEmpty() || api.equals(event.api()))
                 && (error.isEmpty() || error.equals(event.error()))
                 && (partition.isEmpty() || partition.equals(event.partition()))
-                && event.nodes().entrySet().containsAll(nodes.entrySet());
+                && nodes.keySet().stream().allMatch(role -> hasRole(event, role));
+    }
+
+    private boolean hasRole(ProtocolEvent event, Role role) {
+        int required = nodes.getOrDefault(role, -1);
+        int actual = event.nodes().getOrDefault(role, -1);
+        return required == actual || (required == InstanceNames.ANY_ID && InstanceNames.isInstance(actual));
+    }
+
+    /** Returns the id of the instance that must have a role, or of any instance; empty if a node may have the role. */
+    Optional<Integer> instance(Role role) {
+        return Optional.ofNullable(nodes.get(role)).filter(InstanceNames::isInstance);
     }
 
     /** Returns whether a request, or a response, of an API can match. */
@@ -150,7 +173,9 @@ public record EventFilter(Kind kind, String api, String error, String partition,
                 "partition", YamlMapping.unless("", partition));
         Stream.of(Role.values())
                 .filter(nodes::containsKey)
-                .forEach(role -> entries.put(YamlValue.keyword(role), nodes.get(role)));
+                .forEach(role -> entries.put(
+                        YamlValue.keyword(role),
+                        Selector.of(List.of(nodes.get(role))).yaml()));
         return entries;
     }
 

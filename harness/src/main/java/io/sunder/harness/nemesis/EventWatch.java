@@ -6,14 +6,17 @@ import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.trace.EventFeed;
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.trace.ProtocolEvent;
 import io.sunder.histories.trace.ProtocolEvent.Role;
+import io.sunder.histories.trace.TraceMessage.Handling;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +29,13 @@ final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
     /** The watch of an {@code after} that is no event. An earlier event is counted here, so that none is missed. */
     private final Optional<Condition.Watch> start;
 
-    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final CompletableFuture<Handling> closed = new CompletableFuture<>();
     private Optional<EventFeed.Subscription> subscription = Optional.empty();
 
     // The feed's lock guards the counts.
     private int earlierEvents;
     private int events;
+    private int arrivals;
 
     private volatile @Nullable Duration countsFrom;
     private volatile @Nullable ProtocolEvent event;
@@ -108,10 +112,16 @@ final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
     }
 
     @Override
-    public Optional<CompletableFuture<Void>> arrived(List<ProtocolEvent> message) {
-        Optional<ProtocolEvent> found = match(message).filter(one -> events + 1 == condition.nth());
+    public Optional<CompletableFuture<Handling>> arrived(List<ProtocolEvent> message) {
+        Optional<ProtocolEvent> found = match(message).filter(one -> countArrival() == condition.nth());
         found.ifPresent(this::fire);
         return found.map(one -> closed);
+    }
+
+    /** Returns the occurrence of an arriving message. Earlier ones may have arrived without being recorded yet. */
+    private int countArrival() {
+        arrivals = Math.max(arrivals, events) + 1;
+        return arrivals;
     }
 
     private Optional<ProtocolEvent> match(List<ProtocolEvent> entry) {
@@ -134,24 +144,33 @@ final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
             return fault;
         }
         long draw = random.get().nextInt(Integer.MAX_VALUE);
-        return fault.mapSelectors(selector -> selector.mapEventRoles(role -> new Selector.ById(node(role, draw))));
+        return fault.mapSelectors(selector -> selector.mapEventRoles(role -> Selector.of(List.of(node(role, draw)))));
     }
 
-    /** Without an event, a random broker is its sender and leader, and the next one its receiver and broker. */
+    /** Without an event, a random broker is its sender and leader, and the next one its receiver and broker. An instance in the filter keeps its role. */
     private int node(Role role, long draw) {
         ProtocolEvent found = event;
         if (timedOut || found == null) {
             List<Integer> brokers = run.roles().brokers();
-            return brokers.get((int) ((draw + (role == Role.SENDER || role == Role.LEADER ? 0 : 1)) % brokers.size()));
+            int index = (int) ((draw + (role == Role.SENDER || role == Role.LEADER ? 0 : 1)) % brokers.size());
+            return condition.filter().instance(role).orElse(brokers.get(index));
         }
         return Optional.ofNullable(found.nodes().get(role))
                 .orElseThrow(() ->
                         new FaultException("no node is " + new EventSelector(role) + " in the " + found.describe()));
     }
 
+    /** A waiting message of an instance that was killed meanwhile is not delivered, so the kill precedes it. */
+    private boolean hasLostInstance() {
+        return Stream.ofNullable(event)
+                .flatMap(found -> found.nodes().values().stream())
+                .anyMatch(id ->
+                        InstanceNames.isInstance(id) && !run.roles().instances().contains(id));
+    }
+
     @Override
     public void close() {
-        closed.complete(null);
+        closed.complete(hasLostInstance() ? Handling.DROPPED : Handling.FORWARDED);
         subscription.ifPresent(EventFeed.Subscription::cancel);
         subscription = Optional.empty();
     }

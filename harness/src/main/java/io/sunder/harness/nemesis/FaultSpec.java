@@ -1,6 +1,9 @@
 package io.sunder.harness.nemesis;
 
+import io.sunder.harness.fault.EventSelector;
 import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.InstanceSelector;
+import io.sunder.harness.fault.Selector;
 import io.sunder.harness.yaml.DurationText;
 import java.time.Duration;
 import java.util.HashSet;
@@ -49,6 +52,14 @@ public record FaultSpec(
     /** Returns whether the fault is injected before the nodes start. */
     public boolean atStart() {
         return anchor instanceof Anchor.Start;
+    }
+
+    /** Returns the fault in which each {@code event(ROLE)} that must be an instance is replaced by that instance. */
+    public Fault withInstancesOfEvent() {
+        return fault.mapSelectors(selector -> selector.mapEventRoles(role -> anchor.event()
+                .flatMap(event -> event.filter().instance(role))
+                .<Selector>map(InstanceSelector::new)
+                .orElse(new EventSelector(role))));
     }
 
     /** Returns a copy with another anchor. */

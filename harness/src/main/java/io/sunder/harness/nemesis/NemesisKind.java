@@ -1,6 +1,5 @@
 package io.sunder.harness.nemesis;
 
-import io.sunder.harness.fault.Fault;
 import io.sunder.harness.yaml.Suggestion;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +19,7 @@ public enum NemesisKind {
     TOPOLOGY("topology", "creates partial network partitions: bridges, majority rings, one-way isolation of a node"),
     REASSIGN("reassign", "reassigns a partition to other replicas, and later back"),
     THROTTLE("throttle-replication", "throttles replication while a follower has to catch up"),
+    INSTANCE("instance", "kills, pauses, stops or cuts off an instance of the application, also at a chosen request"),
     POWER_LOSS("power-loss", "cuts the power of a broker or the active controller (only in simulation)"),
     STORAGE("storage", "slows the disk of a node, or fails one of its writes or fsyncs (only in simulation)"),
     THREADS("threads", "preempts the threads of a node heavily, or stalls some of them (only in simulation)");
@@ -46,7 +46,7 @@ public enum NemesisKind {
     boolean disablesBrokers() {
         return switch (this) {
             case KILL, STOP, PAUSE, DISK, PARTITION, TOPOLOGY, POWER_LOSS, STORAGE -> true;
-            case LINK, CONTROLLER, ELECT, REASSIGN, THROTTLE, THREADS -> false;
+            case LINK, CONTROLLER, ELECT, REASSIGN, THROTTLE, THREADS, INSTANCE -> false;
         };
     }
 
@@ -57,11 +57,16 @@ public enum NemesisKind {
     }
 
     /** Draws a fault of this kind that affects the partition, given as {@code topic-number}. */
-    Fault draw(String partition, RandomDraws draws) {
-        List<FaultTemplate> templates = Stream.concat(FaultTemplates.ALL.stream(), FaultTemplates.SIMULATED.stream())
+    FaultChain.Step draw(String partition, RandomDraws draws) {
+        List<FaultTemplate> templates = Stream.of(FaultTemplates.ALL, FaultTemplates.SIMULATED, InstanceTemplates.ALL)
+                .flatMap(List::stream)
                 .filter(template -> template.nemesisKind().equals(Optional.of(this)))
                 .toList();
-        return draws.elementOf(templates).generator().apply(new FaultDraw(partition, draws));
+        return draws.elementOf(templates)
+                .chain()
+                .apply(new FaultDraw(partition, draws))
+                .steps()
+                .get(0);
     }
 
     /** Returns the kind with this name. */

@@ -112,6 +112,8 @@ public enum Precondition {
     /** The topic allows unclean leader elections. */
     UNCLEAN_ELECTIONS,
 
+    /** The workload is an application, whose instances faults can target. */
+    APPLICATION,
     /** The producers use transactions. */
     TXNS
 }

@@ -4,6 +4,7 @@ import static org.apache.commons.lang3.ObjectUtils.max;
 import static org.apache.commons.lang3.ObjectUtils.min;
 
 import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.InstanceSelector;
 import io.sunder.harness.fault.KillFault;
 import io.sunder.harness.fault.LinkFault;
 import io.sunder.harness.fault.PauseFault;
@@ -15,6 +16,7 @@ import io.sunder.harness.link.Direction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -28,6 +30,9 @@ public final class RandomSchedule {
 
     /** Time for which a broker that lost data still counts as unavailable after its restart, while it catches up. */
     private static final Duration CATCH_UP_TIME = Duration.ofSeconds(4);
+
+    /** The default interval of a consumer's automatic commits. */
+    private static final Duration MAX_EVENT_WAIT = Duration.ofSeconds(5);
 
     private static final int MAX_CONCURRENT_FAULTS = 3;
     private static final double FOLLOW_UP_PROBABILITY = 0.4;
@@ -111,9 +116,10 @@ public final class RandomSchedule {
 
     private void addFault(Duration at, NemesisKind kind) {
         String partition = draws.elementOf(partitions);
-        Fault fault = kind.draw(partition, draws);
+        FaultChain.Step drawn = kind.draw(partition, draws);
+        Fault fault = drawn.fault();
         String id = "n" + ++count;
-        add(id, new Anchor.At(at), at, fault, kind);
+        add(id, drawn.event().map(event -> atEvent(event, at)).orElse(new Anchor.At(at)), at, fault, kind);
         if (kind == NemesisKind.THROTTLE) {
             // In-sync replicas are never throttled, so a follower has to fall behind first.
             Fault lag = LinkFault.between(
@@ -129,6 +135,13 @@ public final class RandomSchedule {
         }
     }
 
+    /** Returns an anchor for the first event from a time on. The application may never cause it, so the wait is bounded. */
+    private Anchor atEvent(EventFilter event, Duration from) {
+        Duration maxWait = min(MAX_EVENT_WAIT, latestStart.minus(from));
+        EventCondition condition = new EventCondition(event, 1, Optional.empty(), Optional.of(maxWait));
+        return new Anchor.On(condition, from, Duration.ZERO, latestStart.plus(NemesisSpec.MARGIN.dividedBy(2)));
+    }
+
     /**
      * Adds a fault that waits for the effect of the previous one, an election or an ISR shrink. It targets the new
      * leader, or the last ISR member, which may hold the only copy of some records.
@@ -141,7 +154,8 @@ public final class RandomSchedule {
             case KILL -> new KillFault(victim);
             case STOP -> new StopFault(victim);
             case PAUSE -> new PauseFault(victim);
-            default -> kind.draw(partition, draws);
+            case INSTANCE -> new KillFault(InstanceSelector.ANY);
+            default -> kind.draw(partition, draws).fault();
         };
         Condition trigger = switch (disabled) {
             case LEADER, LAST_IN_ISR -> new Condition.LeaderChanged(partition);

@@ -8,6 +8,7 @@ import io.sunder.harness.fault.EventSelector;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultKinds;
+import io.sunder.harness.fault.InstanceSelector;
 import io.sunder.harness.fault.LinkFault;
 import io.sunder.harness.yaml.ChoiceSyntax;
 import io.sunder.harness.yaml.DurationText;
@@ -158,7 +159,7 @@ public final class ScheduleReader {
         }
         FaultSpec spec = new FaultSpec(
                 id, anchor.get(), duration.get(), fault.get(), entries.flag("optional"), entries.has("until"));
-        if (spec.untilRecovered() && !spec.fault().allowsRecovery()) {
+        if (spec.untilRecovered() && !spec.withInstancesOfEvent().allowsRecovery()) {
             throw entries.required("until")
                     .error("applies only to faults that terminate nodes, to fail-log-dir and to remove-voter");
         }
@@ -258,6 +259,9 @@ public final class ScheduleReader {
                         + kind.get().roles().stream().map(EventSelector::new).toList());
             }
         }
+        InstanceSelector.problemOf(spec.withInstancesOfEvent()).ifPresent(problem -> {
+            throw entry.error(problem);
+        });
         return spec;
     }
 

@@ -73,14 +73,16 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
     }
 
     /**
-     * Returns the requirements of the scenario's faults. Faults on Kafka frames need the embedded engine. It is also the
+     * Returns the requirements of the scenario's faults. Faults on Kafka frames and applications need the embedded
+     * engine. It is also the
      * default without any faults.
      */
     static ImageRequest request(RunSettings settings) {
         List<LinkEffect> effects = settings.scenario().faults().stream()
                 .flatMap(fault -> fault.fault().linkEffect().stream())
                 .toList();
-        boolean frames = effects.stream().anyMatch(FrameEffect.class::isInstance)
+        boolean frames = settings.scenario().instances() > 0
+                || effects.stream().anyMatch(FrameEffect.class::isInstance)
                 || settings.scenario().faults().stream()
                         .anyMatch(fault -> fault.anchor().event().isPresent());
         Optional<EngineKind> requested = settings.engine().inContainers();

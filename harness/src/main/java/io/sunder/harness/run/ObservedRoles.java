@@ -1,6 +1,6 @@
 package io.sunder.harness.run;
 
-import io.sunder.harness.cluster.BrokerCluster;
+import io.sunder.harness.application.Instance;
 import io.sunder.harness.fault.Roles;
 import io.sunder.harness.fault.Selector.CoordinatorRole;
 import io.sunder.harness.metadata.QuorumView;
@@ -8,6 +8,7 @@ import io.sunder.harness.run.ClusterView.PartitionView;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.target.Node;
+import io.sunder.histories.history.InstanceNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,22 +32,24 @@ final class ObservedRoles implements Roles {
     private final ClusterAdmin admin;
     private final Supplier<List<String>> partitions;
     private final List<Node> nodes;
+    private final Supplier<List<Instance>> instances;
     private final boolean followersServeClients;
 
     ObservedRoles(
-            BrokerCluster cluster,
+            TestBed bed,
             Scenario scenario,
             Observer observer,
             ControllerObserver controllers,
             ClusterAdmin admin,
             Supplier<List<String>> partitions) {
-        this.brokers = Brokers.of(cluster);
+        this.brokers = bed.brokers();
         this.partitions = partitions;
         this.changeTimeout = scenario.cluster().defaults().roleTimeout();
         this.observer = observer;
         this.controllers = controllers;
         this.admin = admin;
-        this.nodes = cluster.nodes();
+        this.nodes = bed.cluster().nodes();
+        this.instances = bed::instances;
         this.followersServeClients = Racks.allowFollowerReads(scenario);
     }
 
@@ -58,6 +61,14 @@ final class ObservedRoles implements Roles {
     @Override
     public Duration changeTimeout() {
         return changeTimeout;
+    }
+
+    @Override
+    public List<Integer> instances() {
+        return instances.get().stream()
+                .filter(Instance::isAlive)
+                .map(instance -> InstanceNames.id(instance.number()))
+                .toList();
     }
 
     @Override

@@ -189,7 +189,7 @@ public final class TargetFit {
     Scenario withoutUnsupportedRandomFaults(Scenario written) {
         List<FaultSpec> fit = scenario.faults().stream()
                 .filter(spec -> written.faults().contains(spec)
-                        || missingCapability(spec.fault()).isEmpty())
+                        || missingCapability(spec).isEmpty())
                 .toList();
         return fit.size() == written.faults().size() ? scenario : scenario.withFaults(fit);
     }
@@ -294,14 +294,14 @@ public final class TargetFit {
 
     private Optional<String> missingCapability(FaultSpec spec) {
         boolean unobservable = spec.untilRecovered() && target.recoveryCriterion() != Target.RecoveryCriterion.ISR;
-        return missingCapability(spec.fault())
+        return missingCapability(spec.withInstancesOfEvent())
                 .or(() -> Optional.of("a target that reports its ISRs, for 'until: recovered'")
                         .filter(any -> unobservable));
     }
 
     /** Returns the capability that a fault needs and the target lacks, if any. */
     private Optional<String> missingCapability(Fault fault) {
-        if (!target.supportsFault(fault.family())) {
+        if (!fault.isOnInstances() && !target.supportsFault(fault.family())) {
             return Optional.of(
                     target.existingCluster().isPresent()
                             ? "a cluster started by Sunder"

@@ -2,7 +2,7 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.application.ApplicationInstances;
 import io.sunder.harness.application.Instance;
-import io.sunder.harness.cluster.Addresses;
+import io.sunder.harness.application.InstanceLinks;
 import io.sunder.harness.cluster.AttachedCluster;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterSpec;
@@ -126,7 +126,9 @@ final class TestBed implements AutoCloseable {
         cluster.disableShutdownHook();
         run.stop().onForce(cluster::close);
         try {
-            LinkMesh mesh = LinkMesh.connect(cluster.engines(), cluster.engineSockets());
+            LinkMesh mesh = run.scenario().instances() > 0
+                    ? LinkMesh.connectWithInstances(cluster.engines(), cluster.engineSockets(), seed)
+                    : LinkMesh.connect(cluster.engines(), cluster.engineSockets());
             return new TestBed(run, mesh, cluster, Optional.of(plan.images().nodes()));
         } catch (RuntimeException e) {
             cluster.close();
@@ -156,6 +158,7 @@ final class TestBed implements AutoCloseable {
     private void start() {
         run.console().progress("starting the cluster");
         mesh.add(cluster.links());
+        new InstanceLinks(cluster, mesh).add(run.scenario().instances());
         if (run.scenario().limits().traceMb() > 0) {
             trace.start(
                     mesh,
@@ -177,7 +180,7 @@ final class TestBed implements AutoCloseable {
         String state = cluster.target().existingCluster().isPresent()
                 ? "existing"
                 : String.format(Locale.ROOT, "ready in %.1f s", seconds);
-        String coverage = mesh.links().stream().allMatch(link -> link.from().equals(Addresses.CLIENT))
+        String coverage = mesh.links().stream().allMatch(LinkId::isFromClient)
                 ? "none between nodes"
                 : "all " + connections + " connections between nodes verified to use them";
         int links = mesh.links().size();
@@ -269,7 +272,7 @@ final class TestBed implements AutoCloseable {
 
     /** Returns the bootstrap servers of the application's instance with a number. */
     String bootstrapServersOfInstance(int number) {
-        return cluster.bootstrapServers();
+        return new InstanceLinks(cluster, mesh).bootstrapServers(number);
     }
 
     void attach(ApplicationInstances running) {

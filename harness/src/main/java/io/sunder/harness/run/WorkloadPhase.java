@@ -55,11 +55,12 @@ final class WorkloadPhase {
         this.journal = journal;
         this.listener = listener;
         this.topics = new ChangingTopics(scenario, admin);
-        this.roles = new ObservedRoles(bed.cluster(), scenario, observer, controllers, admin, topics::partitions);
+        this.roles = new ObservedRoles(bed, scenario, observer, controllers, admin, topics::partitions);
         this.schedule = new ScheduleFile(run.settings(), roles::replicas);
         this.time = new ScheduleClock(journal::elapsed, run.clock());
         this.faults = new FaultContext(bed.cluster(), bed.mesh(), roles, admin.administrator(run.clock()::nanoTime))
                 .withVoterChanges(new QuorumAdmin(bed.cluster(), controllers))
+                .withInstances(bed::instances)
                 .withTopics(topics);
         this.firstOffsets = new TargetFit(scenario).firstOffsets(observer::servedEndOffset);
     }

@@ -197,7 +197,19 @@ public record Scenario(
     /** Returns the nodes and partitions that faults may refer to. */
     public ClusterNames names() {
         return new ClusterNames(
-                partitions(), cluster.internalTopics(workload.kind()), cluster.brokers(), cluster.controllers());
+                        partitions(), cluster.internalTopics(workload.kind()), cluster.brokers(), cluster.controllers())
+                .withInstances(instances());
+    }
+
+    /** Returns the number of the application's instances; 0 for other workloads. */
+    public int instances() {
+        return instancesOf(workload);
+    }
+
+    static int instancesOf(WorkloadSettings workload) {
+        return workload.application()
+                .map(application -> application.program().instances())
+                .orElse(0);
     }
 
     /**
@@ -208,6 +220,9 @@ public record Scenario(
     public Scenario withRandomFaults(RandomGenerator random) {
         if (nemesis.isEmpty()) {
             return this;
+        }
+        if (instances() == 0 && nemesis.get().kinds().contains(NemesisKind.INSTANCE)) {
+            throw new ScenarioException(name, "random faults of the kind 'instance' need the workload 'application'");
         }
         List<FaultSpec> all = new ArrayList<>(faults);
         all.addAll(RandomSchedule.draw(nemesis.get(), partitions(), cluster.brokers(), limits.time(), random));

@@ -119,7 +119,8 @@ public final class ScenarioFile {
         List<String> internal = workload.map(one -> List.of(one.kind())).orElseGet(Workload::all).stream()
                 .flatMap(kind -> cluster.internalTopics(kind).stream())
                 .toList();
-        return new ClusterNames(partitions, internal, cluster.brokers(), cluster.controllers());
+        return new ClusterNames(partitions, internal, cluster.brokers(), cluster.controllers())
+                .withInstances(workload.map(Scenario::instancesOf).orElse(Integer.MAX_VALUE));
     }
 
     /** Returns whether a scenario may have this name. */

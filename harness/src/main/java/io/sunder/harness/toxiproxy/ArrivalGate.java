@@ -3,6 +3,7 @@ package io.sunder.harness.toxiproxy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.sunder.histories.trace.TraceMessage.Handling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class ArrivalGate {
     /** Bounds the wait, because the injection may itself need the frame. */
     private static final long MAX_WAIT_MS = 500;
+
+    /** On an exact link, only an injection that hangs exceeds the wait. */
+    private static final long MAX_EXACT_WAIT_MS = 30_000;
 
     private final Flow flow;
     private final Consumer<ByteBuf> stages;
@@ -55,7 +59,7 @@ final class ArrivalGate {
             return;
         }
         ByteBuf chunk = takeUnseen();
-        List<CompletableFuture<Void>> injections = flow.tap().preview();
+        List<CompletableFuture<Handling>> injections = flow.tap().preview();
         if (injections.isEmpty()) {
             stages.accept(chunk);
             return;
@@ -64,30 +68,42 @@ final class ArrivalGate {
         long wait = ++waits;
         Runnable resume = () -> {
             if (isClosed() && waits == wait) {
-                passWaiting();
+                boolean dropped = injections.stream().anyMatch(one -> one.getNow(Handling.HELD) == Handling.DROPPED);
+                endWait(dropped ? this::drop : stages);
                 flow.readComplete();
             }
         };
-        timeout = flow.loop().schedule(resume, MAX_WAIT_MS, TimeUnit.MILLISECONDS);
+        timeout = flow.loop()
+                .schedule(resume, flow.tap().isExact() ? MAX_EXACT_WAIT_MS : MAX_WAIT_MS, TimeUnit.MILLISECONDS);
         var unused = CompletableFuture.allOf(injections.toArray(CompletableFuture<?>[]::new))
                 .thenRunAsync(resume, flow.loop());
     }
 
-    /** Passes all chunks to the stages now, because the connection is ending. */
+    /** Passes all chunks to the stages now, because the connection is ending. An exact link drops a waiting one. */
     void open() {
-        passWaiting();
+        endWait(flow.tap().isExact() ? this::drop : stages);
         if (!unseen.isEmpty()) {
             stages.accept(takeUnseen());
         }
     }
 
-    private void passWaiting() {
+    private void endWait(Consumer<ByteBuf> destination) {
         ByteBuf chunk = waiting;
         if (chunk != null && timeout != null) {
             waiting = null;
             timeout.cancel(false);
-            stages.accept(chunk);
+            destination.accept(chunk);
         }
+    }
+
+    /** Closes the connection, because later bytes would follow a gap. */
+    private void drop(ByteBuf chunk) {
+        chunk.release();
+        unseen.forEach(ByteBuf::release);
+        unseen.clear();
+        flow.tap().discardingAll();
+        flow.tap().received();
+        flow.connection().closeNow();
     }
 
     /** Joins the unseen chunks, and shows them to the tap. */

@@ -79,7 +79,11 @@ final class ConnectionTap {
         return !stopped && capture.preview().isActive();
     }
 
-    List<CompletableFuture<Void>> preview(boolean request, ByteBuffer frame) {
+    boolean isExact() {
+        return capture.preview().isExact(proxy);
+    }
+
+    List<CompletableFuture<Handling>> preview(boolean request, ByteBuffer frame) {
         return capture.preview().arrived(proxy, connection, request, frame);
     }
 

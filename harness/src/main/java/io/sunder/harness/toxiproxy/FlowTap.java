@@ -62,8 +62,13 @@ final class FlowTap {
         return connection.isPreviewed();
     }
 
+    /** See {@link FrameCapture.Preview#isExact}. */
+    boolean isExact() {
+        return connection.isExact();
+    }
+
     /** Shows the frames of the current chunk to the preview, and returns the futures that they must wait for. */
-    List<CompletableFuture<Void>> preview() {
+    List<CompletableFuture<Handling>> preview() {
         return unreported.stream()
                 .filter(frame -> frame.bytes.remaining() + Integer.BYTES == frame.size)
                 .flatMap(frame -> connection.preview(requests, frame.bytes.slice()).stream())

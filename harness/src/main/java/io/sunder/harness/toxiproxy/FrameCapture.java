@@ -56,8 +56,16 @@ public final class FrameCapture {
             return false;
         }
 
-        /** Returns the futures for which a frame, given without its size prefix, must wait at its link. */
-        default List<CompletableFuture<Void>> arrived(
+        /** Returns whether a frame that waits at a proxy must not be delivered before its futures complete. */
+        default boolean isExact(String proxy) {
+            return false;
+        }
+
+        /**
+         * Returns the futures for which a frame, given without its size prefix, must wait at its link. If one completes
+         * with {@code DROPPED}, the connection is closed instead of delivering the frame.
+         */
+        default List<CompletableFuture<Handling>> arrived(
                 String proxy, long connection, boolean request, ByteBuffer frame) {
             return List.of();
         }

@@ -184,7 +184,8 @@ final class ProxiedConnection {
         closeNow();
     }
 
-    private void closeNow() {
+    /** Closes both sockets without forwarding the bytes that stages hold. */
+    void closeNow() {
         closing = true;
         for (Channel channel : channels()) {
             close(channel);

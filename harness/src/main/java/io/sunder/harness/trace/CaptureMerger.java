@@ -55,6 +55,11 @@ final class CaptureMerger {
         this.listener = listener;
     }
 
+    /** Returns the unique number of a connection of the engine with an index. */
+    long connection(int engine, long connection) {
+        return connection * engines.size() + engine;
+    }
+
     /** Forgets the values of the marker, because it starts again at 0. */
     void resetMarker() {
         samples.clear();
@@ -118,7 +123,7 @@ final class CaptureMerger {
             }
             listener.accept(
                     event,
-                    event.connection() * engines.size() + next,
+                    connection(next, event.connection()),
                     event.timeNanos() + offsetNanos,
                     Math.max(sampledMarker, event.marker()));
         }

@@ -5,6 +5,7 @@ import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.ProtocolEvent;
 import io.sunder.histories.trace.ProtocolEvents;
 import io.sunder.histories.trace.TraceEntry;
+import io.sunder.histories.trace.TraceMessage.Handling;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,9 +29,10 @@ public final class EventFeed {
          * Handles the events of a message that has reached its link, and that is {@link #recorded} later. Only an engine
          * in this process calls it.
          *
-         * @return a future if the link must keep the message until that completes
+         * @return a future if the link must keep the message until that completes, with {@code DROPPED} if the link
+         *     must then close the connection instead of delivering the message
          */
-        Optional<CompletableFuture<Void>> arrived(List<ProtocolEvent> events);
+        Optional<CompletableFuture<Handling>> arrived(List<ProtocolEvent> events);
     }
 
     /** The end of a subscription. */
@@ -70,7 +72,7 @@ public final class EventFeed {
     }
 
     /** Returns the futures for which the link must keep a message. */
-    List<CompletableFuture<Void>> arrived(int sender, int receiver, MessageBody body) {
+    List<CompletableFuture<Handling>> arrived(String sender, String receiver, MessageBody body) {
         List<ProtocolEvent> derived = events.of(sender, receiver, body);
         return subscribers.stream()
                 .flatMap(subscriber -> subscriber.arrived(derived).stream())

@@ -6,7 +6,7 @@ import io.sunder.harness.metadata.MetadataDecoder;
 import io.sunder.harness.toxiproxy.CaptureSource;
 import io.sunder.harness.toxiproxy.CapturedEvent;
 import io.sunder.harness.toxiproxy.FrameCapture;
-import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TraceMessage.Handling;
 import io.sunder.histories.trace.TraceSummary;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +66,7 @@ public final class TraceRecorder implements AutoCloseable {
     private final TopicNames names = new TopicNames();
     private final EventFeed feed = new EventFeed();
     private final Map<String, Route> routes = new HashMap<>();
+    private final Set<String> exactProxies = ConcurrentHashMap.newKeySet();
     private final LongSupplier nanoTime;
     private Optional<TrafficDecoder> decoder = Optional.empty();
     private Optional<CaptureMerger> merger = Optional.empty();
@@ -71,6 +74,7 @@ public final class TraceRecorder implements AutoCloseable {
     private Optional<TraceOutput> output = Optional.empty();
     private String stopReason = "the scenario's trace-limit-mb is 0";
     private volatile LongSupplier nextEvent = () -> 0;
+    private volatile boolean hasRemoteEngines;
     private long originNanos;
     private boolean failed;
 
@@ -87,6 +91,9 @@ public final class TraceRecorder implements AutoCloseable {
     public synchronized void start(LinkMesh mesh, Optional<MetadataDecoder> metadata, Mode mode) {
         Map<String, LinkId> proxies = mesh.proxies();
         proxies.forEach((name, link) -> routes.put(name, new Route(link.from(), link.to())));
+        proxies.keySet().stream()
+                .filter(name -> proxies.get(name).isFromInstance())
+                .forEach(exactProxies::add);
         TrafficDecoder traffic = new TrafficDecoder(names, metadata, feed);
         LongSupplier marker = () -> nextEvent.getAsLong();
         Runnable listener = mode == Mode.INLINE ? this::poll : this::pollForSubscribers;
@@ -102,6 +109,7 @@ public final class TraceRecorder implements AutoCloseable {
                 stopReason = "the links use a real Toxiproxy, which cannot read Kafka frames; use --toxiproxy embedded";
                 return;
             }
+            hasRemoteEngines = sources.size() > 1;
             decoder = Optional.of(traffic);
             merger = Optional.of(new CaptureMerger(sources, nanoTime, marker, this::accept));
             if (mode == Mode.BACKGROUND) {
@@ -144,9 +152,9 @@ public final class TraceRecorder implements AutoCloseable {
         };
     }
 
-    /** A subscriber should not have to wait for the next poll of the recorder's thread. */
+    /** A subscriber should not have to wait for the next poll of the recorder's thread, unless polls need requests. */
     private void pollForSubscribers() {
-        if (feed.hasSubscribers()) {
+        if (feed.hasSubscribers() && !hasRemoteEngines) {
             poll();
         }
     }
@@ -157,16 +165,25 @@ public final class TraceRecorder implements AutoCloseable {
             return feed.hasSubscribers();
         }
 
-        /** An engine in this process is the only one of its mesh, so the merger keeps its connection numbers. */
         @Override
-        public List<CompletableFuture<Void>> arrived(String proxy, long connection, boolean request, ByteBuffer frame) {
+        public boolean isExact(String proxy) {
+            return exactProxies.contains(proxy);
+        }
+
+        /** An engine in this process is the first of its mesh. */
+        @Override
+        public List<CompletableFuture<Handling>> arrived(
+                String proxy, long connection, boolean request, ByteBuffer frame) {
+            if (request && !feed.awaits(ApiKeys.forId(frame.getShort(0)).name, true)) {
+                return List.of();
+            }
             synchronized (TraceRecorder.this) {
                 poll();
+                long merged = merger.map(all -> all.connection(0, connection)).orElse(connection);
                 Route route = request ? routes.get(proxy) : routes.get(proxy).reversed();
                 try {
-                    return decoder.flatMap(traffic -> traffic.preview(connection, request, frame))
-                            .map(body ->
-                                    feed.arrived(TraceMessage.node(route.from()), TraceMessage.node(route.to()), body))
+                    return decoder.flatMap(traffic -> traffic.preview(merged, request, frame))
+                            .map(body -> feed.arrived(route.from(), route.to(), body))
                             .orElse(List.of());
                 } catch (RuntimeException malformed) {
                     // The trace gets a gap when the frame is recorded.

@@ -14,6 +14,7 @@ import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.trace.ProtocolEvent;
 import io.sunder.histories.trace.ProtocolEvent.Kind;
 import io.sunder.histories.trace.ProtocolEvent.Role;
+import io.sunder.histories.trace.TraceMessage.Handling;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,7 +112,7 @@ class EventTriggerTest {
     void aMessageWaitsAtItsLinkUntilTheFaultIsInjected() {
         start("{when: {event: request}, pause: event(sender)}");
         clock.runUntilMs(10);
-        CompletableFuture<Void> released =
+        CompletableFuture<Handling> released =
                 subscribers.get(0).arrived(alterPartition(3)).orElseThrow();
         CompletableFuture<List<String>> atRelease = released.thenApply(unused -> List.copyOf(injections));
         clock.runUntilMs(11);

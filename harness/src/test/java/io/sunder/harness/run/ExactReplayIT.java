@@ -186,6 +186,9 @@ class ExactReplayIT {
                 isNewestTarget() ? "share.coordinator.state.topic.num.partitions: 1" : "",
                 workload(seed),
                 6 + 2 * Math.floorMod(seed, 3),
-                Arrays.stream(NemesisKind.values()).map(NemesisKind::label).toList());
+                Arrays.stream(NemesisKind.values())
+                        .filter(kind -> kind != NemesisKind.INSTANCE)
+                        .map(NemesisKind::label)
+                        .toList());
     }
 }

@@ -1,5 +1,6 @@
 package io.sunder.histories.trace;
 
+import io.sunder.histories.history.InstanceNames;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
  * @param api the API of the message; empty for a change of the metadata
  * @param partition empty if the event concerns no partition
  * @param error the error of a response, or else of its partition; {@value MessageBody#NO_ERROR} without one
- * @param nodes the ids of the nodes that take part; a role is absent if a client has it, or no node
+ * @param nodes the ids of the nodes and {@linkplain InstanceNames instances} that take part; a role is absent if another
+ *     client has it, or no node
  */
 public record ProtocolEvent(Kind kind, String api, String partition, String error, Map<Role, Integer> nodes) {
     public ProtocolEvent {
@@ -83,7 +85,7 @@ public record ProtocolEvent(Kind kind, String api, String partition, String erro
     public String describe() {
         String roles = Stream.of(Role.values())
                 .filter(nodes::containsKey)
-                .map(role -> role.name().toLowerCase(Locale.ROOT) + " " + nodes.get(role))
+                .map(role -> role.name().toLowerCase(Locale.ROOT) + " " + InstanceNames.nameOfId(nodes.get(role)))
                 .collect(Collectors.joining(", ", " (", ")"));
         boolean plainMessage = kind == Kind.REQUEST || kind == Kind.RESPONSE;
         return (plainMessage ? api + " " : "")

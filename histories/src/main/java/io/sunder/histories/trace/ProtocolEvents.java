@@ -1,5 +1,6 @@
 package io.sunder.histories.trace;
 
+import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.trace.ProtocolEvent.Kind;
 import io.sunder.histories.trace.ProtocolEvent.Role;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /** Derives {@link ProtocolEvent}s from the entries of a trace, in their order. Not thread-safe. */
@@ -20,7 +22,7 @@ public final class ProtocolEvents {
     /** Returns the events of the next entry. */
     public List<ProtocolEvent> next(TraceEntry entry) {
         if (entry instanceof TraceMessage message) {
-            return of(message.fromNode(), message.toNode(), message.body());
+            return of(message.from(), message.to(), message.body());
         }
         if (!(entry instanceof MetadataChange change)) {
             return List.of();
@@ -41,11 +43,13 @@ public final class ProtocolEvents {
     /**
      * Returns the events of a message, at least one for each of its partitions. This changes no state.
      *
-     * @param sender a node id, or -1 for a client; likewise {@code receiver}
+     * @param from the sender, as {@link TraceMessage#from} names it; likewise {@code to}
      */
-    public List<ProtocolEvent> of(int sender, int receiver, MessageBody body) {
+    public List<ProtocolEvent> of(String from, String to, MessageBody body) {
+        int sender = TraceMessage.node(from);
+        int receiver = TraceMessage.node(to);
         Kind kind = body instanceof MessageBody.RequestBody ? Kind.REQUEST : Kind.RESPONSE;
-        Map<Role, Integer> ends = nodes(sender, receiver, -1, -1);
+        Map<Role, Integer> ends = nodes(participant(from), participant(to), -1, -1);
         if (body.partitions().isEmpty()) {
             return List.of(new ProtocolEvent(kind, body.api(), "", body.error(), ends));
         }
@@ -61,6 +65,12 @@ public final class ProtocolEvents {
             }
         }
         return events;
+    }
+
+    /** Returns the id of a node or an instance, or -1 for another client. */
+    private static int participant(String name) {
+        OptionalInt instance = InstanceNames.number(name);
+        return instance.isPresent() ? InstanceNames.id(instance.getAsInt()) : TraceMessage.node(name);
     }
 
     private static boolean instructsBrokerToTruncate(FetchApi.Result result, int receiver) {

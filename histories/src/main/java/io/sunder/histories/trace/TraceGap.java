@@ -27,6 +27,6 @@ public record TraceGap(
 
     /** Returns whether the missing traffic is from or to a client. */
     public boolean involvesClient() {
-        return from.equals(TraceMessage.CLIENT) || to.equals(TraceMessage.CLIENT);
+        return TraceMessage.isClient(from) || TraceMessage.isClient(to);
     }
 }

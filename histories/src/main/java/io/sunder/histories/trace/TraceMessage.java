@@ -1,12 +1,13 @@
 package io.sunder.histories.trace;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.sunder.histories.history.InstanceNames;
 
 /**
  * A request or a response, recorded when the link has received all of it and before the link forwards its last byte.
  *
- * @param from the sender: a node id, or {@value #CLIENT}
- * @param to the receiver: a node id, or {@value #CLIENT}
+ * @param from the sender: a node id, {@value #CLIENT}, or an application's instance such as {@code instance-2}
+ * @param to the receiver: a node id, {@value #CLIENT}, or an application's instance such as {@code instance-2}
  * @param connection identifies the TCP connection within the trace; on one link, a later connection has a higher number
  * @param clientId the client id in the header of the request, also for its response
  * @param version the API version
@@ -31,7 +32,7 @@ public record TraceMessage(
         int folded,
         MessageBody body)
         implements TraceEntry {
-    /** The name of all clients as sender or receiver. The client id distinguishes them. */
+    /** The name of all clients other than instances, as sender or receiver. The client id distinguishes them. */
     public static final String CLIENT = "client";
 
     /** What the link did with a message when it arrived. */
@@ -81,9 +82,14 @@ public record TraceMessage(
                 newBody);
     }
 
+    /** Returns whether a sender or receiver is a client. The instances of an application are clients. */
+    public static boolean isClient(String name) {
+        return name.equals(CLIENT) || InstanceNames.number(name).isPresent();
+    }
+
     /** Returns the id of the node with this name as a sender or receiver, or -1 for a client. */
     public static int node(String name) {
-        if (name.equals(CLIENT)) {
+        if (isClient(name)) {
             return -1;
         }
         try {

@@ -1,0 +1,70 @@
+package io.sunder.harness.fault;
+
+import io.sunder.histories.history.InstanceNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/**
+ * Selects an instance of the application, written {@code instance(2)}, or a random one that is alive, written {@code
+ * instance(any)}. An instance is a client, so only the faults that declare it can select one.
+ *
+ * @param id see {@link InstanceNames}
+ */
+public record InstanceSelector(int id) implements Selector {
+    /** Selects a random instance that is alive. */
+    public static final InstanceSelector ANY = new InstanceSelector(InstanceNames.ANY_ID);
+
+    static final String KEYWORD = "instance";
+
+    /** Completes an error message about an instance in the wrong place. */
+    static final String USES = "an instance can be the target of kill, pause and stop, and the 'from' of a link fault";
+
+    /** Returns the selector with this text in its parentheses, if it is valid. */
+    static Optional<Selector> of(String argument) {
+        if (argument.equals("any")) {
+            return Optional.of(ANY);
+        }
+        return argument.matches("\\d{1,6}") && Integer.parseInt(argument) > 0
+                ? Optional.of(new InstanceSelector(InstanceNames.id(Integer.parseInt(argument))))
+                : Optional.empty();
+    }
+
+    /** Returns why a fault cannot be injected into the instances that it selects; empty if it can or selects none. */
+    public static Optional<String> problemOf(Fault fault) {
+        if (fault.selectors().stream().noneMatch(Selector::isInstance) || fault.isOnInstances()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                fault.name() + " cannot be injected like this: " + USES + "; instances and nodes need separate faults");
+    }
+
+    /** Returns the instance's number, or 0 for any instance. */
+    int number() {
+        return id - InstanceNames.ANY_ID;
+    }
+
+    @Override
+    public List<Integer> resolve(Roles roles, RandomGenerator random) {
+        return equals(ANY)
+                ? FaultContext.shuffled(roles.instances(), random).stream()
+                        .limit(1)
+                        .toList()
+                : ids();
+    }
+
+    @Override
+    public List<Integer> ids() {
+        return equals(ANY) ? Selector.super.ids() : List.of(id);
+    }
+
+    @Override
+    public boolean isInstance() {
+        return true;
+    }
+
+    @Override
+    public String toString() {
+        return KEYWORD + "(" + (equals(ANY) ? "any" : number()) + ")";
+    }
+}
