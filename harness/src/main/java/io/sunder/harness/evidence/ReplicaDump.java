@@ -232,14 +232,12 @@ public record ReplicaDump(
                 for (Record record : batch) {
                     if (batch.isControlBatch()) {
                         transaction = ControlRecordType.parse(record.key()) + DumpedBatch.MARKER;
-                    } else if (withValues && record.valueSize() >= Long.BYTES) {
-                        values.put(record.offset(), record.value().getLong());
-                    } else if (withValues && !record.hasValue()) {
-                        Optional.ofNullable(WorkloadRecords.tombstonePayload(record.headers()))
-                                .filter(payload -> payload.length >= Long.BYTES)
-                                .ifPresent(payload -> values.put(
-                                        record.offset(),
-                                        ByteBuffer.wrap(payload).getLong()));
+                    } else if (withValues) {
+                        Optional.ofNullable(WorkloadRecords.headerPayload(record.headers(), record.hasValue()))
+                                .map(ByteBuffer::wrap)
+                                .or(() -> Optional.ofNullable(record.value()))
+                                .filter(payload -> payload.remaining() >= Long.BYTES)
+                                .ifPresent(payload -> values.put(record.offset(), payload.getLong()));
                     }
                 }
             }

@@ -1,5 +1,8 @@
 package io.sunder.workloads.application;
 
+import io.sunder.histories.history.ApplicationContract;
+import io.sunder.histories.history.ApplicationContract.Compare;
+import io.sunder.histories.history.ApplicationContract.Guarantee;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,18 +30,6 @@ public record Application(
         ComparedContent content) {
     public Application {
         inputs = List.copyOf(inputs);
-    }
-
-    /** How often the application promises to deliver each result. */
-    public enum Guarantee {
-        EXACTLY_ONCE,
-        AT_LEAST_ONCE
-    }
-
-    /** Which results of an id count. */
-    public enum Compare {
-        ALL,
-        LATEST
     }
 
     /**
@@ -94,6 +85,19 @@ public record Application(
     /** Returns the topics that the application writes; none if it is a sink. */
     public List<String> writes() {
         return output instanceof Output.Topics topics ? topics.names() : List.of();
+    }
+
+    /** Returns the guarantees for the header of a history. */
+    public ApplicationContract contract() {
+        return new ApplicationContract(
+                reads(),
+                writes(),
+                guarantee,
+                orderedPerKey ? ApplicationContract.Order.PER_KEY : ApplicationContract.Order.NONE,
+                compare,
+                expected instanceof Expected.OnePerInput
+                        ? ApplicationContract.Expected.ONE_PER_INPUT
+                        : ApplicationContract.Expected.RECORDED);
     }
 
     /** Returns all shell commands by the name of their setting. */

@@ -10,6 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -52,7 +55,7 @@ public record TextRecord(Optional<String> key, Optional<String> value, Map<Strin
                             .newDecoder()
                             .decode(ByteBuffer.wrap(bytes))
                             .toString())
-                    .filter(text -> text.chars().noneMatch(c -> c < ' ' && !Character.isWhitespace(c)));
+                    .filter(text -> text.chars().noneMatch(c -> c < ' ' && "\t\r\n".indexOf(c) < 0));
         } catch (CharacterCodingException e) {
             return Optional.empty();
         }
@@ -78,6 +81,17 @@ public record TextRecord(Optional<String> key, Optional<String> value, Map<Strin
             return Optional.empty();
         }
         return Optional.of(node.isString() ? node.stringValue() : node.toString());
+    }
+
+    /** Returns the record to send to a partition. */
+    ProducerRecord<byte[], byte[]> toMessage(TopicPartition to) {
+        ProducerRecord<byte[], byte[]> message = new ProducerRecord<>(
+                to.topic(),
+                to.partition(),
+                key.map(Utils::utf8).orElse(null),
+                value.map(Utils::utf8).orElse(null));
+        headers.forEach((name, text) -> message.headers().add(name, Utils.utf8(text)));
+        return message;
     }
 
     /** Returns a copy with the key, the value and the value of each header replaced. */

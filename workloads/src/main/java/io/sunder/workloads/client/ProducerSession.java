@@ -3,6 +3,7 @@ package io.sunder.workloads.client;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.histories.history.HistoryRecorder.ProducerInfo;
+import io.sunder.histories.history.RecordKey;
 import io.sunder.workloads.client.ClientErrors.Attempts;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,8 +18,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.Callback;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -116,13 +119,20 @@ public final class ProducerSession {
      * @return false if the producer rejected the record immediately; the failure is recorded
      */
     public boolean send(int process, int partition, long value) {
+        return send(process, partition, value, records.message(partition, value));
+    }
+
+    /** Sends a given record, which stands for {@code value} in the history. */
+    public boolean send(int process, int partition, long value, ProducerRecord<byte[], byte[]> message) {
         PendingSend send = new PendingSend(process, partition, value);
         inFlightByPartition.incrementAndGet(partition);
         inFlight.add(send);
-        recording.invokeSend(process, partition, value, info);
+        RecordKey key =
+                message.key() == null ? null : new RecordKey(Utils.utf8(message.key()), message.value() == null);
+        recording.invokeSend(process, partition, value, info, key);
         try {
             // The callback receives the same result as the future.
-            Future<RecordMetadata> unused = producer.send(records.message(partition, value), send);
+            Future<RecordMetadata> unused = producer.send(message, send);
             return send.isQueued();
         } catch (InterruptException e) {
             send.fail(e);

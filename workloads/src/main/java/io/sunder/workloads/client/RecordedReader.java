@@ -114,10 +114,8 @@ public abstract class RecordedReader {
     }
 
     private void add(String partition, ConsumerRecord<byte[], byte[]> message) {
-        long value = records.decode(
-                message.value() == null
-                        ? WorkloadRecords.tombstonePayload(message.headers().toArray())
-                        : message.value());
+        byte[] inHeader = WorkloadRecords.headerPayload(message.headers().toArray(), message.value() != null);
+        long value = records.decode(inHeader == null ? message.value() : inHeader);
         Optional<Integer> leaderEpoch = message.leaderEpoch();
         if (leaderEpoch.isPresent() && leaderEpoch.get() >= 0) {
             polled.add(partition, message.offset(), value, leaderEpoch.get());

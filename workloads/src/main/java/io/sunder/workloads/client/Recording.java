@@ -4,6 +4,7 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.histories.history.HistoryRecorder.ProducerInfo;
 import io.sunder.histories.history.PolledRecords;
+import io.sunder.histories.history.RecordKey;
 import io.sunder.histories.history.RecordedTransaction;
 import java.util.EnumMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -124,9 +126,9 @@ public final class Recording {
         return Optional.ofNullable(failure.get());
     }
 
-    void invokeSend(int process, int partition, long value, ProducerInfo producer) {
+    void invokeSend(int process, int partition, long value, ProducerInfo producer, @Nullable RecordKey key) {
         sends.count(EventType.INVOKE, 1);
-        history.invokeSend(process, records.name(partition), value, producer, records.recordKey(partition, value));
+        history.invokeSend(process, records.name(partition), value, producer, key);
     }
 
     void okSend(int process, int partition, long offset, long value) {

@@ -80,7 +80,7 @@ public class ReplicaConnection implements Closeable {
         }
     }
 
-    /** One record of a replica's log. {@code value} is the payload, also that in a tombstone's header. */
+    /** One record of a replica's log. {@code value} is the payload, also that in a header. */
     public record Message(long offset, Optional<ByteBuffer> value) {}
 
     /** A batch's leader epoch and first offset. */
@@ -170,10 +170,9 @@ public class ReplicaConnection implements Closeable {
     }
 
     private static Optional<ByteBuffer> payload(Record message) {
-        return message.hasValue()
-                ? Optional.of(message.value())
-                : Optional.ofNullable(WorkloadRecords.tombstonePayload(message.headers()))
-                        .map(ByteBuffer::wrap);
+        return Optional.ofNullable(WorkloadRecords.headerPayload(message.headers(), message.hasValue()))
+                .map(ByteBuffer::wrap)
+                .or(() -> Optional.ofNullable(message.value()));
     }
 
     /** Returns the part of a record in a transaction. Control records other than markers have none. */

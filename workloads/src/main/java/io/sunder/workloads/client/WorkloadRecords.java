@@ -34,6 +34,9 @@ public final class WorkloadRecords {
      */
     public static final int MAX_OVERHEAD_BYTES = 158;
 
+    /** The header in which the input of an application has its value, as decimal text. */
+    public static final String NUMBER_HEADER = "sunder-input";
+
     /** The header with a tombstone's value. Its name is short, so that it stays within {@link #MAX_OVERHEAD_BYTES}. */
     private static final String VALUE_HEADER = "v";
 
@@ -250,9 +253,24 @@ public final class WorkloadRecords {
         return bytes;
     }
 
-    /** Returns the bytes to {@link #decode} for a record with a null value, or null if it is not a workload's tombstone. */
-    public static byte @Nullable [] tombstonePayload(Header[] headers) {
-        return headers.length == 1 && headers[0].key().equals(VALUE_HEADER) ? headers[0].value() : null;
+    /**
+     * Returns the bytes to {@link #decode} if they are in a header, as for a tombstone and for the input of an
+     * application. Returns null for other records.
+     */
+    public static byte @Nullable [] headerPayload(Header[] headers, boolean hasValue) {
+        Header last = headers.length == 0 ? null : headers[headers.length - 1];
+        if (last == null || last.value() == null) {
+            return null;
+        }
+        if (last.key().equals(NUMBER_HEADER)) {
+            String number = new String(last.value(), StandardCharsets.UTF_8);
+            return number.matches("[0-9]{1,18}")
+                    ? ByteBuffer.allocate(Long.BYTES)
+                            .putLong(Long.parseLong(number))
+                            .array()
+                    : null;
+        }
+        return !hasValue && headers.length == 1 && last.key().equals(VALUE_HEADER) ? last.value() : null;
     }
 
     /**

@@ -12,7 +12,7 @@ public final class ApplicationWorkload extends Workload {
             new Setting<>("application", Optional.empty(), "", source -> Optional.empty(), any -> Optional.empty());
 
     private static final Map<Setting<?>, Object> DEFAULTS =
-            Map.of(RATE, 50, PRODUCERS, 0, IN_FLIGHT, 16, CONSUMERS, 0, END_OFFSET_READERS, 0);
+            Map.of(RATE, 50, PRODUCERS, 0, IN_FLIGHT, 32, RECORD_SIZE, Long.BYTES, CONSUMERS, 0, END_OFFSET_READERS, 0);
 
     ApplicationWorkload() {
         super(
@@ -29,6 +29,11 @@ public final class ApplicationWorkload extends Workload {
     @Override
     public List<String> coordinatorTopics() {
         return List.of("__consumer_offsets", "__transaction_state");
+    }
+
+    @Override
+    List<SendingWorker> transactors(Context run) {
+        return List.of(new InputWorker(run));
     }
 
     @Override

@@ -21,7 +21,7 @@ class RecordingTest {
             Recording recording = new Recording(run.recorder(), ScriptedConsumer.records(2));
             ProducerInfo producer = new ProducerInfo(0, Optional.empty());
             for (int process = 0; process < 10; process++) {
-                recording.invokeSend(process, 0, process, producer);
+                recording.invokeSend(process, 0, process, producer, null);
             }
             recording.okSend(0, 0, 7, 0);
             recording.okSend(1, 0, 9, 1);

@@ -110,8 +110,8 @@ class WorkloadRecordsTest {
                 tombstones++;
                 assertEquals(
                         value,
-                        records.decode(WorkloadRecords.tombstonePayload(
-                                message.headers().toArray())));
+                        records.decode(
+                                WorkloadRecords.headerPayload(message.headers().toArray(), false)));
             }
         }
         assertEquals(300, tombstones, 50);
