@@ -1,11 +1,16 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.fault.RecreateTopicFault;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.workloads.application.Application;
+import io.sunder.workloads.application.InputRecords;
 import java.nio.file.Files;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Rejects a run of an application that cannot work, before anything is started. */
 final class ApplicationFit {
@@ -20,6 +25,27 @@ final class ApplicationFit {
                 .ifPresent(problem -> {
                     throw new ScenarioException(scenario.name(), problem);
                 });
+    }
+
+    /** Returns the input of a scenario's application, or throws a {@link ScenarioException} if a file is invalid. */
+    static InputRecords input(Scenario scenario, Application application) {
+        Map<String, Integer> partitions =
+                scenario.topics().stream().collect(Collectors.toMap(TopicSpec::name, TopicSpec::partitions));
+        try {
+            return new InputRecords(application, topic -> partitions.getOrDefault(topic, 1), scenario.seed());
+        } catch (IllegalArgumentException e) {
+            throw new ScenarioException(scenario.name(), e.getMessage());
+        }
+    }
+
+    /** Returns the scenario with only the topics that Sunder's own clients write and read. */
+    static Scenario withInputTopics(Scenario scenario) {
+        return scenario.workload()
+                .application()
+                .map(application -> scenario.withTopics(scenario.topics().stream()
+                        .filter(topic -> application.reads().contains(topic.name()))
+                        .toList()))
+                .orElse(scenario);
     }
 
     private static Optional<String> problem(RunSettings settings, Application application) {
@@ -44,6 +70,13 @@ final class ApplicationFit {
             return Optional.of("the application's directory "
                     + application.program().directory() + " does not exist; correct 'directory' in the workload");
         }
-        return Optional.empty();
+        if (scenario.faults().stream().anyMatch(spec -> spec.fault() instanceof RecreateTopicFault)) {
+            return Optional.of("the results of an application cannot be checked if a fault recreates a topic");
+        }
+        long records = input(scenario, application).count();
+        return records >= scenario.limits().minAcknowledged()
+                ? Optional.empty()
+                : Optional.of("the input has only " + records + " records, but a verdict needs "
+                        + scenario.limits().minAcknowledged() + "; add records, or lower 'min-acknowledged'");
     }
 }

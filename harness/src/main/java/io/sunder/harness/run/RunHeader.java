@@ -18,6 +18,7 @@ import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.ProgressLimits;
 import io.sunder.histories.history.Provenance;
+import io.sunder.workloads.application.Application;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import io.sunder.workloads.client.PartitionNames;
@@ -66,7 +67,7 @@ final class RunHeader {
     static HistoryHeader of(
             Scenario scenario, RunDirectory directory, EffectiveSettings settings, Provenance provenance) {
         Contract common = contract(scenario.topics().get(0), scenario, settings);
-        return new HistoryHeader(
+        HistoryHeader header = new HistoryHeader(
                 scenario.name() + "/" + directory.path().getFileName(),
                 scenario.seed(),
                 scenario.target(),
@@ -85,6 +86,11 @@ final class RunHeader {
                         .with(progressLimits(scenario)),
                 Optional.empty(),
                 Optional.of(provenance));
+        return scenario.workload()
+                .application()
+                .map(Application::contract)
+                .map(header::with)
+                .orElse(header);
     }
 
     /** Returns how the contract of a topic of external clients, with its effective configuration, differs from the run's. */
@@ -122,7 +128,9 @@ final class RunHeader {
 
     /** Returns the weakest contract that a topic has during the run. */
     private static Contract contract(TopicSpec topic, Scenario scenario, EffectiveSettings settings) {
-        OptionalLong maxRecordBytes = topic.existing() || settings.externalClients()
+        OptionalLong maxRecordBytes = topic.existing()
+                        || settings.externalClients()
+                        || scenario.workload().application().isPresent()
                 ? OptionalLong.empty()
                 : OptionalLong.of(
                         (long) scenario.workload().get(Workload.RECORD_SIZE) + WorkloadRecords.MAX_OVERHEAD_BYTES);

@@ -34,6 +34,11 @@ final class ScheduleClock {
         return historyTime.get().minus(delay);
     }
 
+    /** Makes now the time zero of the schedule. */
+    void restart() {
+        delay = historyTime.get();
+    }
+
     /**
      * Waits until {@code ready} holds, and delays the schedule by the time that its first fault is then overdue. Does
      * not wait if no fault has a fixed time, or if one is due at time zero: that fault targets the first requests.
@@ -54,10 +59,10 @@ final class ScheduleClock {
         if (first.isZero()) {
             return;
         }
-        while (!ready.getAsBoolean() && historyTime.get().compareTo(FIRST_ACK_TIMEOUT) < 0) {
+        while (!ready.getAsBoolean() && elapsed().compareTo(FIRST_ACK_TIMEOUT) < 0) {
             clock.sleep(POLL_INTERVAL.toNanos());
         }
-        Duration overdue = historyTime.get().minus(first);
-        delay = overdue.isNegative() ? Duration.ZERO : overdue;
+        Duration overdue = elapsed().minus(first);
+        delay = overdue.isNegative() ? delay : delay.plus(overdue);
     }
 }

@@ -69,6 +69,7 @@ final class WorkloadPhase {
     void execute(RunClients prepared, NodeJournal nodes, RunTopics created) throws InterruptedException {
         run.console().progress("starting the clients");
         try (RunClients clients = prepared.reportingTo(journal);
+                ApplicationSteps application = ApplicationSteps.of(run, bed, journal);
                 RunningWorkload workload = newWorkload(clients);
                 RunSignals signals = new RunSignals(workload, bed.brokers(), roles::leader, bed.trace());
                 MetadataWorkload metadata = new MetadataWorkload(run, bed.cluster(), controllers, journal);
@@ -82,8 +83,10 @@ final class WorkloadPhase {
                 topics.allowRecreation(new TopicRecreation.Run(bed, created, journal, observer, workload));
             }
             suspensions.start();
+            application.start();
             workload.start();
             metadata.start();
+            application.awaitProcessing(time);
             time.awaitFirstAcknowledgement(
                     scenario.faults(),
                     () -> signals.acknowledged() > 0
@@ -110,10 +113,15 @@ final class WorkloadPhase {
                 saveSchedule(nemesis, length);
             }
             listener.healed();
-            new RemotePrefixes(run, listener.workloadScenario(scenario), bed.brokers(), observer)
+            new RemotePrefixes(
+                            run,
+                            ApplicationFit.withInputTopics(listener.workloadScenario(scenario)),
+                            bed.brokers(),
+                            observer)
                     .record(journal, topics.current(), workload::pauseSending);
             metadata.finish();
             if (end.readAll() && !run.stop().isRequested()) {
+                application.finish();
                 admin.coordinators(journal.recorder(), workload.newProcess(), topics.current())
                         .record(listener.workloadScenario(scenario), admin::supports);
                 admin.agedIds().missingWitness().ifPresent(problem -> journal.note("untested", List.of(problem)));
@@ -136,7 +144,7 @@ final class WorkloadPhase {
     private RunningWorkload newWorkload(RunClients clients) {
         WorkloadSettings settings = RunWorkload.settings(scenario, bed.cluster().security());
         ClusterAddresses addresses = RunWorkload.addresses(
-                listener.workloadScenario(scenario),
+                ApplicationFit.withInputTopics(listener.workloadScenario(scenario)),
                 bed.cluster().bootstrapServers(),
                 bed.brokers().endpoints());
         return new RunningWorkload(

@@ -6,6 +6,7 @@ import io.sunder.harness.metadata.MetadataDecoder;
 import io.sunder.harness.toxiproxy.CaptureSource;
 import io.sunder.harness.toxiproxy.CapturedEvent;
 import io.sunder.harness.toxiproxy.FrameCapture;
+import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.trace.TraceMessage.Handling;
 import io.sunder.histories.trace.TraceSummary;
 import java.io.IOException;
@@ -75,6 +76,7 @@ public final class TraceRecorder implements AutoCloseable {
     private String stopReason = "the scenario's trace-limit-mb is 0";
     private volatile LongSupplier nextEvent = () -> 0;
     private volatile boolean hasRemoteEngines;
+    private InstanceActivity activity = new InstanceActivity();
     private long originNanos;
     private boolean failed;
 
@@ -95,6 +97,9 @@ public final class TraceRecorder implements AutoCloseable {
                 .filter(name -> proxies.get(name).isFromInstance())
                 .forEach(exactProxies::add);
         TrafficDecoder traffic = new TrafficDecoder(names, metadata, feed);
+        activity = traffic.activity();
+        boolean hasInstances = proxies.values().stream()
+                .anyMatch(link -> InstanceNames.number(link.from()).isPresent());
         LongSupplier marker = () -> nextEvent.getAsLong();
         Runnable listener = mode == Mode.INLINE ? this::poll : this::pollForSubscribers;
         if (proxies.isEmpty()) {
@@ -103,7 +108,7 @@ public final class TraceRecorder implements AutoCloseable {
         }
         try {
             List<CaptureSource> sources = mesh.capture(
-                    new FrameCapture.Selection(proxies.keySet(), traffic.apiKeys()),
+                    new FrameCapture.Selection(proxies.keySet(), traffic.apiKeys(hasInstances)),
                     new FrameCapture.Context(nanoTime, marker, listener, new FeedPreview()));
             if (sources.isEmpty()) {
                 stopReason = "the links use a real Toxiproxy, which cannot read Kafka frames; use --toxiproxy embedded";
@@ -134,6 +139,11 @@ public final class TraceRecorder implements AutoCloseable {
     public static List<String> recordedApis() {
         return new MessageDecoder(new TopicNames())
                 .apiKeys().stream().map(key -> ApiKeys.forId(key).name).sorted().toList();
+    }
+
+    /** Returns what the instances of an application have done since the recorder was started. */
+    public synchronized InstanceActivity instanceActivity() {
+        return activity;
     }
 
     /** Returns why no traffic is being followed; empty if it is. */

@@ -3,6 +3,7 @@ package io.sunder.harness.trace;
 import io.sunder.harness.metadata.MetadataDecoder;
 import io.sunder.harness.toxiproxy.CapturedEvent;
 import io.sunder.harness.toxiproxy.FrameReader;
+import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.MessageDelivery;
 import io.sunder.histories.trace.MetadataChange;
@@ -12,14 +13,17 @@ import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceMessage.Handling;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestHeader;
 
@@ -33,6 +37,7 @@ final class TrafficDecoder {
     private final TopicNames names;
     private final MessageDecoder messages;
     private final EventFeed feed;
+    private final InstanceActivity activity = new InstanceActivity();
     private final FetchSessions sessions = new FetchSessions();
     private final Map<Long, Connection> connections = new LinkedHashMap<>();
     private Optional<CommittedMetadata> metadata;
@@ -65,6 +70,12 @@ final class TrafficDecoder {
             this.id = id;
             this.route = route;
         }
+
+        /** Returns the name of the application's instance that opened the connection, if one did. */
+        Optional<String> instance() {
+            return Optional.of(route.from())
+                    .filter(from -> InstanceNames.number(from).isPresent());
+        }
     }
 
     TrafficDecoder(TopicNames names, Optional<MetadataDecoder> metadataDecoder, EventFeed feed) {
@@ -74,8 +85,17 @@ final class TrafficDecoder {
         this.metadata = metadataDecoder.map(decoder -> new CommittedMetadata(decoder, names));
     }
 
-    Set<Short> apiKeys() {
-        return messages.apiKeys();
+    /** Returns the APIs to capture. The Metadata requests of instances name topics that may not exist. */
+    Set<Short> apiKeys(boolean hasInstances) {
+        Set<Short> keys = new HashSet<>(messages.apiKeys());
+        if (hasInstances) {
+            keys.add(ApiKeys.METADATA.id);
+        }
+        return keys;
+    }
+
+    InstanceActivity activity() {
+        return activity;
     }
 
     /** Returns whether the metadata log could not be followed, so that every later trace starts with a gap. */
@@ -146,6 +166,10 @@ final class TrafficDecoder {
         if (connection.inFlight.size() > MAX_IN_FLIGHT) {
             connection.inFlight.remove(connection.inFlight.keySet().iterator().next());
         }
+        if (header.apiKey() == ApiKeys.METADATA) {
+            connection.instance().ifPresent(instance -> activity.named(instance, namedTopics(header, frame)));
+            return;
+        }
         Supplier<MessageBody> body = () -> messages.decodeRequest(header, frame);
         if (header.apiKey() == ApiKeys.FETCH) {
             FetchRequestData data = new FetchRequestData(new FrameReader(frame), header.apiVersion());
@@ -156,6 +180,15 @@ final class TrafficDecoder {
         request.sequence = message(connection, connection.route, event, header, -1, body);
     }
 
+    private static List<String> namedTopics(RequestHeader header, ByteBuffer frame) {
+        var topics = new MetadataRequestData(new FrameReader(frame), header.apiVersion()).topics();
+        return Stream.ofNullable(topics)
+                .flatMap(List::stream)
+                .flatMap(topic -> Stream.ofNullable(topic.name()))
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
     private void response(Connection connection, CapturedEvent event) {
         ByteBuffer frame = event.bytes().slice();
         InFlight request = connection.inFlight.remove(frame.getInt(0));
@@ -163,6 +196,9 @@ final class TrafficDecoder {
             throw new IllegalStateException("the header of the request could not be parsed");
         }
         RequestHeader header = request.header;
+        if (header.apiKey() == ApiKeys.METADATA) {
+            return;
+        }
         MessageDecoder.skipResponseHeader(header, frame);
         TraceRecorder.Route route = connection.route.reversed();
         if (header.apiKey() != ApiKeys.FETCH) {
@@ -206,11 +242,16 @@ final class TrafficDecoder {
             RequestHeader header,
             long request,
             Supplier<MessageBody> decoder) {
+        Optional<MessageBody> ofInstance = connection.instance().map(instance -> {
+            MessageBody decoded = decoder.get();
+            activity.exchanged(instance, decoded);
+            return decoded;
+        });
         if (output.isEmpty() || !output.get().isOpen()) {
             output.ifPresent(TraceOutput::omit);
             return -1;
         }
-        MessageBody body = decoder.get();
+        MessageBody body = ofInstance.orElseGet(decoder);
         long sequence = output.get().nextSequence();
         add(
                 output.get(),

@@ -102,6 +102,13 @@ public final class InputRecords {
         }
     }
 
+    /** Returns the number of records, which is {@link Long#MAX_VALUE} if a topic has a template. */
+    public long count() {
+        return files.size() < inputs.size()
+                ? Long.MAX_VALUE
+                : files.values().stream().mapToLong(List::size).sum();
+    }
+
     /** Returns the first record whose number is at least {@code number}, or empty if all files have ended. */
     public Optional<Numbered> next(long number) {
         for (long candidate = number; candidate < number + inputs.size(); candidate++) {
