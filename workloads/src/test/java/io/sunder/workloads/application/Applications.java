@@ -1,0 +1,31 @@
+package io.sunder.workloads.application;
+
+import io.sunder.histories.history.ApplicationContract.Compare;
+import io.sunder.histories.history.ApplicationContract.Guarantee;
+import io.sunder.workloads.application.Application.Expected;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Creates applications that write the topic {@code out}. */
+final class Applications {
+    private Applications() {}
+
+    static Application reading(Input... inputs) {
+        return of("value", new Expected.OnePerInput(), Compare.ALL, new ComparedContent.Value(), inputs);
+    }
+
+    static Application of(String id, Expected expected, Compare compare, ComparedContent content, Input... inputs) {
+        return new Application(
+                new Application.Program(Optional.of("true"), Optional.empty(), Map.of(), Path.of("/"), 1),
+                List.of(inputs),
+                new Application.Output.Topics(List.of("out")),
+                Guarantee.EXACTLY_ONCE,
+                IdLocation.parse(id),
+                false,
+                expected,
+                compare,
+                content);
+    }
+}

@@ -1,0 +1,83 @@
+package io.sunder.workloads.application;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+
+class BacklogTest {
+    private static final TopicPartition IN = new TopicPartition("in", 0);
+    private static final TopicPartition REPARTITION = new TopicPartition("repartition", 0);
+
+    private final Application application = Applications.reading(Input.Template.defaultOf("in"));
+    private final Map<TopicPartition, Long> committed = new HashMap<>();
+    private final Set<String> open = new HashSet<>();
+
+    /** Each topic has one partition, whose last committed record is at offset 9. */
+    private final Backlog.Logs logs = new Backlog.Logs() {
+        @Override
+        public List<TopicPartition> partitions(String topic) {
+            return List.of(new TopicPartition(topic, 0));
+        }
+
+        @Override
+        public Map<TopicPartition, Long> stableOffsets(String group) {
+            return committed;
+        }
+
+        @Override
+        public boolean hasOpenTransaction(TopicPartition partition) {
+            return open.contains(partition.topic());
+        }
+
+        @Override
+        public boolean hasRecordFrom(TopicPartition partition, long offset) {
+            return offset <= 9;
+        }
+    };
+
+    private Backlog ofGroup(String... topics) {
+        return Backlog.of(application, logs, Map.of("g", Set.of(topics)), Map.of("in-0", 10L));
+    }
+
+    @Test
+    void aGroupMustCommitWhatItHasFetched() {
+        committed.put(IN, 9L);
+        assertEquals(List.of("group g has committed in-0 only up to offset 9"), ofGroup("in").remaining());
+
+        committed.put(IN, 10L);
+        assertEquals(new Backlog(List.of(), Map.of("in-0", 10L), true, 10), ofGroup("in"));
+    }
+
+    @Test
+    void anIntermediateTopicCountsEvenWithoutACommit() {
+        committed.put(IN, 10L);
+        assertFalse(ofGroup("in", "repartition").remaining().isEmpty());
+
+        committed.put(REPARTITION, 10L);
+        assertTrue(ofGroup("in", "repartition").remaining().isEmpty());
+    }
+
+    @Test
+    void anOpenTransactionMayStillAddResults() {
+        committed.put(IN, 10L);
+        open.add("out");
+
+        assertEquals(List.of("out-0 has an open transaction"), ofGroup("in").remaining());
+    }
+
+    @Test
+    void withoutAGroupTheFetchOffsetsCount() {
+        assertFalse(Backlog.of(application, logs, Map.of(), Map.of("in-0", 9L)).remaining().isEmpty());
+        assertEquals(
+                new Backlog(List.of(), Map.of("in-0", 10L), false, 10),
+                Backlog.of(application, logs, Map.of(), Map.of("in-0", 10L)));
+    }
+}
