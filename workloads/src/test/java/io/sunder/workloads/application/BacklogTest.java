@@ -50,7 +50,9 @@ class BacklogTest {
     @Test
     void aGroupMustCommitWhatItHasFetched() {
         committed.put(IN, 9L);
-        assertEquals(List.of("group g has committed in-0 only up to offset 9"), ofGroup("in").remaining());
+        assertEquals(
+                List.of("group g has committed in-0 only up to offset 9"),
+                ofGroup("in").remaining());
 
         committed.put(IN, 10L);
         assertEquals(new Backlog(List.of(), Map.of("in-0", 10L), true, 10), ofGroup("in"));
@@ -75,7 +77,9 @@ class BacklogTest {
 
     @Test
     void withoutAGroupTheFetchOffsetsCount() {
-        assertFalse(Backlog.of(application, logs, Map.of(), Map.of("in-0", 9L)).remaining().isEmpty());
+        assertFalse(Backlog.of(application, logs, Map.of(), Map.of("in-0", 9L))
+                .remaining()
+                .isEmpty());
         assertEquals(
                 new Backlog(List.of(), Map.of("in-0", 10L), false, 10),
                 Backlog.of(application, logs, Map.of(), Map.of("in-0", 10L)));

@@ -31,7 +31,9 @@ class InputRecordsTest {
     }
 
     private static List<Numbered> first(int count, InputRecords input) {
-        return LongStream.rangeClosed(1, count).mapToObj(n -> input.next(n).orElseThrow()).toList();
+        return LongStream.rangeClosed(1, count)
+                .mapToObj(n -> input.next(n).orElseThrow())
+                .toList();
     }
 
     @Test
@@ -47,7 +49,9 @@ class InputRecordsTest {
     void aKeyGoesToThePartitionOfKafkasDefaultPartitioner() {
         InputRecords input = input(1, new Input.Template("a", "foobar", "", Map.of(), 1));
 
-        assertEquals((-790332482 & 0x7fffffff) % 7, input.next(1).orElseThrow().partition().partition());
+        assertEquals(
+                (-790332482 & 0x7fffffff) % 7,
+                input.next(1).orElseThrow().partition().partition());
     }
 
     @Test
@@ -62,7 +66,8 @@ class InputRecordsTest {
 
     @Test
     void sundersReadersFindTheNumberOfARecord() {
-        var message = input(1, Input.Template.defaultOf("a")).next(317).orElseThrow().message();
+        var message =
+                input(1, Input.Template.defaultOf("a")).next(317).orElseThrow().message();
 
         byte[] payload = WorkloadRecords.headerPayload(message.headers().toArray(), true);
 
@@ -74,10 +79,17 @@ class InputRecordsTest {
         InputRecords input = input(
                 1,
                 file("a", Input.Format.VALUES, "value", "x"),
-                file("b", Input.Format.RECORDS, "key", "{\"key\": \"y\"}", "", "{\"key\": \"z\", \"value\": {\"n\": 1}}"));
+                file(
+                        "b",
+                        Input.Format.RECORDS,
+                        "key",
+                        "{\"key\": \"y\"}",
+                        "",
+                        "{\"key\": \"z\", \"value\": {\"n\": 1}}"));
 
         assertEquals(4, input.next(3).orElseThrow().number());
-        assertEquals(Optional.of("{\"n\":1}"), input.next(3).orElseThrow().content().value());
+        assertEquals(
+                Optional.of("{\"n\":1}"), input.next(3).orElseThrow().content().value());
         assertEquals(Optional.empty(), input.next(5));
     }
 

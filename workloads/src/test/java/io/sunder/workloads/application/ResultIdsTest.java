@@ -46,7 +46,9 @@ class ResultIdsTest {
 
     @Test
     void binaryNumbersAreRead() {
-        assertEquals(Optional.of("65"), TextRecord.text(ByteBuffer.allocate(8).putLong(65).array()));
+        assertEquals(
+                Optional.of("65"),
+                TextRecord.text(ByteBuffer.allocate(8).putLong(65).array()));
         assertEquals(Optional.of("1234"), TextRecord.text(new byte[] {'1', '2', '3', '4'}));
     }
 
@@ -79,6 +81,8 @@ class ResultIdsTest {
     }
 
     private static List<ApplicationResult> sums(Integer... sums) {
-        return Stream.of(sums).map(sum -> ApplicationResult.of("k").withContent(sum.toString())).toList();
+        return Stream.of(sums)
+                .map(sum -> ApplicationResult.of("k").withContent(sum.toString()))
+                .toList();
     }
 }
