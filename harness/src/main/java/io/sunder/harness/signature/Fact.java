@@ -44,6 +44,11 @@ public enum Fact {
     LEADER_FORGOT_EXPANSION(
             "a leader applied the metadata record of its current partition epoch while an expansion of the ISR was"
                     + " pending, and then committed the offset without the new member"),
+    REMOVED_ELR_MEMBER_ELECTED(
+            "a leader that lacked the offset had been an eligible leader replica ever since a reassignment removed its"
+                    + " replica"),
+    ELR_WITHOUT_REPLICAS(
+            "the partition has no leader, and a reassignment has removed all its eligible leader replicas"),
     TRUNCATED_TO_EARLIER_EPOCH(
             "a follower truncated the offset to the start of an earlier epoch of its leader, although the current epoch"
                     + " started beyond it"),

@@ -77,7 +77,7 @@ public final class Signatures {
         TraceFacts trace = new TraceFacts(invariants, run);
         for (Findings found : byInvariant.getOrDefault(false, List.of())) {
             if (found.kind().concernsApplication()) {
-                addOfApplication(groups, found, checked.history());
+                addOfApplication(groups, found, checked.history(), trace);
                 continue;
             }
             Map<String, Long> unlocated = new TreeMap<>(found.byPartition());
@@ -116,13 +116,14 @@ public final class Signatures {
                     ResizedSegments.of(found.kind(), name, checked.history())
                             .or(() -> LogDirFacts.ofNode(found.kind(), name, checked.history()))
                             .or(() -> ofRemovedLeader(found.kind(), name, checked.history()))
+                            .or(() -> trace.ofBlockedElection(found.kind(), name))
                             .orElse(general),
                     count,
                     name));
         }
         for (Findings found : invariants) {
             for (AnomalyExample example : found.examples()) {
-                Set<Fact> facts = TraceFacts.ofInvariant(example)
+                Set<Fact> facts = trace.ofInvariant(found.kind(), example)
                         .or(() -> trace.ofReadAfterMove(checked.history(), example))
                         .or(() -> trace.ofCompactedEpochStart(checked.history(), found.kind(), example))
                         .or(() -> ReplicationFacts.ofInvariant(checked.history(), found.kind(), example))
@@ -137,10 +138,11 @@ public final class Signatures {
     }
 
     /** Each example stands for the extent at the same position, and has its cause if the trace shows one. */
-    private static void addOfApplication(Map<Signature, ViolationGroup> groups, Findings found, HistoryIndex history) {
+    private static void addOfApplication(
+            Map<Signature, ViolationGroup> groups, Findings found, HistoryIndex history, TraceFacts trace) {
         for (int i = 0; i < found.examples().size(); i++) {
             AnomalyExample example = found.examples().get(i);
-            Set<Fact> facts = TraceFacts.ofInvariant(example)
+            Set<Fact> facts = trace.ofInvariant(found.kind(), example)
                     .orElseGet(() -> Circumstances.ofFaults(history, 0, EventIndex.NEVER));
             add(
                     groups,

@@ -52,6 +52,7 @@ final class TraceFacts {
     private @Nullable List<ObsoleteOffset> obsoleteOffsets;
     private @Nullable List<UncommittedRead> readsAfterMoves;
     private @Nullable ForgottenExpansions forgottenExpansions;
+    private @Nullable RemovedElrMembers removedElrMembers;
     private @Nullable Function<String, List<KeptOffsets>> keptOffsets;
 
     TraceFacts(List<Findings> invariants, Optional<Path> run) {
@@ -311,9 +312,30 @@ final class TraceFacts {
                 : facts;
     }
 
+    /** Returns the signature of a stalled partition, if its election waits for brokers that are not its replicas. */
+    Optional<Signature> ofBlockedElection(AnomalyKind kind, String partition) {
+        return kind == AnomalyKind.NO_PROGRESS && removedElrMembers().blockElection(partition)
+                ? Optional.of(new Signature(kind, Set.of(Fact.ELR_WITHOUT_REPLICAS)))
+                : Optional.empty();
+    }
+
+    private boolean electsRemovedElrMember(AnomalyKind kind, AnomalyExample example) {
+        return kind == AnomalyKind.INCOMPLETE_LEADER
+                && example.step().stream().anyMatch(step -> removedElrMembers().wereElectedAt(step.sequence()));
+    }
+
+    private RemovedElrMembers removedElrMembers() {
+        if (removedElrMembers == null) {
+            removedElrMembers = RemovedElrMembers.in(trace);
+        }
+        return removedElrMembers;
+    }
+
     /** Returns the facts of a broken invariant, if the trace shows its mechanism. */
-    static Optional<Set<Fact>> ofInvariant(AnomalyExample example) {
-        return mechanism(example).map(TraceFacts::facts);
+    Optional<Set<Fact>> ofInvariant(AnomalyKind kind, AnomalyExample example) {
+        return electsRemovedElrMember(kind, example)
+                ? Optional.of(Set.of(Fact.REMOVED_ELR_MEMBER_ELECTED))
+                : mechanism(example).map(TraceFacts::facts);
     }
 
     /** Returns the facts of the faulty step that left a replica without the offset of a later violation. */
@@ -322,12 +344,13 @@ final class TraceFacts {
             for (int i = 0; i < found.examples().size(); i++) {
                 AnomalyExample example = found.examples().get(i);
                 if (example.partition().equals(partition)
-                        && mechanism(example).filter(LOSING::contains).isPresent()
+                        && (mechanism(example).filter(LOSING::contains).isPresent()
+                                || electsRemovedElrMember(found.kind(), example))
                         && example.events().get(0) <= violation.lastEvent()
                         && found.extents().get(i).offsets().stream()
                                 .anyMatch(range ->
                                         range.first() <= violation.offset() && violation.offset() <= range.last())) {
-                    return ofInvariant(example);
+                    return ofInvariant(found.kind(), example);
                 }
             }
         }

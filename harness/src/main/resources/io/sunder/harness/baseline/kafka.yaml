@@ -53,6 +53,19 @@ findings:
                 premature-commit, premature-isr-join]
     facts: [leader-forgot-expansion]
 
+  - ticket: kafka-removed-elr-member
+    about: A replica that a reassignment removes stays eligible, and is elected without its records after it is added again.
+    versions: {kafka: ..4.4.0}
+    anomalies: [incomplete-leader, lost-write, vanished-read, inconsistent-offsets, torn-txn, poll-skip, nonmonotonic-poll,
+                end-offset-regression, stale-end-offset, high-watermark-regression, committed-truncation, replica-divergence]
+    facts: [removed-elr-member-elected]
+
+  - ticket: kafka-removed-elr-member
+    about: While such a broker is the only eligible one, the controller does not elect the last known leader.
+    versions: {kafka: ..4.4.0}
+    anomalies: [no-progress]
+    facts: [elr-without-replicas]
+
   - ticket: kafka-end-offset-race
     about: A new leader reads the high watermark for its response before the check of KIP-207 reads it again.
     versions: {kafka: ..4.4.0}

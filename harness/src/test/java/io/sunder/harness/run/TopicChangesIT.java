@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates the faults that change topics. A valid verdict implies that each of them had its witness and was healed. */
@@ -60,6 +61,14 @@ class TopicChangesIT {
         Verdict verdict = simulate(ScenarioLibrary.text(name).orElseThrow());
 
         assertThat(verdict.outcome()).as(verdict::toPrettyJson).isEqualTo(Outcome.VALID);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kafka-removed-elr-member, NO_PROGRESS", "kafka-empty-elr-member, INCOMPLETE_LEADER"})
+    void aRemovedReplicaStaysEligible(String name, AnomalyKind expected) {
+        Verdict verdict = simulate(ScenarioLibrary.text(name).orElseThrow());
+
+        assertThat(verdict.violations()).extracting(found -> found.kind()).contains(expected);
     }
 
     @Test
