@@ -71,7 +71,10 @@ final class ApplicationEnd {
             if (backlog.remaining().isEmpty()) {
                 Outcome outcome = list(CatchUp.reached(backlog.offsets()));
                 Optional<List<ApplicationResult>> listed = outcome.listing().map(Listing::results);
-                Duration quiet = backlog.committed() ? QUIET_AFTER_COMMIT : QUIET_AFTER_FETCH;
+                Duration quiet =
+                        backlog.committed() && !running.activity().snapshot().hasGroupWithoutCommit()
+                                ? QUIET_AFTER_COMMIT
+                                : QUIET_AFTER_FETCH;
                 if (listed.filter(complete).isPresent() || results.since(listed).compareTo(quiet) >= 0) {
                     return outcome;
                 }

@@ -3,6 +3,7 @@ package io.sunder.harness.run;
 import io.sunder.harness.run.ApplicationEnd.Outcome;
 import io.sunder.harness.run.RunningApplication.Listing;
 import io.sunder.harness.run.RunningApplication.ListingException;
+import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.history.ApplicationEvent.CatchUp;
 import io.sunder.histories.history.ApplicationEvent.ResultSet;
 import io.sunder.histories.history.ApplicationEvent.Results;
@@ -36,6 +37,10 @@ final class ApplicationPhase implements ApplicationSteps {
 
     @Override
     public void start() throws InterruptedException {
+        bed.trace().whyStopped().ifPresent(reason -> {
+            throw new ScenarioException(
+                    run.scenario().name(), "the workload application needs the protocol trace, but " + reason);
+        });
         new ApplicationStart(running).start();
     }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * What the instances of an application have done on their links so far. It continues after the trace has reached its
@@ -22,6 +23,7 @@ public final class InstanceActivity {
     private final Set<String> writtenTopics = new TreeSet<>();
     private final Map<String, Long> fetchOffsets = new HashMap<>();
     private final Map<String, Set<String>> groupTopics = new HashMap<>();
+    private final Map<Long, String> groupByConnection = new HashMap<>();
     private final Set<String> committingGroups = new TreeSet<>();
 
     /**
@@ -33,6 +35,7 @@ public final class InstanceActivity {
      * @param writtenTopics the topics of their Produce requests
      * @param fetchOffsets the offset of the latest fetch, by partition
      * @param groups for each group that has tried to commit, the topics whose offsets it has fetched or committed
+     * @param hasGroupWithoutCommit whether another group has fetched offsets, but has not tried to commit any
      */
     public record Snapshot(
             Set<String> connected,
@@ -40,7 +43,8 @@ public final class InstanceActivity {
             Set<String> namedTopics,
             Set<String> writtenTopics,
             Map<String, Long> fetchOffsets,
-            Map<String, Set<String>> groups) {}
+            Map<String, Set<String>> groups,
+            boolean hasGroupWithoutCommit) {}
 
     /** Handles a Metadata request of an instance. */
     synchronized void named(String instance, Collection<String> topics) {
@@ -49,7 +53,7 @@ public final class InstanceActivity {
     }
 
     /** Handles a request of an instance, or a response to it. */
-    synchronized void exchanged(String instance, MessageBody body) {
+    synchronized void exchanged(String instance, long connection, MessageBody body) {
         connected.add(instance);
         if (body instanceof FetchApi.Request fetch) {
             consuming.add(instance);
@@ -58,14 +62,20 @@ public final class InstanceActivity {
             produce.partitions().forEach(part -> writtenTopics.add(PartitionNames.topic(part.partition())));
         } else if (body instanceof GroupApi.Request request) {
             consuming.add(instance);
+            groupByConnection.put(connection, request.group());
             for (GroupApi.Offset commit : request.partitions()) {
                 committingGroups.add(request.group());
                 consumes(request.group(), commit.partition());
             }
         } else if (body instanceof GroupApi.Response response) {
-            response.partitions().stream()
-                    .filter(result -> !result.group().isEmpty())
-                    .forEach(result -> consumes(result.group(), result.partition()));
+            // Before version 8 of OffsetFetch, only the request names the group.
+            String requested = groupByConnection.getOrDefault(connection, "");
+            for (GroupApi.Result result : response.partitions()) {
+                String group = result.group().isEmpty() ? requested : result.group();
+                if (response.api().equals(ApiKeys.OFFSET_FETCH.name) && !group.isEmpty()) {
+                    consumes(group, result.partition());
+                }
+            }
         }
     }
 
@@ -88,6 +98,7 @@ public final class InstanceActivity {
                 Set.copyOf(namedTopics),
                 Set.copyOf(writtenTopics),
                 Map.copyOf(fetchOffsets),
-                groups);
+                groups,
+                !committingGroups.containsAll(groupTopics.keySet()));
     }
 }

@@ -244,7 +244,7 @@ final class TrafficDecoder {
             Supplier<MessageBody> decoder) {
         Optional<MessageBody> ofInstance = connection.instance().map(instance -> {
             MessageBody decoded = decoder.get();
-            activity.exchanged(instance, decoded);
+            activity.exchanged(instance, connection.id, decoded);
             return decoded;
         });
         if (output.isEmpty() || !output.get().isOpen()) {

@@ -28,20 +28,20 @@ class ApplicationDiagnosisTest {
             scenario, scenario.workload().application().orElseThrow(), () -> Set.of("in", "out", "other"));
 
     private static Snapshot fetching(Map<String, Long> offsets, String... named) {
-        return new Snapshot(BOTH, BOTH, Set.of(named), Set.of(), offsets, Map.of());
+        return new Snapshot(BOTH, BOTH, Set.of(named), Set.of(), offsets, Map.of(), false);
     }
 
     private static Snapshot writing(String topic) {
-        return new Snapshot(BOTH, BOTH, Set.of(topic), Set.of(topic), AT_START, Map.of("g", Set.of("in")));
+        return new Snapshot(BOTH, BOTH, Set.of(topic), Set.of(topic), AT_START, Map.of("g", Set.of("in")), false);
     }
 
     @Test
     void everyInstanceMustBeAConsumer() {
         Set<String> first = Set.of("instance-1");
 
-        assertThat(diagnosis.notReading(new Snapshot(first, first, Set.of(), Set.of(), AT_START, Map.of())))
+        assertThat(diagnosis.notReading(new Snapshot(first, first, Set.of(), Set.of(), AT_START, Map.of(), false)))
                 .hasValueSatisfying(text -> assertThat(text).startsWith("instance-2 has not connected"));
-        assertThat(diagnosis.notReading(new Snapshot(BOTH, first, Set.of(), Set.of(), AT_START, Map.of())))
+        assertThat(diagnosis.notReading(new Snapshot(BOTH, first, Set.of(), Set.of(), AT_START, Map.of(), false)))
                 .contains("instance-2 is connected, but neither fetches nor is in a group");
         assertThat(diagnosis.notReading(fetching(AT_START))).isEmpty();
     }

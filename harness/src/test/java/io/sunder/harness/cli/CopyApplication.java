@@ -1,0 +1,39 @@
+package io.sunder.harness.cli;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** An application that copies each value of the topic {@code in} to the field {@code n} of a record in {@code out}. */
+public final class CopyApplication {
+    private CopyApplication() {}
+
+    /** Omits the values that end with the argument. */
+    public static void main(String[] arguments) {
+        Map<String, Object> properties = Map.of(
+                "bootstrap.servers",
+                System.getenv("SUNDER_BOOTSTRAP"),
+                "group.id",
+                "copy",
+                "enable.auto.commit",
+                "false");
+        try (var consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer());
+                var producer = new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer())) {
+            consumer.subscribe(List.of("in"));
+            while (true) {
+                for (var record : consumer.poll(Duration.ofMillis(200))) {
+                    if (!record.value().endsWith(arguments[0])) {
+                        var unused = producer.send(new ProducerRecord<>("out", "{\"n\": " + record.value() + "}"));
+                    }
+                }
+                producer.flush();
+                consumer.commitSync();
+            }
+        }
+    }
+}
