@@ -154,7 +154,8 @@ public enum Fact {
     RESULT_BEFORE_COMMIT(
             "an instance was interrupted between a result and the commit of its input, which was then processed again"),
     COMMIT_NOT_RETURNED("a coordinator acknowledged a commit, and later returned a lower offset"),
-    INPUT_FETCHED_AGAIN("an instance fetched an input again without resuming from a committed offset"),
+    INPUT_FETCHED_AGAIN(
+            "an instance fetched an input again without resuming from a committed offset of the same group"),
     RETRY_WITHOUT_IDEMPOTENCE("an instance without idempotence sent a result again that a broker had appended"),
     ABORTED_INPUT_READ("an instance fetched the input of an aborted transaction with read_uncommitted"),
     AFTER_ELECTION(true, "the leader changed"),

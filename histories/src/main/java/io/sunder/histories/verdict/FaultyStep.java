@@ -43,7 +43,7 @@ public record FaultyStep(long sequence, long timeNanos, List<Long> messages, Opt
         RESULT_BEFORE_COMMIT,
         /** A coordinator acknowledged a commit, and later returned a lower offset. */
         COMMIT_NOT_RETURNED,
-        /** An instance fetched an input again without resuming from a committed offset. */
+        /** An instance fetched an input again without resuming from a committed offset of the same group. */
         INPUT_FETCHED_AGAIN,
         /** An instance without idempotence sent a result again that a broker had appended. */
         RETRY_WITHOUT_IDEMPOTENCE,

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
@@ -72,8 +73,12 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
 
     /** A request to commit an offset of an input partition. */
     record Commit(Exchange exchange, String partition, long offset, Optional<Transaction> transaction) {
-        boolean succeeded() {
-            return exchange.succeeded(partition) && transaction.stream().allMatch(Transaction::isCommitted);
+        /** Returns whether the commit, and that of its transaction, were acknowledged before a message. */
+        boolean succeededBefore(long sequence) {
+            Predicate<Exchange> earlier = one ->
+                    one.succeeded(partition) && one.response().orElseThrow().sequence() < sequence;
+            return earlier.test(exchange)
+                    && transaction.stream().allMatch(one -> one.commits.stream().anyMatch(earlier));
         }
 
         boolean mayHaveSucceeded() {
@@ -82,7 +87,7 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
     }
 
     /** The committed offset that a coordinator returned for an input partition; -1 if it had none. */
-    record Resumption(Exchange exchange, long offset) {}
+    record Resumption(Exchange exchange, String group, long offset) {}
 
     private record Producer(long id, int epoch) {}
 
@@ -182,7 +187,10 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
         } else if (response.body() instanceof GroupApi.Response group && group.returnsOffsets()) {
             group.partitions().stream()
                     .filter(part -> exchange.succeeded(part.partition()))
-                    .forEach(part -> add(resumptions, part.partition(), new Resumption(exchange, part.offset())));
+                    .forEach(part -> add(
+                            resumptions,
+                            part.partition(),
+                            new Resumption(exchange, groupOf(exchange, part), part.offset())));
         } else if (response.body() instanceof ProduceApi.Response) {
             // The writes of a request are among the last ones, unless its response was long delayed.
             for (int i = writes.size() - 1; i >= 0 && writes.get(i).exchange.sequence() >= exchange.sequence(); i--) {
@@ -191,6 +199,11 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
                 }
             }
         }
+    }
+
+    /** A request for several groups does not name one, and older responses do not either. */
+    private static String groupOf(Exchange exchange, GroupApi.Result result) {
+        return result.group().isEmpty() ? ((GroupApi.Request) exchange.request().body()).group() : result.group();
     }
 
     private void onAcknowledged(Write write) {
@@ -240,8 +253,12 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
         return commits.getOrDefault(partition, List.of());
     }
 
-    List<Resumption> resumptions(String partition) {
-        return resumptions.getOrDefault(partition, List.of());
+    /** Returns the committed offset that an instance last requested before it fetched from a partition. */
+    Optional<Resumption> resumptionBefore(Fetch fetch, String partition) {
+        return resumptions.getOrDefault(partition, List.of()).stream()
+                .filter(one -> one.exchange.sender().equals(fetch.exchange.sender())
+                        && one.exchange.sequence() < fetch.exchange.sequence())
+                .reduce((earlier, later) -> later);
     }
 
     List<Write> writes() {

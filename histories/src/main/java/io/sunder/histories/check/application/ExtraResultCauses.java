@@ -1,6 +1,5 @@
 package io.sunder.histories.check.application;
 
-import io.sunder.histories.check.application.ApplicationTrace.Commit;
 import io.sunder.histories.check.application.ApplicationTrace.Fetch;
 import io.sunder.histories.check.application.ApplicationTrace.Resumption;
 import io.sunder.histories.check.application.ApplicationTrace.Write;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Explains duplicated and unexpected results by the fetches of their input, and by the writes at their offsets. */
 final class ExtraResultCauses {
@@ -114,45 +114,64 @@ final class ExtraResultCauses {
     }
 
     private Cause reprocessed(Input input, Fetch first, Fetch second, List<Write> writes) {
-        Incarnation former = first.exchange().sender();
-        Incarnation successor = second.exchange().sender();
         List<Exchange> evidence = new ArrayList<>(List.of(first.exchange(), second.exchange()));
         writes.stream().limit(2).map(Write::exchange).forEach(evidence::add);
-        Optional<Resumption> resumption = trace.resumptions(input.partition()).stream()
-                .filter(one -> one.exchange().sender().equals(successor)
-                        && one.exchange().sequence() < second.exchange().sequence())
-                .reduce((earlier, later) -> later)
-                .filter(one -> one.offset() <= input.offset()
-                        && one.exchange().sequence() > first.exchange().sequence());
-        if (resumption.isEmpty()) {
-            String text = former.describe() + " fetched " + input.describe() + ", and " + successor.describe()
-                    + " fetched it again at " + Extent.seconds(second.response().timeNanos())
-                    + " without resuming from a committed offset" + outcome(writes);
-            return new Cause(Mechanism.INPUT_FETCHED_AGAIN, successor, text, second.response(), evidence);
+        String fetched = first.exchange().sender().describe() + " fetched " + input.describe();
+        Incarnation successor = second.exchange().sender();
+        Optional<Resumption> resumption = trace.resumptionBefore(second, input.partition());
+        Optional<String> otherGroup = trace.resumptionBefore(first, input.partition())
+                .map(Resumption::group)
+                .filter(group ->
+                        resumption.isPresent() && !resumption.get().group().equals(group));
+        if (otherGroup.isEmpty()
+                && resumption
+                        .filter(one -> one.offset() <= input.offset()
+                                && one.exchange().sequence() > first.exchange().sequence())
+                        .isPresent()) {
+            evidence.add(resumption.get().exchange());
+            String interrupted = fetched + ", and " + interruption(first, second) + " before it committed that input";
+            return lostCommit(input, resumption.get(), evidence)
+                    .orElseGet(() -> new Cause(
+                            Mechanism.RESULT_BEFORE_COMMIT,
+                            first.exchange().sender(),
+                            interrupted + describe(resumption.get()) + outcome(writes),
+                            resumption.get().exchange().response().orElseThrow(),
+                            evidence));
         }
-        Exchange resumed = resumption.get().exchange();
-        evidence.add(resumed);
-        String resumes = "; " + successor.describe()
-                + (resumption.get().offset() < 0
-                        ? " found no committed offset"
-                        : " resumed from offset " + resumption.get().offset());
-        Optional<Commit> lost = trace.commits(input.partition()).stream()
-                .filter(commit -> commit.succeeded()
-                        && commit.exchange().response().orElseThrow().sequence() < resumed.sequence())
-                .reduce((earlier, later) -> later)
-                .filter(commit -> commit.offset() > input.offset());
-        lost.ifPresent(commit -> evidence.add(commit.exchange()));
-        String text = lost.map(commit ->
-                        "the coordinator acknowledged offset " + commit.offset() + " of " + input.partition() + " to "
-                                + commit.exchange().sender().describe() + ", and later did not return it" + resumes)
-                .orElseGet(() -> former.describe() + " fetched " + input.describe() + ", and "
-                        + interruption(first, second) + " before it committed that input" + resumes + outcome(writes));
+        String again = otherGroup
+                .map(group -> " in the group " + group + ", and " + successor.describe() + " fetched it in the group "
+                        + resumption.orElseThrow().group())
+                .orElse(", and " + successor.describe() + " fetched it again at "
+                        + Extent.seconds(second.response().timeNanos()) + " without resuming from a committed offset");
         return new Cause(
-                lost.isPresent() ? Mechanism.COMMIT_NOT_RETURNED : Mechanism.RESULT_BEFORE_COMMIT,
-                former,
-                text,
-                resumed.response().orElseThrow(),
+                Mechanism.INPUT_FETCHED_AGAIN,
+                successor,
+                fetched + again + outcome(writes),
+                second.response(),
                 evidence);
+    }
+
+    private Optional<Cause> lostCommit(Input input, Resumption resumption, List<Exchange> evidence) {
+        return trace.commits(input.partition()).stream()
+                .filter(commit -> commit.succeededBefore(resumption.exchange().sequence()))
+                .reduce((earlier, later) -> later)
+                .filter(commit -> commit.offset() > input.offset())
+                .map(commit -> new Cause(
+                        Mechanism.COMMIT_NOT_RETURNED,
+                        commit.exchange().sender(),
+                        "the coordinator acknowledged offset " + commit.offset() + " of " + input.partition() + " to "
+                                + commit.exchange().sender().describe() + ", and later did not return it"
+                                + describe(resumption),
+                        resumption.exchange().response().orElseThrow(),
+                        Stream.concat(evidence.stream(), Stream.of(commit.exchange()))
+                                .toList()));
+    }
+
+    private static String describe(Resumption resumption) {
+        return "; " + resumption.exchange().sender().describe()
+                + (resumption.offset() < 0
+                        ? " found no committed offset"
+                        : " resumed from offset " + resumption.offset());
     }
 
     private String interruption(Fetch first, Fetch second) {

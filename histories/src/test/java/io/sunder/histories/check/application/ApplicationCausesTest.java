@@ -211,6 +211,22 @@ class ApplicationCausesTest {
     }
 
     @Test
+    void theCommitOfAnotherGroupIsNotLost() throws IOException {
+        ApplicationRun run = ApplicationRun.sink()
+                .resume(1, -1)
+                .fetch(1, 0, 0)
+                .commit(1, 1)
+                .resume(2, "h", -1)
+                .fetch(2, 0, 2);
+
+        assertCause(
+                Mechanism.INPUT_FETCHED_AGAIN,
+                "instance 1 fetched offset 0 of in-0 in the group g, and instance 2 fetched it in the group h, and the result was stored again",
+                run,
+                stored(10, 10, 11, 12));
+    }
+
+    @Test
     void aSinkThatStartsAgainFromItsOwnPosition() throws IOException {
         assertCause(
                 Mechanism.INPUT_FETCHED_AGAIN,

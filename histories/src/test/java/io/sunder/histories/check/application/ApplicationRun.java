@@ -31,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Builds the history and the trace of a run in which an application copies {@code in-0} to {@code out-0}. The input has
  * the ids 10, 11 and 12 at the offsets 0, 1 and 2, all with one key. Each step takes one second.
  */
-final class ApplicationRun {
+public final class ApplicationRun {
     static final String INPUT = """
             1: send in-0 10 of k @ 0
             1: send in-0 11 of k @ 1
@@ -42,7 +42,7 @@ final class ApplicationRun {
             2: assign-beginning in-0
             2: read in-0 0=10 1=11 2=12
             """;
-    static final String OK = MessageBody.NO_ERROR;
+    public static final String OK = MessageBody.NO_ERROR;
 
     private final StringBuilder history = new StringBuilder();
     private final List<TraceEntry> trace = new ArrayList<>();
@@ -56,49 +56,49 @@ final class ApplicationRun {
         instance(1, InstanceState.STARTED).instance(2, InstanceState.STARTED);
     }
 
-    static ApplicationRun of(String header) {
+    public static ApplicationRun of(String header) {
         return new ApplicationRun("app.writes=out " + header, INPUT);
     }
 
-    static ApplicationRun sink() {
+    public static ApplicationRun sink() {
         return new ApplicationRun("", INPUT);
     }
 
-    ApplicationRun finalRead(String text) {
+    public ApplicationRun finalRead(String text) {
         finalRead = text;
         return this;
     }
 
-    ApplicationRun catchUp(CatchUp event) {
+    public ApplicationRun catchUp(CatchUp event) {
         catchUp = event;
         return this;
     }
 
-    ApplicationRun instance(int number, InstanceState state) {
+    public ApplicationRun instance(int number, InstanceState state) {
         history.append('@').append(++seconds).append("s\n");
         return event(new InstanceChanged(number, state));
     }
 
-    ApplicationRun expects(ApplicationResult... results) {
+    public ApplicationRun expects(ApplicationResult... results) {
         ApplicationEvent.Results.chunks(ResultSet.EXPECTED, List.of(results)).forEach(this::event);
         return this;
     }
 
-    ApplicationRun event(ApplicationEvent event) {
+    public ApplicationRun event(ApplicationEvent event) {
         history.append("application: ")
                 .append(JsonMapper.shared().writeValueAsString(event.json()))
                 .append('\n');
         return this;
     }
 
-    ApplicationRun fetch(int instance, long first, long last) {
+    public ApplicationRun fetch(int instance, long first, long last) {
         TracedBatch batch =
                 new TracedBatch(first, last, 0, 0, (int) (last - first + 1), 9, 0, 0, TracedBatch.Kind.DATA);
         return fetch(instance, batch);
     }
 
     /** Fetches a batch with read_uncommitted. */
-    ApplicationRun fetch(int instance, TracedBatch batch) {
+    public ApplicationRun fetch(int instance, TracedBatch batch) {
         var position = new FetchApi.Position("in-0", batch.baseOffset(), 0, -1, -1, 1);
         var result = new FetchApi.Result("in-0", OK, 3, 3, 0, -1, -1, -1, -1, -1, 1, List.of(batch), List.of());
         request(instance, new FetchApi.Request(-1, -1, false, 1, 1, 1, List.of(position)));
@@ -106,14 +106,14 @@ final class ApplicationRun {
     }
 
     /** Sends a batch without idempotence. */
-    ApplicationRun produce(int instance, int acks, int records) {
+    public ApplicationRun produce(int instance, int acks, int records) {
         return produce(
                 instance,
                 acks,
                 new TracedBatch(0, records - 1, -1, trace.size(), records, -1, -1, -1, TracedBatch.Kind.DATA));
     }
 
-    ApplicationRun produceInTransaction(int instance, int records) {
+    public ApplicationRun produceInTransaction(int instance, int records) {
         return produce(
                 instance,
                 -1,
@@ -126,22 +126,22 @@ final class ApplicationRun {
                 new ProduceApi.Request(acks, 1, "", List.of(new ProduceApi.Records("out-0", List.of(batch)))));
     }
 
-    ApplicationRun produced(String error, long baseOffset) {
+    public ApplicationRun produced(String error, long baseOffset) {
         return response(new ProduceApi.Response(0, List.of(new ProduceApi.Result("out-0", error, baseOffset, 0))));
     }
 
-    ApplicationRun commit(int instance, long offset) {
+    public ApplicationRun commit(int instance, long offset) {
         return commit("OffsetCommit", instance, offset, OK);
     }
 
-    ApplicationRun commit(String api, int instance, long offset, String error) {
+    public ApplicationRun commit(String api, int instance, long offset, String error) {
         request(
                 instance,
                 new GroupApi.Request(api, "g", "m", 1, "", 7, 0, List.of(new GroupApi.Offset("in-0", offset, 0))));
         return response(new GroupApi.Response(api, OK, List.of(new GroupApi.Result("in-0", error, "", -1))));
     }
 
-    ApplicationRun endTransaction(int instance, TransactionApi.Action action) {
+    public ApplicationRun endTransaction(int instance, TransactionApi.Action action) {
         request(
                 instance,
                 new TransactionApi.Request(
@@ -149,10 +149,14 @@ final class ApplicationRun {
         return response(new TransactionApi.Response("EndTxn", OK, -1, -1, List.of()));
     }
 
-    ApplicationRun resume(int instance, long offset) {
-        request(instance, new GroupApi.Request("OffsetFetch", "g", "", -1, "", -1, -1, List.of()));
+    public ApplicationRun resume(int instance, long offset) {
+        return resume(instance, "g", offset);
+    }
+
+    public ApplicationRun resume(int instance, String group, long offset) {
+        request(instance, new GroupApi.Request("OffsetFetch", group, "", -1, "", -1, -1, List.of()));
         return response(
-                new GroupApi.Response("OffsetFetch", OK, List.of(new GroupApi.Result("in-0", OK, "g", offset))));
+                new GroupApi.Response("OffsetFetch", OK, List.of(new GroupApi.Result("in-0", OK, group, offset))));
     }
 
     private ApplicationRun request(int instance, MessageBody body) {
@@ -183,18 +187,18 @@ final class ApplicationRun {
     }
 
     /** Returns results with these ids at consecutive offsets of {@code out-0}. */
-    static List<ApplicationResult> output(int... ids) {
+    public static List<ApplicationResult> output(int... ids) {
         return IntStream.range(0, ids.length)
                 .mapToObj(i -> ApplicationResult.of("" + ids[i]).at("out-0", i))
                 .toList();
     }
 
-    static List<ApplicationResult> stored(int... ids) {
+    public static List<ApplicationResult> stored(int... ids) {
         return IntStream.of(ids).mapToObj(id -> ApplicationResult.of("" + id)).toList();
     }
 
     /** Ends the run with its actual results, and writes its files. */
-    Path write(Path directory, List<ApplicationResult> results) throws IOException {
+    public Path write(Path directory, List<ApplicationResult> results) throws IOException {
         history.append('@').append(++seconds).append("s\n").append(finalRead);
         event(catchUp);
         ApplicationEvent.Results.chunks(ResultSet.ACTUAL, results).forEach(this::event);
