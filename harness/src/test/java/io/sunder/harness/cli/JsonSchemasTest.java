@@ -104,7 +104,9 @@ class JsonSchemasTest {
 
     @Test
     void whatSunderWritesIsValid() {
-        Scenario random = ScenarioFile.parse("x", "{name: x, time-limit: 5m}")
+        Scenario random = ScenarioFile.parse(
+                        "x",
+                        "{name: x, time-limit: 5m, workload: {name: application, command: a, reads: orders, writes: orders-out, guarantee: at-least-once}}")
                 .withNemesis(new NemesisSpec(List.of(NemesisKind.values()), Duration.ofSeconds(2)));
 
         assertThat(errors(SCENARIO, ScenarioWriter.text(random))).isEmpty();

@@ -14,6 +14,13 @@ public final class FakeRoles implements Roles {
     public volatile List<Integer> replicas = List.of(1, 2, 3);
     final List<Integer> voters = new CopyOnWriteArrayList<>(List.of(101));
 
+    public volatile List<Integer> instances = List.of();
+
+    @Override
+    public List<Integer> instances() {
+        return instances;
+    }
+
     @Override
     public List<Integer> brokers() {
         return brokers;

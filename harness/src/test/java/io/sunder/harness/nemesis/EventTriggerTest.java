@@ -11,6 +11,7 @@ import io.sunder.harness.trace.EventFeed;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.history.FaultEffects;
+import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.trace.ProtocolEvent;
 import io.sunder.histories.trace.ProtocolEvent.Kind;
 import io.sunder.histories.trace.ProtocolEvent.Role;
@@ -37,6 +38,7 @@ class EventTriggerTest {
 
     private final VirtualClock clock = new VirtualClock();
     private final List<EventFeed.Subscriber> subscribers = new CopyOnWriteArrayList<>();
+    private final FakeRoles roles = new FakeRoles();
     private final List<String> injections = new ArrayList<>();
     private Optional<FaultScheduler> nemesis = Optional.empty();
 
@@ -52,7 +54,8 @@ class EventTriggerTest {
     }
 
     private static List<FaultSpec> read(String faults) {
-        return new ScheduleReader(new ClusterNames(List.of("orders-0"), 3, 1), Duration.ofSeconds(30), false)
+        return new ScheduleReader(
+                        new ClusterNames(List.of("orders-0"), 3, 1).withInstances(2), Duration.ofSeconds(30), false)
                 .read(YamlValue.parse("faults", "[" + faults + "]"));
     }
 
@@ -73,7 +76,7 @@ class EventTriggerTest {
                 clock,
                 read(faults),
                 (fault, random) -> Optional.of(new Prepared(fault, new Logged(fault.name() + " " + fault.yaml()))),
-                new FakeRoles(),
+                roles,
                 progress,
                 (kind, value) -> {},
                 id -> new SplittableRandom(1)));
@@ -118,6 +121,26 @@ class EventTriggerTest {
         clock.runUntilMs(11);
 
         assertThat(atRelease).isCompletedWithValue(List.of("10 pause 3"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kill, 1, DROPPED", "pause, 2, FORWARDED"})
+    void theMessageOfAnInstanceIsDroppedIfTheFaultEndsTheInstance(String fault, int survivor, Handling handling) {
+        start("{when: {event: {is: request, sender: instance(any), nth: 2}}, " + fault + ": event(sender)}");
+        roles.instances = List.of(InstanceNames.id(survivor));
+        clock.runUntilMs(10);
+        EventFeed.Subscriber watch = subscribers.get(0);
+
+        assertThat(watch.arrived(List.of(new ProtocolEvent(Kind.REQUEST, "Produce", "", "NONE", Map.of()))))
+                .isEmpty();
+        assertThat(watch.arrived(alterPartition(3))).isEmpty();
+        assertThat(watch.arrived(alterPartition(InstanceNames.id(1)))).isEmpty();
+        CompletableFuture<Handling> released =
+                watch.arrived(alterPartition(InstanceNames.id(2))).orElseThrow();
+        clock.runUntilMs(11);
+
+        assertThat(injections).containsExactly("10 " + fault + " instance(2)");
+        assertThat(released).isCompletedWithValue(handling);
     }
 
     @Test

@@ -194,7 +194,9 @@ class RandomScheduleTest {
     }
 
     private static List<FaultSpec> draw(String kinds, long seed) {
-        return scenario("nemesis: {kinds: [" + kinds + "]}")
+        String application =
+                ", workload: {name: application, command: a, reads: orders, writes: orders-out, guarantee: at-least-once}";
+        return scenario("nemesis: {kinds: [" + kinds + "]}" + (kinds.contains("instance") ? application : ""))
                 .withRandomFaults(new SplittableRandom(seed))
                 .faults();
     }

@@ -15,6 +15,7 @@ import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.link.Stall;
 import io.sunder.harness.toxiproxy.ToxiproxyServer;
 import io.sunder.histories.trace.EntryText;
+import io.sunder.histories.trace.ProtocolEvent;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceMessage;
@@ -38,6 +39,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -63,6 +66,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TraceRecorderTest {
     private static final LinkId FOLLOWER = LinkId.parse("2>1");
     private static final LinkId CLIENT = LinkId.parse("client>1");
+    private static final LinkId INSTANCE = LinkId.parse("instance-1>1");
     private static final Uuid ORDERS = new Uuid(7, 8);
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     private static final int SESSION = 55;
@@ -81,6 +85,7 @@ class TraceRecorderTest {
     private TraceRecorder.Recording recording;
     private TraceSummary summary;
     private int correlationId;
+    private boolean withInstance;
 
     /** Both ends of a connection through a link. */
     private record Wire(Socket client, Socket server) {
@@ -116,6 +121,9 @@ class TraceRecorderTest {
         InetSocketAddress upstream = new InetSocketAddress(LOOPBACK, broker.getLocalPort());
         InetSocketAddress any = new InetSocketAddress(LOOPBACK, 0);
         mesh.add(List.of(new LinkEndpoint(FOLLOWER, any, upstream), new LinkEndpoint(CLIENT, any, upstream)));
+        if (withInstance) {
+            mesh.add(List.of(new LinkEndpoint(INSTANCE, any, upstream)));
+        }
         recorder = closing(new TraceRecorder(System::nanoTime));
         recorder.start(mesh, Optional.empty(), TraceRecorder.Mode.BACKGROUND);
         recorder.registerTopicIds(Map.of("orders", ORDERS.toString()));
@@ -468,5 +476,37 @@ class TraceRecorderTest {
 
         assertThat(finish()).isEqualTo(expected);
         assertThat(entries).allMatch(entry -> entry.eventsBefore() <= entry.sequence() / 2 + 1);
+    }
+
+    @Test
+    void theRequestOfAnInstanceWaitsForItsFaultAndIsThenDropped() throws IOException, InterruptedException {
+        withInstance = true;
+        Wire wire = record(INSTANCE);
+        CountDownLatch arrived = new CountDownLatch(1);
+        CompletableFuture<TraceMessage.Handling> injection = new CompletableFuture<>();
+        recorder.subscribe(new EventFeed.Subscriber() {
+            @Override
+            public void recorded(List<ProtocolEvent> entry) {}
+
+            @Override
+            public boolean awaits(String api, boolean request) {
+                return true;
+            }
+
+            @Override
+            public Optional<CompletableFuture<TraceMessage.Handling>> arrived(List<ProtocolEvent> message) {
+                arrived.countDown();
+                return Optional.of(injection);
+            }
+        });
+
+        wire.client().getOutputStream().write(produce());
+        assertThat(arrived.await(30, TimeUnit.SECONDS)).isTrue();
+        // Other links would deliver the request after 500 ms.
+        Thread.sleep(700);
+        injection.complete(TraceMessage.Handling.DROPPED);
+
+        assertThat(wire.server().getInputStream().read()).isEqualTo(-1);
+        assertThat(finish()).containsExactly(PRODUCE.replace("client", "instance-1") + " DROPPED");
     }
 }

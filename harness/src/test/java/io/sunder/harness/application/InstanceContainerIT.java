@@ -1,0 +1,76 @@
+package io.sunder.harness.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.harness.cluster.Deadline;
+import io.sunder.harness.docker.DockerDaemon;
+import io.sunder.harness.docker.ImageFinder;
+import io.sunder.harness.docker.ImageRequest;
+import io.sunder.harness.docker.ImageSettings;
+import io.sunder.harness.target.JvmTarget;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs a shell command as an instance in Kafka's image. */
+@Tag("docker")
+class InstanceContainerIT {
+    private static final String COMMAND =
+            "trap 'exit 7' TERM; echo started $SUNDER_BOOTSTRAP; while :; do echo >> $SUNDER_DATA/ticks; sleep 0.05; done";
+
+    @Test
+    void aContainerIsPausedKilledRestartedAndStopped(@TempDir Path directory) throws IOException, InterruptedException {
+        DockerDaemon daemon = DockerDaemon.connect();
+        String image = ImageFinder.withoutPulling(daemon)
+                .find(ImageRequest.of(JvmTarget.parse("kafka"), ImageSettings.of(System.getenv())), note -> {})
+                .nodes();
+        var spec = new InstanceSpec(Optional.of(COMMAND), Optional.of(image), Map.of(), 1, directory);
+        try (ApplicationInstances instances =
+                ApplicationInstances.create(spec, directory, number -> "host:1", (one, change) -> {}, step -> {})) {
+            Instance instance = instances.get(1);
+            Path ticks = instances.data().resolve("ticks");
+            instances.start();
+            awaitGrowth(ticks);
+            assertThat(Files.getOwner(ticks)).isEqualTo(Files.getOwner(directory));
+
+            instance.pause();
+            long size = Files.size(ticks);
+            Thread.sleep(500);
+            assertThat(ticks).hasSize(size);
+            instance.resume();
+            awaitGrowth(ticks);
+
+            instance.kill();
+            instance.start();
+            awaitGrowth(ticks);
+            instance.terminate();
+            await(() -> !instance.isAlive());
+            assertThat(instance.exitStatus()).hasValue(7);
+            assertThat(instance.logTail().lines())
+                    .filteredOn("    started host:1"::equals)
+                    .hasSize(2);
+
+            instance.start();
+            instance.pause();
+        }
+        assertThat(daemon.client().listContainersCmd().withShowAll(true).exec())
+                .noneMatch(container -> container.getNames()[0].endsWith("-instance-1"));
+    }
+
+    private static void awaitGrowth(Path file) {
+        long size = file.toFile().length();
+        await(() -> file.toFile().length() > size);
+    }
+
+    private static void await(BooleanSupplier condition) {
+        assertThat(Deadline.after(Duration.ofMinutes(1)).await(condition, Duration.ofMillis(20), "testing"))
+                .isTrue();
+    }
+}

@@ -1,0 +1,125 @@
+package io.sunder.harness.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sunder.harness.application.ApplicationInstances;
+import io.sunder.harness.application.Instance;
+import io.sunder.harness.application.InstanceSpec;
+import io.sunder.harness.link.LinkEndpoint;
+import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class InstanceFaultsTest {
+    private static final String AT_COMMIT = "when: {event: {is: request, api: OffsetCommit, sender: instance(any)}}";
+
+    private static Scenario scenario(String more) {
+        return ScenarioFile.parse(
+                "s",
+                "{name: s, time-limit: 5m, workload: {name: application, command: a, instances: 2, reads: orders,"
+                        + " writes: out, guarantee: at-least-once}, " + more + "}");
+    }
+
+    private static Fault read(String fault) {
+        return scenario("faults: [{at: 1s, " + fault + "}]").faults().get(0).fault();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kill, was killed", "pause, was paused", "stop, exited with status 143"})
+    void aFaultChangesOneInstanceUntilItsHeal(String kind, String witness, @TempDir Path directory) {
+        var spec = new InstanceSpec(Optional.of("exec sleep 600"), Optional.empty(), Map.of(), 2, directory);
+        try (LinkMesh mesh = LinkMesh.embedded();
+                var instances =
+                        ApplicationInstances.create(spec, directory, n -> "", (one, change) -> {}, step -> {})) {
+            instances.start();
+            FaultContext context = new FaultFixture().on(mesh).withInstances(instances::all);
+            Injection injection = FaultFixture.prepare(context, read(kind + ": instance(2)"));
+
+            injection.start();
+            assertThat(instances.get(1).state()).isEqualTo(Instance.State.RUNNING);
+            assertThat(instances.get(2).state()).isNotEqualTo(Instance.State.RUNNING);
+            injection.heal();
+
+            assertThat(instances.get(2).state()).isEqualTo(Instance.State.RUNNING);
+            assertThat(injection.witness().orElseThrow())
+                    .startsWith("instance-2")
+                    .contains(witness);
+            assertThat(injection.effects().json()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "cut: instance(2)-to-1                       | instance-2>1                           | {}",
+                "cut: {links: client, node: instance(1)}     | instance-1>1                           | {}",
+                "cut: client-to-1                            | client>1 instance-1>1 instance-2>1     | {partition=[client>1]}",
+                "isolate: {node: 1, clients: true}           | 2>1 client>1 instance-1>1 instance-2>1 | {partition=[2>1, client>1]}",
+                "isolate: 1                                  | 2>1                                    | {partition=[2>1]}"
+            })
+    void theLinksOfInstancesAreClientLinksThatExcuseNothing(String fault, String targets, String effects) {
+        InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (LinkMesh mesh = LinkMesh.embedded()) {
+            mesh.add(Stream.of("2>1", "client>1", "instance-1>1", "instance-2>1")
+                    .map(link -> new LinkEndpoint(LinkId.parse(link), any, new InetSocketAddress(any.getAddress(), 1)))
+                    .toList());
+
+            Injection injection = FaultFixture.prepare(new FaultFixture().on(mesh), read(fault));
+
+            assertThat(String.join(" ", injection.targets())).isEqualTo(targets);
+            assertThat(injection.effects()).hasToString(effects);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "at: 1s, kill: instance(3)                         | there is no instance(3); the workload's 'instances' is 2",
+                "at: 1s, kill: instance-1                          | is written instance(1)",
+                "at: 1s, wipe: instance(1)                         | 'instance(1)' is not a node",
+                "at: 1s, cut: {from: 1, to: instance(1)}           | 'instance(1)' is not a node",
+                "at: 1s, kill: [1, instance(1)]                    | need separate faults",
+                "at: 1s, kill: instance(1), until: recovered       | only to faults that terminate nodes",
+                "when: {event: {is: request, receiver: instance(1)}}, kill: 1 | only the 'sender' of a request",
+                AT_COMMIT + ", wipe: event(sender)                 | wipe cannot be injected"
+            })
+    void anImpossibleFaultIsRejected(String fault, String error) {
+        assertThatThrownBy(() -> scenario("faults: [{" + fault + "}]")).hasMessageContaining(error);
+    }
+
+    @Test
+    void instancesNeedTheWorkload() {
+        for (String faults : List.of("faults: [{at: 1s, kill: instance(any)}]", "nemesis: {kinds: instance}")) {
+            assertThatThrownBy(() -> ScenarioFile.parse("s", "{name: s, " + faults + "}")
+                            .withRandomFaults(new SplittableRandom(1)))
+                    .hasMessageContaining("the workload 'application'");
+        }
+    }
+
+    @Test
+    void randomFaultsAreReadAsTheyWereWritten() {
+        Scenario drawn = scenario("nemesis: {kinds: instance}").withRandomFaults(new SplittableRandom(1));
+        String text = ScenarioWriter.text(drawn);
+
+        assertThat(text).contains("event(sender)", "event(receiver)", "instance(any)", "blackhole");
+        assertThat(ScenarioWriter.text(ScenarioFile.parse("s", text))).isEqualTo(text);
+    }
+}
