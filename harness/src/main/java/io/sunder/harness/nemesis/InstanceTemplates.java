@@ -7,9 +7,10 @@ import io.sunder.harness.fault.LinkFault;
 import io.sunder.harness.fault.PauseFault;
 import io.sunder.harness.fault.StopFault;
 import io.sunder.harness.link.Blackhole;
-import io.sunder.harness.link.Cut;
 import io.sunder.harness.link.Direction;
+import io.sunder.harness.link.Reset;
 import io.sunder.histories.trace.ProtocolEvent.Role;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +42,7 @@ public final class InstanceTemplates {
     private static FaultChain cutOff(FaultDraw d) {
         return FaultChain.of(
                 d.happens(0.3)
-                        ? LinkFault.between(new Cut(), Direction.BOTH, ANY, d.broker)
+                        ? LinkFault.between(new Reset(Duration.ZERO), Direction.BOTH, ANY, d.broker)
                         : LinkFault.between(
                                 new Blackhole(), d.oneOf(Direction.BOTH, Direction.RESPONSE), ANY, d.broker));
     }
@@ -49,7 +50,7 @@ public final class InstanceTemplates {
     /** Kills an instance just before the broker receives a request, or just after it has handled one. */
     private static FaultChain killAt(String api, FaultDraw d) {
         Role role = d.oneOf(Role.SENDER, Role.RECEIVER);
-        EventFilter message = role == Role.SENDER ? EventFilter.request(api) : EventFilter.response(api, "");
+        EventFilter message = role == Role.SENDER ? EventFilter.request(api) : EventFilter.response(api, "NONE");
         return FaultChain.of(new KillFault(new EventSelector(role))).at(message.with(role, ANY.id()));
     }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
@@ -52,12 +54,48 @@ class AddressToxicTest {
     @ParameterizedTest
     @MethodSource("answers")
     void changesTheAddressAndNothingElse(ApiMessage response) {
-        assertRewritten(response, response.highestSupportedVersion());
+        ApiMessageType type = ApiMessageType.fromApiKey(response.apiKey());
+        short first = switch (type) {
+            case FIND_COORDINATOR -> 4;
+            case PRODUCE -> 10;
+            case FETCH -> 16;
+            default -> response.lowestSupportedVersion();
+        };
+        for (short version = first; version <= response.highestSupportedVersion(); version++) {
+            assertRewritten(response, version);
+        }
+    }
+
+    /** A new version of Kafka may add a response with broker addresses, which the toxic must then rewrite. */
+    @Test
+    void noOtherResponseHasBrokerAddresses() {
+        List<String> withAddresses = Stream.of(ApiKeys.values())
+                .filter(api -> api.hasValidVersion() && api.inScope(ApiMessageType.ListenerType.BROKER))
+                .filter(api -> Stream.of(api.messageType.responseSchemas())
+                        .anyMatch(schema -> String.valueOf(schema).matches(".*[{,]host:\\w+,port:.*")))
+                .map(api -> api.name)
+                .toList();
+
+        // DescribeQuorum has the addresses of controllers, and the two for Streams those of the application.
+        assertThat(withAddresses)
+                .containsExactlyInAnyOrder(
+                        "Metadata",
+                        "DescribeCluster",
+                        "FindCoordinator",
+                        "Produce",
+                        "Fetch",
+                        "ShareFetch",
+                        "ShareAcknowledge",
+                        "DescribeQuorum",
+                        "StreamsGroupHeartbeat",
+                        "StreamsGroupDescribe");
     }
 
     @Test
     void findsTheCoordinatorOfOldVersionsToo() {
-        assertRewritten(new FindCoordinatorResponseData().setHost("far").setPort(1), (short) 2);
+        for (short version = 0; version < 4; version++) {
+            assertRewritten(new FindCoordinatorResponseData().setHost("far").setPort(1), version);
+        }
     }
 
     private static void assertRewritten(ApiMessage response, short version) {
