@@ -118,11 +118,21 @@ final class ExternalFinalRead {
             missing.poll(
                     view.isEmpty() ? List.of(partition) : List.of(), run.clock().nanoTime());
             if (!missing.confirmed().isEmpty()) {
-                return FinalBatches.none(partition, Status.DELETED);
+                return FinalBatches.none(
+                        partition, isIdOfTopic(PartitionNames.topic(partition)) ? Status.UNREAD : Status.DELETED);
             }
             run.clock().sleep(RETRY_INTERVAL.toNanos());
         } while (!deadline.passed() && !(run.stop().isRequested() && stopped.passed()));
         return FinalBatches.none(partition, Status.UNREAD);
+    }
+
+    /** Without the metadata log, the trace has only the id of a topic that a client has created. */
+    private boolean isIdOfTopic(String name) {
+        try (ObserverConnection broker = new ObserverConnection(bed.brokers(), 1, REQUEST_TIMEOUT)) {
+            return broker.describeAll().stream()
+                    .flatMap(all -> all.ids().values().stream())
+                    .anyMatch(id -> id.toString().equals(name));
+        }
     }
 
     private void readToEnd(BatchReader reader, Deadline markers) throws IOException {

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.workloads.workload.Workload;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -147,6 +149,33 @@ class TestSettingsTest {
                 Plain.class.getAnnotation(SunderTest.class), "OrdersTest." + longest, PLAIN, key -> Optional.empty());
 
         assertEquals("x" + longest, settings.scenario().name());
+    }
+
+    @SunderTest(
+            clientTopics = {"payments", "invoices"},
+            settings = "topics: [{name: orders, partitions: 4}, {name: payments, partitions: 1}]")
+    private static final class ClientTopics {}
+
+    @SunderTest(clientTopics = "orders")
+    private static final class OnlyClientTopics {}
+
+    @Test
+    void anUnlistedClientTopicIsAddedWithTheSettingsOfTheFirstTopic() {
+        assertEquals(
+                List.of("orders 4", "payments 1", "invoices 4"),
+                of(ClientTopics.class, PLAIN, Map.of()).scenario().topics().stream()
+                        .map(topic -> topic.name() + " " + topic.partitions())
+                        .toList());
+    }
+
+    @Test
+    void theWorkloadNeedsATopicOfItsOwn() {
+        assertMessage(OnlyClientTopics.class, "leave no topic for Sunder's workload");
+    }
+
+    @Test
+    void theEmbeddedEngineIsTheDefaultSoThatThereIsATrace() {
+        assertEquals(new LinkEngine.Embedded(), of(Plain.class, PLAIN, Map.of()).engine());
     }
 
     private static void assertMessage(Class<?> annotated, String part) {
