@@ -71,8 +71,10 @@ class AddressToxicTest {
     void noOtherResponseHasBrokerAddresses() {
         List<String> withAddresses = Stream.of(ApiKeys.values())
                 .filter(api -> api.hasValidVersion() && api.inScope(ApiMessageType.ListenerType.BROKER))
-                .filter(api -> Stream.of(api.messageType.responseSchemas())
-                        .anyMatch(schema -> String.valueOf(schema).matches(".*[{,]host:\\w+,port:.*")))
+                .filter(api -> Stream.of(
+                                api.messageType.newResponse().getClass().getNestMembers())
+                        .flatMap(struct -> Stream.of(struct.getMethods()))
+                        .anyMatch(method -> method.getName().equals("port")))
                 .map(api -> api.name)
                 .toList();
 
