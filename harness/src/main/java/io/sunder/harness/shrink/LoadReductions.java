@@ -30,11 +30,11 @@ final class LoadReductions {
                 new Reduction("rate", LoadReductions::rate));
     }
 
-    /** Removes one of the topics that no fault refers to. */
+    /** Removes one of the topics that no fault refers to. An application may need any of them. */
     private static List<Scenario> topics(Scenario scenario) {
         List<Scenario> candidates = new ArrayList<>();
         for (TopicSpec topic : scenario.topics()) {
-            if (scenario.topics().size() > 1 && !isReferenced(scenario, topic.name())) {
+            if (scenario.instances() == 0 && scenario.topics().size() > 1 && !isReferenced(scenario, topic.name())) {
                 candidates.add(scenario.withTopics(scenario.topics().stream()
                         .filter(other -> !other.equals(topic))
                         .toList()));
