@@ -121,7 +121,7 @@ final class CampaignSources {
     private void put(String location, String text) {
         RunSettings settings = configurer.settings(location, text, store);
         settings.requireKnownProperties();
-        if (settings.isSimulated()) {
+        if (settings.isSimulated() || settings.scenario().instances() > 0) {
             settings.requireRunnable();
         }
         String name = settings.scenario().name();

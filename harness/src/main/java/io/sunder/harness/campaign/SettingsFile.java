@@ -46,8 +46,8 @@ final class SettingsFile {
         // The checksum of a file that contains a secret would confirm a guess at the secret.
         boolean hasSecrets = !scenario.withoutSecrets().equals(scenario);
         CRC32 checksum = new CRC32();
-        checksum.update(
-                (hasSecrets ? ScenarioWriter.text(scenario.withSeed(0)) : text).getBytes(StandardCharsets.UTF_8));
+        checksum.update((hasSecrets ? ScenarioWriter.portableText(scenario.withSeed(0)) : text)
+                .getBytes(StandardCharsets.UTF_8));
         Scenario.ClusterSettings cluster = scenario.cluster();
         RuntimeKind runtime = containers.runtime();
 

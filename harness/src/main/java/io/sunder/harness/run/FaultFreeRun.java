@@ -28,7 +28,7 @@ final class FaultFreeRun {
     /** Creates the second run of {@code original}, whose cluster {@code tested} is still running. */
     FaultFreeRun(RunContext original, TestBed tested, Application application) {
         Scenario scenario = original.scenario().withFaults(List.of()).withoutNemesis();
-        Path directory = original.directory().path().resolve("fault-free");
+        Path directory = original.directory().faultFree();
         RunException.wrapIo(directory + " cannot be created", () -> Files.createDirectories(directory));
         this.run = new RunContext(
                 original.settings().withScenario(scenario, ""),
@@ -63,7 +63,7 @@ final class FaultFreeRun {
             throws ListingException, InterruptedException {
         ApplicationInstances instances = ApplicationInstances.create(
                 RunningApplication.spec(application),
-                run.directory().path().resolve("application"),
+                run.directory().application(),
                 bed::bootstrapServersOfInstance,
                 (instance, change) -> {},
                 run.console()::progress);

@@ -216,9 +216,24 @@ public final class RunDirectory {
         }
     }
 
-    /** Deletes the nodes' logs and data, or throws {@link RunException}. The history and derived files remain. */
+    /** Returns the directory with the logs and the data of an application's instances. */
+    Path application() {
+        return path.resolve("application");
+    }
+
+    /** Returns the directory of the second run that provides an application's expected results. */
+    Path faultFree() {
+        return path.resolve("fault-free");
+    }
+
+    /**
+     * Deletes the nodes' logs and data, an application's data and its fault-free run, or throws {@link RunException}.
+     * The history, the derived files and the instances' logs remain.
+     */
     public void deleteNodes() {
         deleteTree(nodes());
+        deleteTree(application().resolve("data"));
+        deleteTree(faultFree());
     }
 
     /** Dumps the replicas of the partitions with violations, from which their signatures are derived. */

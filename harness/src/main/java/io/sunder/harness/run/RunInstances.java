@@ -14,7 +14,7 @@ final class RunInstances {
     static ApplicationInstances create(RunContext run, TestBed bed, InstanceSpec spec, RunJournal journal) {
         ApplicationInstances instances = ApplicationInstances.create(
                 spec,
-                run.directory().path().resolve("application"),
+                run.directory().application(),
                 bed::bootstrapServersOfInstance,
                 (instance, change) -> {
                     journal.recorder().observeApplication(change);

@@ -26,6 +26,16 @@ public final class ScenarioWriter {
         return textWithSecrets(scenario.withoutSecrets());
     }
 
+    /** Returns a text for checksums. It omits the directory of an application, which may differ between machines. */
+    public static String portableText(Scenario scenario) {
+        String text = text(scenario);
+        return scenario.workload()
+                .application()
+                .map(application ->
+                        text.replace(application.program().directory().toString(), ""))
+                .orElse(text);
+    }
+
     /** Returns the YAML including secrets, for immediate use. It must never be written to a file. */
     public static String textWithSecrets(Scenario scenario) {
         List<Map<String, Object>> faults = new ArrayList<>();

@@ -34,11 +34,16 @@ public final class ProgramFiles {
      * machines of a sharded campaign.
      */
     public static List<Path> namedIn(List<String> command) {
+        return namedIn(command, Path.of(""));
+    }
+
+    /** Like {@link #namedIn(List)}, for a command that runs in a directory. */
+    public static List<Path> namedIn(List<String> command, Path directory) {
         return command.stream()
                 .flatMap(argument -> Stream.concat(Stream.of(argument), SEPARATORS.splitAsStream(argument)))
                 .filter(word -> !word.isEmpty())
                 .distinct()
-                .flatMap(ProgramFiles::candidates)
+                .flatMap(word -> candidates(word, directory))
                 .filter(file -> !file.startsWith("/usr/bin") && !file.startsWith("/bin"))
                 .filter(file -> Files.isRegularFile(file) && Files.isReadable(file))
                 .filter(file -> Files.isExecutable(file)
@@ -46,13 +51,13 @@ public final class ProgramFiles {
                 .toList();
     }
 
-    private static Stream<Path> candidates(String word) {
+    private static Stream<Path> candidates(String word, Path base) {
         try {
             if (word.endsWith("/*")) {
-                Path directory = Path.of(word.substring(0, word.length() - 1));
+                Path directory = base.resolve(word.substring(0, word.length() - 1));
                 return Files.isDirectory(directory) ? ApacheKafka.jarsIn(directory).stream() : Stream.empty();
             }
-            return Stream.of(Path.of(word));
+            return Stream.of(base.resolve(word));
         } catch (InvalidPathException e) {
             return Stream.empty();
         }

@@ -5,14 +5,18 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.target.ProgramFiles;
 import io.sunder.harness.target.Target;
 import io.sunder.histories.check.HistoryCheck;
+import io.sunder.workloads.application.Application;
 import io.sunder.workloads.workload.Workload;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The programs on which a result depends: the target, the versions that its nodes switch to, the client, and Sunder.
+ * The programs on which a result depends: the target, the versions that its nodes switch to, the client,
+ * the application, and Sunder.
  * Saved results count only while the checksum stays the same.
  *
  * @param checksum a checksum of the programs' files, as far as they are known
@@ -33,10 +37,23 @@ public record TestedBuild(String checksum, List<String> unidentified) {
     /** Returns the build that a scenario tests. */
     public static TestedBuild of(Scenario scenario) {
         Stream<Target> upgrades = RunSettings.faultSupport(scenario).additionalTargets().stream();
-        return of(
+        TestedBuild cluster = of(
                 Stream.concat(Stream.of(Target.parse(scenario.target())), upgrades)
                         .toList(),
                 scenario.workload().get(Workload.CLIENT));
+        return scenario.workload().application().map(cluster::with).orElse(cluster);
+    }
+
+    private TestedBuild with(Application application) {
+        List<Path> files = new ArrayList<>(ProgramFiles.namedIn(
+                List.copyOf(application.commands().values()),
+                application.program().directory()));
+        application.files().stream().filter(Files::isRegularFile).forEach(files::add);
+        return new TestedBuild(
+                Integer.toHexString(
+                        List.of(checksum, ProgramFiles.checksum(files)).hashCode()),
+                Stream.concat(unidentified.stream(), Stream.of("the application"))
+                        .toList());
     }
 
     /** Returns the build of a target that is tested with the built-in client. */

@@ -24,6 +24,9 @@ class KeepPolicyTest {
         RunDirectory run = RunDirectory.create(store, "a", Instant.EPOCH);
         Files.writeString(run.history(), "{}");
         Files.createDirectories(run.nodes().resolve("broker-1/data"));
+        Files.createDirectories(run.path().resolve("application/data"));
+        Files.createFile(run.path().resolve("application/instance-1.log"));
+        Files.createDirectories(run.path().resolve("fault-free/nodes"));
         TrialResult kept = policy.apply(result.withRunPath(run.path().toString()));
         assertEquals(Files.exists(run.path()), kept.directory().isPresent());
         return run;
@@ -53,5 +56,8 @@ class KeepPolicyTest {
         RunDirectory third = apply(policy, Results.invalid("a", 3));
         assertTrue(Files.exists(third.history()));
         assertFalse(Files.exists(third.nodes()));
+        assertFalse(Files.exists(third.path().resolve("application/data")));
+        assertFalse(Files.exists(third.path().resolve("fault-free")));
+        assertTrue(Files.exists(third.path().resolve("application/instance-1.log")));
     }
 }
