@@ -53,6 +53,7 @@ public final class CampaignDirectory implements AutoCloseable {
     public void register(ShardFile work, String advice) {
         SettingsFile settings = new SettingsFile(path);
         Optional<String> conflict = settings.conflict(work.plan().settings())
+                .filter(difference -> results.exists())
                 .or(() -> settings.missingFor(results.latest()))
                 .or(() -> ShardFile.read(path)
                         .filter(earlier -> results.exists() && !earlier.shard().equals(work.shard()))

@@ -7,9 +7,14 @@ import io.sunder.harness.hunt.Hunt;
 import io.sunder.harness.hunt.HuntSettings;
 import io.sunder.harness.hunt.feature.FeatureChoice;
 import io.sunder.harness.report.Console;
+import io.sunder.harness.run.Privileges;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.run.SimulatedRun;
+import io.sunder.harness.run.TrustPolicy;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.histories.history.IoReason;
@@ -25,6 +30,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code sunder hunt}: a search for bugs that have no scenario. */
 @Command(
@@ -32,6 +38,7 @@ import picocli.CommandLine.Option;
         description = {
             "Searches for unknown bugs with many short episodes of random faults.",
             "It simulates them if it can, shrinks new findings, and confirms them on processes. Run it again to resume.",
+            "With a scenario, such as that of your application, only the faults are random.",
             "Each job has its own cluster or simulation worker, and needs about one CPU.",
             ""
         },
@@ -41,16 +48,25 @@ import picocli.CommandLine.Option;
             "  sunder hunt --budget 1h --baseline kafka",
             "  sunder hunt --runtime process --budget 10m --baseline kafka --folder store/real",
             "  sunder hunt --defect RP-3003 --budget 3m --folder store/try",
+            "  sunder hunt billing.yaml --budget 30m --folder store/billing",
             "  sunder hunt --target kafka-home:build --folder tonight",
             "",
             "Exit code: 1 for a new violation, else 255 for a harness error, else 2 if a cluster did not recover, the hunt",
             "was stopped, or fewer than half of the episodes reached a verdict, else 0."
         })
 final class HuntCommand implements Callable<Integer> {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "SCENARIO",
+            description = "A scenario whose cluster, topics and workload every episode keeps. Its faults are not used."
+                    + " An application has one job by default.")
+    private Optional<String> scenario = Optional.empty();
+
     @Option(
             names = "--target",
             paramLabel = "TARGET",
-            description = "The broker under test (default: kafka; with --defect, the build that has it).")
+            description =
+                    "The broker under test (default: the scenario's, or kafka; with --defect, the build that has it).")
     private Optional<String> target = Optional.empty();
 
     @Option(
@@ -127,8 +143,11 @@ final class HuntCommand implements Callable<Integer> {
             paramLabel = "RUNTIME",
             description =
                     "Where nodes run: simulation (each episode in virtual time, replayed exactly by its seed; needs a JDK 25)"
-                            + " or process. Default: simulation if it is possible.")
+                            + " or process; with a scenario, also docker or auto. Default: simulation if it is possible.")
     private Optional<RuntimeKind> runtime = Optional.empty();
+
+    @Mixin
+    private TrustOption trust = new TrustOption();
 
     @Mixin
     private VerbosityOptions verbosity = new VerbosityOptions();
@@ -136,8 +155,9 @@ final class HuntCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (Console console = verbosity.open()) {
-            HuntSettings settings =
-                    runtime.map(this::settings).orElseGet(() -> DefaultRuntime.choose(this::settings, console));
+            Optional<Scenario> base = scenario.map(this::read);
+            HuntSettings settings = runtime.map(chosen -> settings(chosen, base))
+                    .orElseGet(() -> DefaultRuntime.choose(chosen -> settings(chosen, base), console));
             if (settings.runtime() == RuntimeKind.SIMULATION) {
                 SimulatedRun.prepare(console);
             }
@@ -145,21 +165,37 @@ final class HuntCommand implements Callable<Integer> {
         }
     }
 
-    private HuntSettings settings(RuntimeKind chosen) {
+    private Scenario read(String source) {
+        String text = ScenarioLibrary.resolve(source);
+        Scenario read = ScenarioFile.parse(source, text);
+        if (TrustPolicy.isResult(Path.of(source))) {
+            trust.policy().require(Path.of(source), text, Privileges.of(read));
+        }
+        ScenarioOverrides.printWarnings(read);
+        return read;
+    }
+
+    private HuntSettings settings(RuntimeKind chosen, Optional<Scenario> base) {
+        // Concurrent runs of an application would compete for its ports and its database.
+        boolean application = base.filter(kept -> kept.instances() > 0).isPresent();
         return new HuntSettings(
-                target.orElse(defects.isEmpty() ? "kafka" : DefectCatalogue.targetWith(defects)),
+                target.orElse(
+                        defects.isEmpty()
+                                ? base.map(Scenario::target).orElse("kafka")
+                                : DefectCatalogue.targetWith(defects)),
                 defects,
                 NameValue.map(properties),
                 faults,
                 new FeatureChoice(with, without),
                 budget,
-                jobs.count(chosen),
+                application ? jobs.countOr(1) : jobs.count(chosen),
                 seed,
                 baseline.read(),
                 first,
                 folder,
                 shard,
-                chosen);
+                chosen,
+                base);
     }
 
     private int hunt(HuntSettings settings, Console console) throws InterruptedException {

@@ -46,6 +46,7 @@ final class InitCommand implements Runnable {
                 config: {min.insync.replicas: 2}
 
             # The clients. 'sunder list workloads' shows the other workloads, such as txn and group.
+            # The workload 'application' tests your own Kafka application.
             workload:
               name: log
               rate: 200

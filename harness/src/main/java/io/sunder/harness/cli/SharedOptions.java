@@ -38,8 +38,12 @@ public final class SharedOptions {
 
         /** Like {@link #count()}, but the default depends on the runtime. */
         int count(RuntimeKind runtime) {
-            boolean given = command.commandLine().getParseResult().hasMatchedOption("--jobs");
-            return runtime == RuntimeKind.SIMULATION && !given ? SimulatedRun.parallelism() : count();
+            return runtime == RuntimeKind.SIMULATION ? countOr(SimulatedRun.parallelism()) : count();
+        }
+
+        /** Like {@link #count()}, but with another default. */
+        int countOr(int defaultCount) {
+            return command.commandLine().getParseResult().hasMatchedOption("--jobs") ? count() : defaultCount;
         }
     }
 

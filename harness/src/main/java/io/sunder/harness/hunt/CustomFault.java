@@ -3,13 +3,11 @@ package io.sunder.harness.hunt;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.hunt.EpisodePlan.PlannedFault;
-import io.sunder.harness.hunt.feature.EpisodeBuilder;
 import io.sunder.harness.nemesis.FaultDraw;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.FaultTemplate;
 import io.sunder.harness.nemesis.Precondition;
 import io.sunder.harness.nemesis.ScheduleReader;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
 import java.util.List;
@@ -34,10 +32,10 @@ record CustomFault(String pattern) {
     /**
      * Returns the template. Its generator throws {@link ScenarioException} if the fault is invalid in this episode.
      *
-     * @param episode returns the episode for the name of its topic
+     * @param names returns the nodes and partitions of the episode for the name of its topic
      */
-    FaultTemplate template(Function<String, EpisodeBuilder> episode) {
-        return FaultTemplate.hunt(name(), WEIGHT, Precondition.ANY, draw -> parse(draw, episode.apply(draw.topic())));
+    FaultTemplate template(Function<String, ClusterNames> names) {
+        return FaultTemplate.hunt(name(), WEIGHT, Precondition.ANY, draw -> parse(draw, names.apply(draw.topic())));
     }
 
     /** The pattern may contain secrets, so the name has only its hash. */
@@ -56,7 +54,7 @@ record CustomFault(String pattern) {
         }
     }
 
-    private Fault parse(FaultDraw draw, EpisodeBuilder episode) {
+    private Fault parse(FaultDraw draw, ClusterNames names) {
         List<Integer> brokers = draw.elementOf(FaultDraw.BROKER_ORDERS);
         String text = CHOICE.matcher(pattern)
                 .replaceAll(choice ->
@@ -66,14 +64,7 @@ record CustomFault(String pattern) {
                 .replace("$C", brokers.get(2).toString())
                 .replace("$P", draw.partition)
                 .replace("$T", draw.topic());
-        List<String> partitions = episode.topic().partitionNames().toList();
-        List<String> internalTopics =
-                episode.cluster().internalTopics(episode.workload().kind());
-        ClusterSettings cluster = episode.cluster();
-        FaultSpec spec = ScheduleReader.readOne(
-                "",
-                "{" + text + "}",
-                new ClusterNames(partitions, internalTopics, cluster.brokers(), cluster.controllers()));
+        FaultSpec spec = ScheduleReader.readOne("", "{" + text + "}", names);
         if (!spec.lastsToTheEnd()) {
             throw new ScenarioException(text, 0, 0, "remove the duration; the hunt chooses it");
         }

@@ -14,7 +14,8 @@ public final class DefaultRuntime {
     private DefaultRuntime() {}
 
     /**
-     * Returns the settings for simulation if it is possible. Otherwise returns those for processes, and prints why.
+     * Returns the settings for simulation if it is possible. Otherwise returns those for processes, and prints why, unless
+     * the workload is an application, which is never simulated.
      *
      * @param settings returns the hunt's settings for a runtime
      * @throws UsageException if the hunt cannot run on processes either
@@ -25,12 +26,15 @@ public final class DefaultRuntime {
 
     static HuntSettings choose(Function<RuntimeKind, HuntSettings> settings, boolean hasJdk, Console console) {
         HuntSettings simulated = settings.apply(RuntimeKind.SIMULATION);
+        if (simulated.base().filter(base -> base.instances() > 0).isPresent()) {
+            return settings.apply(RuntimeKind.PROCESS);
+        }
         Optional<String> obstacle = obstacle(simulated, hasJdk);
         if (obstacle.isEmpty()) {
             return simulated;
         }
         HuntSettings real = settings.apply(RuntimeKind.PROCESS);
-        EpisodeGenerator.validate(real);
+        var unused = Episodes.of(real);
         console.result("note       hunting on processes, which is slower than simulation and does not replay exactly: "
                 + obstacle.get());
         return real;
@@ -45,7 +49,7 @@ public final class DefaultRuntime {
             return Optional.of("the hunt in " + simulated.directory() + " was started on processes");
         }
         try {
-            EpisodeGenerator.validate(simulated);
+            var unused = Episodes.of(simulated);
         } catch (ScenarioException | UsageException e) {
             return Optional.of("the target, a feature or a fault cannot be simulated");
         }

@@ -49,7 +49,7 @@ import java.util.stream.Stream;
  * Draws the plans of a hunt, and builds their scenarios. A new plan has a random set of features, one to four short faults, and
  * background faults that last for the whole episode. Thread-safe.
  */
-final class EpisodeGenerator {
+final class EpisodeGenerator implements Episodes {
     static final int MAX_FAULTS = 12;
     static final String DEFAULT_TOPIC = "orders";
     static final Duration LOAD_AFTER_LAST_HEAL = Duration.ofMillis(150);
@@ -123,11 +123,6 @@ final class EpisodeGenerator {
                 Limits.DEFAULT_TRACE_MB);
     }
 
-    /** Throws what the constructor throws. */
-    static void validate(HuntSettings settings) {
-        var unused = new EpisodeGenerator(settings);
-    }
-
     /** Refuses now what the runtime cannot do. Its episodes would otherwise be skipped as unsupported. */
     private void requireRunnable(EpisodePlan plan, HuntSettings settings) {
         Scenario scenario = scenario(plan, DEFAULT_TOPIC, 1);
@@ -140,7 +135,9 @@ final class EpisodeGenerator {
         Set<Precondition> properties = sampler.properties(features);
         return Stream.concat(
                         builtIn.stream(),
-                        customFaults.stream().map(fault -> fault.template(topic -> sampler.apply(features, topic))))
+                        customFaults.stream()
+                                .map(fault -> fault.template(
+                                        topic -> sampler.apply(features, topic).names())))
                 .filter(template -> template.appliesTo(properties))
                 .toList();
     }
@@ -195,7 +192,8 @@ final class EpisodeGenerator {
     }
 
     /** Draws the plan of the episode with this number. It has all required templates, although some faults conflict. */
-    EpisodePlan draw(int episode, RandomDraws draws) {
+    @Override
+    public EpisodePlan draw(int episode, RandomDraws draws) {
         return Stream.generate(() -> drawCandidate(episode, draws))
                 .limit(MAX_PLAN_DRAWS)
                 .filter(this::hasRequiredTemplates)
@@ -348,7 +346,8 @@ final class EpisodeGenerator {
      *
      * @throws ScenarioException if the target supports none of the faults
      */
-    Scenario scenario(EpisodePlan plan, String topic, long seed) {
+    @Override
+    public Scenario scenario(EpisodePlan plan, String topic, long seed) {
         List<FaultSpec> faults = schedule(plan.faults(), plan.features(), topic, "f", Duration.ZERO);
         // A branch must keep the cluster of its parent, and episodes on processes share theirs.
         boolean electsPeriodically = settings.isSimulated()

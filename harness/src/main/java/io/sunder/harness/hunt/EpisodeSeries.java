@@ -41,7 +41,7 @@ public final class EpisodeSeries implements AutoCloseable {
         this.settings = settings(target, seed, runtime, directory);
         this.plans = new EpisodeGenerator(settings(target, seed, RuntimeKind.PROCESS, directory));
         this.scenarios = new EpisodeGenerator(settings);
-        this.executor = settings.isSimulated() ? new SimulatingExecutor(runs) : new ReusedClusterExecutor(runs);
+        this.executor = settings.isSimulated() ? new FreshClusterExecutor(runs) : new ReusedClusterExecutor(runs);
     }
 
     private static HuntSettings settings(String target, long seed, RuntimeKind runtime, Path directory) {

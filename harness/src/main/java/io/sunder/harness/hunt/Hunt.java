@@ -75,10 +75,10 @@ public final class Hunt implements AutoCloseable {
     private final HuntSettings settings;
     private final OngoingRuns runs;
     private final Console console;
-    private final EpisodeGenerator generator;
+    private final Episodes generator;
     private final CampaignDirectory directory;
     private final ShardFile shardFile;
-    private final Branches branches;
+    private final Optional<Branches> branches;
     private final Optional<Coverage> coverage;
     private final TimeBudget budget;
     private final double earlierSeconds;
@@ -98,15 +98,12 @@ public final class Hunt implements AutoCloseable {
     private Consumer<TrialResult> listener = result -> {};
 
     private Hunt(
-            HuntSettings settings,
-            EpisodeGenerator generator,
-            CampaignDirectory directory,
-            OngoingRuns runs,
-            Console console)
+            HuntSettings settings, Episodes generator, CampaignDirectory directory, OngoingRuns runs, Console console)
             throws IOException {
         this.settings = settings;
         this.generator = generator;
-        this.branches = new Branches(generator);
+        this.branches =
+                generator instanceof EpisodeGenerator random ? Optional.of(new Branches(random)) : Optional.empty();
         this.directory = directory;
         this.runs = runs;
         this.console = console;
@@ -122,7 +119,7 @@ public final class Hunt implements AutoCloseable {
         directory.register(shardFile, "");
         directory.results().classify(settings.baseline());
 
-        coverage = Coverage.of(settings.target(), path);
+        coverage = settings.base().isPresent() ? Optional.empty() : Coverage.of(settings.target(), path);
 
         HuntState state = saved.orElse(HuntState.EMPTY);
         earlierSeconds = state.seconds();
@@ -148,7 +145,7 @@ public final class Hunt implements AutoCloseable {
      * @throws UsageException if a custom fault is invalid, or the directory is in use or belongs to other work
      */
     public static Hunt open(HuntSettings settings, OngoingRuns runs, Console console) throws IOException {
-        EpisodeGenerator generator = new EpisodeGenerator(settings);
+        Episodes generator = Episodes.of(settings);
         CampaignDirectory directory = CampaignDirectory.lock(settings.directory());
         try {
             return new Hunt(settings, generator, directory, runs, console);
@@ -163,6 +160,7 @@ public final class Hunt implements AutoCloseable {
      *
      * @return the results of all invocations, without the episodes whose faults had no effect
      * @throws RunException if several episodes in a row cannot be carried out
+     * @throws io.sunder.harness.yaml.ScenarioException if the first episode of a scenario cannot start
      */
     public List<TrialResult> run() throws InterruptedException, IOException {
         return run(() -> false, result -> {});
@@ -176,12 +174,15 @@ public final class Hunt implements AutoCloseable {
         if (settings.isSimulated() && settings.budget().compareTo(LONG_BUDGET) >= 0) {
             SimulatedRun.expectMany();
         }
-        return run(() -> settings.isSimulated() ? new SimulatingExecutor(runs) : new ReusedClusterExecutor(runs));
+        boolean fresh = settings.isSimulated() || settings.base().isPresent();
+        return run(() -> fresh ? new FreshClusterExecutor(runs) : new ReusedClusterExecutor(runs));
     }
 
     List<TrialResult> run(Supplier<EpisodeExecutor> executors) throws InterruptedException, IOException {
-        console.print("hunt       on " + settings.target() + (settings.isSimulated() ? " in simulation" : "") + " for "
-                + DurationText.format(settings.budget()) + ", in " + settings.directory());
+        console.print(
+                "hunt       " + settings.base().map(base -> base.name() + " ").orElse("") + "on " + settings.target()
+                        + (settings.isSimulated() ? " in simulation" : "") + " for "
+                        + DurationText.format(settings.budget()) + ", in " + settings.directory());
         saveState();
         Path clusters = settings.directory().resolve(CLUSTERS);
         DirectoryTree.delete(clusters);
@@ -249,6 +250,11 @@ public final class Hunt implements AutoCloseable {
         return stopCondition.getAsBoolean();
     }
 
+    /** Returns whether an episode of this invocation has been valid or invalid. */
+    synchronized boolean hasVerdicts() {
+        return verdictsNow > 0;
+    }
+
     boolean measuresCoverage() {
         return coverage.isPresent();
     }
@@ -260,10 +266,10 @@ public final class Hunt implements AutoCloseable {
     /** Plans depend on the episode's number, so shards draw different plans. */
     EpisodePlan plan(int episode) {
         RandomDraws draws = new RandomDraws(Clock.system().random(settings.seed(), episode));
-        return branches.next(draws).orElseGet(() -> generator.draw(episode, draws));
+        return branches.flatMap(known -> known.next(draws)).orElseGet(() -> generator.draw(episode, draws));
     }
 
-    Branches branches() {
+    Optional<Branches> branches() {
         return branches;
     }
 

@@ -12,6 +12,7 @@ import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.run.SimulationOptions;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
+import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.target.PropertyNames;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.trial.DefectCatalogue;
@@ -40,7 +41,10 @@ import java.util.TreeMap;
  * @param firstOnly whether to end at the first violation, without shrinking it
  * @param directory receives the results and the summaries
  * @param shard this machine's share of the episodes, if the hunt runs on several machines
- * @param runtime local processes, which are reused for many episodes, or one simulation for each episode
+ * @param runtime local processes, which are reused for many episodes, or one simulation for each episode; with a
+ *     base, also containers
+ * @param base the scenario whose cluster, topics and workload every episode keeps, each on a new cluster; without one,
+ *     they are random
  */
 public record HuntSettings(
         String target,
@@ -55,7 +59,8 @@ public record HuntSettings(
         boolean firstOnly,
         Path directory,
         Optional<WorkShard> shard,
-        RuntimeKind runtime) {
+        RuntimeKind runtime,
+        Optional<Scenario> base) {
     /** The part of the description that marks a simulated hunt. */
     static final String SIMULATED = ", runtime simulation";
 
@@ -64,9 +69,10 @@ public record HuntSettings(
     /** Normalizes the target, and adds the properties that switch the defects on. */
     public HuntSettings {
         UsageException.requireAtLeast(1, "--jobs", jobs);
-        if (runtime != RuntimeKind.PROCESS && runtime != RuntimeKind.SIMULATION) {
+        if (runtime.mayUseContainers() && base.isEmpty()) {
             throw new UsageException(
-                    "a hunt runs on processes or in simulation, not with --runtime " + YamlValue.keyword(runtime));
+                    "without a scenario, a hunt runs on processes or in simulation, not with --runtime "
+                            + YamlValue.keyword(runtime));
         }
         if (!defects.isEmpty() && !target.equals(DefectCatalogue.targetWith(defects))) {
             throw new UsageException("--defect needs --target " + DefectCatalogue.targetWith(defects));
@@ -92,6 +98,38 @@ public record HuntSettings(
         faults = List.copyOf(faults);
     }
 
+    /** Creates the settings of a hunt whose episodes have random features. */
+    public HuntSettings(
+            String target,
+            List<String> defects,
+            Map<String, String> properties,
+            List<String> faults,
+            FeatureChoice features,
+            Duration budget,
+            int jobs,
+            long seed,
+            Baseline baseline,
+            boolean firstOnly,
+            Path directory,
+            Optional<WorkShard> shard,
+            RuntimeKind runtime) {
+        this(
+                target,
+                defects,
+                properties,
+                faults,
+                features,
+                budget,
+                jobs,
+                seed,
+                baseline,
+                firstOnly,
+                directory,
+                shard,
+                runtime,
+                Optional.empty());
+    }
+
     boolean isSimulated() {
         return runtime == RuntimeKind.SIMULATION;
     }
@@ -104,7 +142,11 @@ public record HuntSettings(
                 directory.resolve(Hunt.CLUSTERS),
                 new LinkEngine.Embedded(),
                 READY_TIMEOUT,
-                new Containers(runtime, ImageSettings.none()),
+                new Containers(
+                        runtime,
+                        runtime.mayUseContainers()
+                                ? ImageSettings.of(Map.of(), scenario.cluster().images(), System.getenv())
+                                : ImageSettings.none()),
                 jvmOptions,
                 SimulationOptions.DEFAULT);
     }
@@ -112,10 +154,14 @@ public record HuntSettings(
     /** Describes the settings that must not change when a hunt resumes. Omits secrets, and so the details of faults. */
     String describe() {
         StringBuilder text = new StringBuilder(target);
-        text.append(", build ").append(TestedBuild.of(Target.parse(target)).checksum());
+        TestedBuild build = base.map(scenario ->
+                        TestedBuild.of(scenario.withFaults(List.of()).withTarget(target)))
+                .orElseGet(() -> TestedBuild.of(Target.parse(target)));
+        text.append(", build ").append(build.checksum());
         if (isSimulated()) {
             text.append(SIMULATED);
         }
+        base.ifPresent(scenario -> text.append(", scenario ").append(fingerprint(scenario)));
         text.append(", ").append(new TreeMap<>(SecretSettings.masked(properties)));
         faults.stream()
                 .map(fault -> ", fault " + fault.replaceFirst("(?s):.*", ""))
@@ -124,5 +170,11 @@ public record HuntSettings(
         features.required().forEach(name -> text.append(", with ").append(name));
         features.excluded().forEach(name -> text.append(", without ").append(name));
         return text.toString();
+    }
+
+    /** Identifies what the episodes keep of a scenario. */
+    private static String fingerprint(Scenario scenario) {
+        String text = ScenarioWriter.portableText(scenario.withFaults(List.of()).withoutNemesis());
+        return scenario.name() + " " + Integer.toHexString(text.hashCode());
     }
 }

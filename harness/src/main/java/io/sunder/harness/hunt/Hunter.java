@@ -56,7 +56,7 @@ final class Hunter implements TrialSource {
 
     private final Hunt hunt;
     private final HuntSettings settings;
-    private final EpisodeGenerator generator;
+    private final Episodes generator;
     private final TrialRunner runner;
     private final EpisodeExecutor cluster;
 
@@ -73,7 +73,7 @@ final class Hunter implements TrialSource {
     private int consecutiveErrors;
     private int consecutiveUnsupported;
 
-    Hunter(Hunt hunt, HuntSettings settings, EpisodeGenerator generator, TrialRunner runner, EpisodeExecutor cluster) {
+    Hunter(Hunt hunt, HuntSettings settings, Episodes generator, TrialRunner runner, EpisodeExecutor cluster) {
         this.hunt = hunt;
         this.settings = settings;
         this.generator = generator;
@@ -128,11 +128,8 @@ final class Hunter implements TrialSource {
             try {
                 CheckedHistory checked = cluster.execute(trial.settings(), directory, this::prepareNext);
                 hunt.collectCoverage(cluster.coverageDirectory());
-                hunt.branches()
-                        .learn(
-                                episodes.element().plan,
-                                trial.settings().scenario().seed(),
-                                checked);
+                long seed = trial.settings().scenario().seed();
+                hunt.branches().ifPresent(branches -> branches.learn(episodes.element().plan, seed, checked));
                 diagnosis = Optional.of(diagnose(trial, directory, checked));
             } catch (FailedStartException e) {
                 ScenarioRun.Result run = ScenarioRun.Result.of(directory, HistoryCheck.examine(directory.history()));
@@ -174,7 +171,11 @@ final class Hunter implements TrialSource {
     @Override
     public void completed(Trial trial, TrialResult result) throws InterruptedException {
         EpisodePlan plan = episodes.remove().plan;
-        if (unsupported.isPresent()) {
+        if (unsupported.isPresent() && settings.base().isPresent() && !hunt.hasVerdicts()) {
+            // The user's scenario is at fault, such as an application that does not start. Its log stays.
+            throw unsupported.get();
+        }
+        if (unsupported.isPresent() && settings.base().isEmpty()) {
             result.deleteRun();
             skipUnsupported(unsupported.get());
             return;
@@ -248,7 +249,7 @@ final class Hunter implements TrialSource {
                             rerun, symptom, SHRINK_SEEDS, 1, trials, unlimited, new ShrinkListener() {})
                     : new Shrinker(rerun, symptom, SHRINK_TRIALS, trials, unlimited, new ShrinkListener() {});
             ShrinkResult shrunk = shrinker.shrinkFaults(original);
-            smallest = shrunk.smallest().orElse(original);
+            smallest = generator.reduced(shrunk.smallest().orElse(original));
             summary = summarize(original, smallest, shrunk);
         } catch (SunderException e) {
             summary = "not shrunk: " + e.getMessage();
@@ -287,12 +288,13 @@ final class Hunter implements TrialSource {
                         .filter(fault -> fault.id().equals(kept.id()))
                         .map(fault -> fault.withAnchor(withEventOf(fault, kept.anchor()))))
                 .toList();
-        Optional<TrialResult> result = runner.sample(trial(full.withFaults(faults)), (trial, created) -> {
-            RunDirectory directory = startRun(created);
-            CheckedHistory checked = cluster.execute(trial.settings(), directory, Optional::empty);
-            diagnosis = Optional.of(diagnose(trial, directory, checked));
-            return diagnosis.get().result();
-        });
+        Optional<TrialResult> result =
+                runner.sample(trial(generator.reduced(full.withFaults(faults))), (trial, created) -> {
+                    RunDirectory directory = startRun(created);
+                    CheckedHistory checked = cluster.execute(trial.settings(), directory, Optional::empty);
+                    diagnosis = Optional.of(diagnose(trial, directory, checked));
+                    return diagnosis.get().result();
+                });
         Optional<TrialResult> other = result.filter(rerun -> rerun.newFindings().stream()
                 .anyMatch(group -> !Symptom.of(group.signature()).isShownBy(finding)));
         other.ifPresent(rerun -> recordAsEpisode(rerun, finding));

@@ -39,7 +39,7 @@ public final class FaultDraw extends RandomDraws {
     private final Set<Precondition> episode;
 
     /** Chooses nodes by their roles for one partition, preferring the leader. Roles are resolved at injection. */
-    FaultDraw(String partition, RandomDraws draws) {
+    public FaultDraw(String partition, RandomDraws draws) {
         super(draws.generator());
         this.partition = partition;
         episode = Set.of();

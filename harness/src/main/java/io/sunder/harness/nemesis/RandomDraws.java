@@ -31,7 +31,7 @@ public sealed class RandomDraws permits FaultDraw {
     }
 
     /** Returns a duration in {@code [low, high)}, log-uniformly distributed: many are short, and some are long. */
-    Duration logUniform(Duration low, Duration high) {
+    public Duration logUniform(Duration low, Duration high) {
         double ratio = (double) high.toMillis() / (double) low.toMillis();
         return Duration.ofMillis((long) ((double) low.toMillis() * Math.pow(ratio, random.nextDouble())));
     }

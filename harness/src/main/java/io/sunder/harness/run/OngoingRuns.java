@@ -62,7 +62,18 @@ public final class OngoingRuns {
         }
     }
 
-    /** Completes the directory of a run that {@link #simulate} has checked. */
+    /** Like {@link #simulate}, but on any runtime. */
+    public CheckedHistory record(RunSettings settings, RunDirectory directory) throws InterruptedException {
+        settings.requireRunnable();
+        Interruption stop = enter();
+        try {
+            return new ScenarioRun(settings, silent(), stop, Clock.system()).recordAndCheck(directory);
+        } finally {
+            leave(stop);
+        }
+    }
+
+    /** Completes the directory of a run that {@link #simulate} or {@link #record} has checked. */
     public ScenarioRun.Result conclude(RunSettings settings, RunDirectory directory, CheckedHistory checked) {
         Interruption stop = enter();
         try {

@@ -108,21 +108,36 @@ public final class ScenarioRun {
             return conclusion(directory).conclude(simulate(directory));
         }
         RunDirectory directory = createDirectory(now, listener);
+        Optional<Result> salvaged = recordOrSalvage(directory, listener);
+        console.progress("checking the history");
+        return salvaged.orElseGet(() -> conclusion(directory).conclude(HistoryCheck.examine(directory.history())));
+    }
+
+    /** Records the run in an existing directory, and checks its history. */
+    CheckedHistory recordAndCheck(RunDirectory directory) throws InterruptedException {
+        if (settings.isSimulated()) {
+            return simulate(directory);
+        }
+        recordOrSalvage(directory, new ScheduleEnd(scenario));
+        return HistoryCheck.examine(directory.history());
+    }
+
+    /** Records the run on real nodes. Returns a result only if the run was aborted, but still proves a violation. */
+    private Optional<Result> recordOrSalvage(RunDirectory directory, RunListener listener) throws InterruptedException {
         Seal.ofThisUser().write(directory.scenario(), text);
         directory.showLive(List.of("starting the cluster"));
         try {
             record(directory, listener);
+            return Optional.empty();
         } catch (RuntimeException e) {
             if (e instanceof StoppedException) {
                 conclusion(directory).condense(List.of());
                 throw e;
             }
-            return conclusion(directory).salvage(e);
+            return Optional.of(conclusion(directory).salvage(e));
         } finally {
             directory.endLive();
         }
-        console.progress("checking the history");
-        return conclusion(directory).conclude(HistoryCheck.examine(directory.history()));
     }
 
     /** Records the run in a simulation, and checks its history. The history of a failed simulation proves nothing. */

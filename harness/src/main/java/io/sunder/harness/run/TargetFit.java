@@ -236,6 +236,12 @@ public final class TargetFit {
                 .withSupportedFaults(notes);
     }
 
+    /** Returns whether the target has the capabilities that the scenario's faults need. */
+    public boolean supportsFaults() {
+        return scenario.faults().stream()
+                .allMatch(spec -> missingCapability(spec).isEmpty());
+    }
+
     private Scenario withSupportedFaults(Consumer<String> notes) {
         List<FaultSpec> faults = new ArrayList<>();
         Duration limit = scenario.limits().time();

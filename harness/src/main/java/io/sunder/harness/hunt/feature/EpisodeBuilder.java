@@ -1,5 +1,6 @@
 package io.sunder.harness.hunt.feature;
 
+import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.nemesis.FaultDraw;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.TopicSpec;
@@ -100,6 +101,15 @@ public final class EpisodeBuilder {
     /** Returns the workload. */
     public WorkloadSettings workload() {
         return workload;
+    }
+
+    /** Returns the nodes and the partitions at which faults are aimed. */
+    public ClusterNames names() {
+        return new ClusterNames(
+                topic().partitionNames().toList(),
+                cluster.internalTopics(workload.kind()),
+                cluster.brokers(),
+                cluster.controllers());
     }
 
     String topicName() {

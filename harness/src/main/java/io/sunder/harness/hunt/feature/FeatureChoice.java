@@ -2,6 +2,7 @@ package io.sunder.harness.hunt.feature;
 
 import io.sunder.harness.nemesis.FaultTemplate;
 import io.sunder.harness.nemesis.FaultTemplates;
+import io.sunder.harness.nemesis.ScenarioTemplates;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.Suggestion;
 import java.util.Collections;
@@ -39,7 +40,10 @@ public record FeatureChoice(Set<String> required, Set<String> excluded) {
         Stream<String> templates = Stream.concat(FaultTemplates.ALL.stream(), FaultTemplates.SIMULATED.stream())
                 .filter(template -> template.huntWeight() > 0 || template.backgroundPercent() > 0)
                 .map(FaultTemplate::name);
-        return Stream.concat(Features.ALL.stream().map(Feature::name), templates)
+        List<String> general = Stream.concat(Features.ALL.stream().map(Feature::name), templates)
+                .toList();
+        return Stream.concat(
+                        general.stream(), ScenarioTemplates.names().stream().filter(name -> !general.contains(name)))
                 .toList();
     }
 }

@@ -12,24 +12,25 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Runs each episode in a simulation of its own, so that the episode's scenario file replays it exactly. */
-final class SimulatingExecutor implements EpisodeExecutor {
-    private record Simulated(RunSettings settings, RunDirectory directory, CheckedHistory checked) {}
+/** Runs each episode on a cluster of its own. The scenario file of a simulated episode replays it exactly. */
+final class FreshClusterExecutor implements EpisodeExecutor {
+    private record Executed(RunSettings settings, RunDirectory directory, CheckedHistory checked) {}
 
     private final OngoingRuns runs;
 
     /** The last episode, unless it has failed. */
-    private Optional<Simulated> last = Optional.empty();
+    private Optional<Executed> last = Optional.empty();
 
-    SimulatingExecutor(OngoingRuns runs) {
+    FreshClusterExecutor(OngoingRuns runs) {
         this.runs = runs;
     }
 
     @Override
-    public CheckedHistory execute(RunSettings episode, RunDirectory directory, Supplier<Optional<Scenario>> next) {
+    public CheckedHistory execute(RunSettings episode, RunDirectory directory, Supplier<Optional<Scenario>> next)
+            throws InterruptedException {
         last = Optional.empty();
-        CheckedHistory checked = runs.simulate(episode, directory);
-        last = Optional.of(new Simulated(episode, directory, checked));
+        CheckedHistory checked = runs.record(episode, directory);
+        last = Optional.of(new Executed(episode, directory, checked));
         return checked;
     }
 
