@@ -76,7 +76,9 @@ record ReportSummary(
     }
 
     private static String outcome(Verdict verdict, HistoryIndex index) {
-        if (verdict.outcome() == Verdict.Outcome.VALID && verdict.clients().isPresent()) {
+        if (verdict.outcome() == Verdict.Outcome.VALID
+                && verdict.clients().isPresent()
+                && verdict.application().isEmpty()) {
             return "No guarantee was violated; " + verdict.clients().get().headline();
         }
         return verdict.outcome() == Verdict.Outcome.VALID

@@ -71,6 +71,7 @@ public final class VerdictText {
         };
         return Printable.line(verdict.history()) + "  (" + grouped(verdict.events()) + " events): " + summary
                 + verdict.clients()
+                        .filter(coverage -> verdict.application().isEmpty()) // its results say more than its writes
                         .map(coverage -> "; " + Printable.line(coverage.headline()))
                         .orElse("");
     }
@@ -87,7 +88,7 @@ public final class VerdictText {
         rendering.findings(verdict.findings());
         verdict.riskySettings().forEach(setting -> rendering.line("Risky setting: " + setting.describe()));
         ClientSuspicion.of(verdict).ifPresent(suspicion -> rendering.line(suspicion.describe()));
-        verdict.clients().ifPresent(rendering::clients);
+        verdict.clients().filter(coverage -> !coverage.limits().isEmpty()).ifPresent(rendering::clients);
         rendering.unknown(verdict.unknownMessages());
         rendering.faults(verdict.faults());
         rendering.availability(verdict);
