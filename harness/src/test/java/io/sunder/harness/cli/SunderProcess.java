@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assertions;
@@ -34,7 +35,14 @@ public final class SunderProcess implements AutoCloseable {
 
     /** Starts the command in a directory, with its output redirected to a file there. */
     static SunderProcess start(Path folder, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(defaultSignals());
+        return start(folder, Map.of(), arguments);
+    }
+
+    /** Starts the command with additional environment variables. */
+    static SunderProcess start(Path folder, Map<String, String> environment, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of("env"));
+        environment.forEach((name, value) -> command.add(name + "=" + value));
+        command.addAll(defaultSignals());
         command.addAll(command(List.of(arguments)));
         return start(folder, command);
     }
