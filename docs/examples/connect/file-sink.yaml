@@ -1,5 +1,7 @@
 name: connect-file-sink
 about: The file sink of Kafka Connect, unchanged, loses no record. It writes some twice, which at-least-once allows.
+properties:
+  broker.session.timeout.ms: 6000   # a busy machine must not get healthy brokers fenced
 workload:
   name: application
   command: >-

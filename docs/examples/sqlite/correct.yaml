@@ -1,6 +1,8 @@
 name: sqlite-correct
 about: A consumer that commits after an idempotent write stores each order once, wherever it is killed.
 brokers: 1
+properties:
+  broker.session.timeout.ms: 6000   # a busy machine must not get healthy brokers fenced
 workload:
   name: application
   command: python3 store_orders.py "$SUNDER_DATA/orders.db"

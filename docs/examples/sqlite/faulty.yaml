@@ -1,6 +1,8 @@
 name: sqlite-faulty
 about: A consumer that commits before its write loses orders if it is killed in between.
 brokers: 1
+properties:
+  broker.session.timeout.ms: 6000   # a busy machine must not get healthy brokers fenced
 workload:
   name: application
   command: python3 store_orders.py "$SUNDER_DATA/orders.db" --commit-first

@@ -1,7 +1,9 @@
 name: streams-correct
 about: Kafka Streams with exactly_once_v2 writes each invoice once, although an instance and a broker are killed.
-# Abort the transaction of the killed instance as soon as it has timed out.
-properties: {transaction.abort.timed.out.transaction.cleanup.interval.ms: 500}
+properties:
+  broker.session.timeout.ms: 6000   # a busy machine must not get healthy brokers fenced
+  # Abort the transaction of the killed instance as soon as it has timed out.
+  transaction.abort.timed.out.transaction.cleanup.interval.ms: 500
 workload:
   name: application
   command: java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar target/billing.jar

@@ -1,5 +1,7 @@
 name: streams-faulty
 about: With at_least_once, an instance that is killed before its commit has its invoices written again.
+properties:
+  broker.session.timeout.ms: 6000   # a busy machine must not get healthy brokers fenced
 workload:
   name: application
   command: java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar target/billing.jar processing.guarantee=at_least_once

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.histories.check.HistoryCheck;
-import io.sunder.histories.verdict.AnomalyClass;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.FaultyStep.Mechanism;
 import io.sunder.histories.verdict.Findings;
@@ -107,7 +107,9 @@ class ExampleApplicationsIT {
                     .orElseThrow(() -> new AssertionError(ended.output()));
             assertThat(run.verdict()).as(ended.output()).exists();
             Verdict verdict = HistoryCheck.check(run.history());
-            assertThat(ended.exitCode()).as(ended.output()).isEqualTo(verdict.outcome().exitCode());
+            assertThat(ended.exitCode())
+                    .as(ended.output())
+                    .isEqualTo(verdict.outcome().exitCode());
             return verdict;
         }
     }
