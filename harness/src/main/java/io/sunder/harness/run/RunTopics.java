@@ -164,10 +164,11 @@ final class RunTopics {
             var response = broker.send(creation(topic), CreateTopicsResponse.class);
             for (var result : response.data().topics()) {
                 mayHaveSucceeded.set(mayBeOurs || result.errorCode() == Errors.REQUEST_TIMED_OUT.code());
-                if (!shared && result.errorCode() == Errors.INVALID_REPLICA_ASSIGNMENT.code()) {
+                Errors error = Errors.forCode(result.errorCode());
+                if (!shared
+                        && (error == Errors.INVALID_REPLICA_ASSIGNMENT || error == Errors.INVALID_REPLICATION_FACTOR)) {
                     // The brokers exist, but all may be fenced briefly, for example after a controller restart. Retry.
-                    ApiException error = Errors.INVALID_REPLICA_ASSIGNMENT.exception(result.errorMessage());
-                    throw new IOException(error.getMessage());
+                    throw new IOException(error.exception(result.errorMessage()).getMessage());
                 }
                 if (!mayBeOurs || result.errorCode() != Errors.TOPIC_ALREADY_EXISTS.code()) {
                     require(result.errorCode(), result.errorMessage());
