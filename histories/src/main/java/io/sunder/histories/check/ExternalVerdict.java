@@ -32,11 +32,14 @@ final class ExternalVerdict {
         }
     }
 
-    /** An application that writes to no topic, such as a sink, is covered by the check of its results. */
+    /**
+     * The check of an application's results says more than that of its writes, unless writes were lost or could not be
+     * checked. A transaction that a killed instance did not commit is expected, and has no writes that must survive.
+     */
     private static boolean isRelevant(ClientCoverage coverage) {
         return !coverage.processingChecked()
-                || !coverage.checked().isEmpty()
-                || !coverage.unchecked().isEmpty();
+                || coverage.lost() > 0
+                || coverage.unchecked().stream().anyMatch(part -> part.reason() != ClientCoverage.Reason.NOT_COMMITTED);
     }
 
     private static Verdict with(

@@ -60,6 +60,7 @@ class ExternalWritesTest {
     private long logStart;
     private boolean required;
     private boolean traced = true;
+    private boolean application;
 
     @TempDir
     private Path directory;
@@ -217,6 +218,18 @@ class ExternalWritesTest {
     }
 
     @Test
+    void theWritesOfAnApplicationAreMentionedOnlyIfSomeAreLost() throws IOException {
+        application = true;
+        TracedBatch aborted = numbered(3, 0, Kind.TRANSACTIONAL);
+        write(ALL, plain(0, 8), 1);
+        write(ALL, aborted, 1);
+        end(Action.ABORT, MessageBody.NO_ERROR);
+
+        assertTrue(check(plain(0, 8), aborted, marker(6, Kind.ABORT)).clients().isEmpty());
+        assertEquals(3, check().clients().orElseThrow().lost());
+    }
+
+    @Test
     void onlyCompactionMayLeaveAHole() throws IOException {
         write(ALL, plain(0, 7), 1);
         write(ALL, plain(3, 8), 1);
@@ -329,6 +342,9 @@ class ExternalWritesTest {
                 "3: end a=1",
                 "3: assign-beginning a",
                 "3: read a 0=10")));
+        if (application) {
+            lines.set(0, lines.get(0).replaceFirst("\\{", "{\"application\":{\"reads\":[\"workload\"]},"));
+        }
         lines.add(observed(
                 lines.size() - 1, ExternalRead.F, new ExternalRead(List.of("workload"), "sunder-", required).json()));
         long end = log.length == 0 ? 0 : log[log.length - 1].lastOffset() + 1;
