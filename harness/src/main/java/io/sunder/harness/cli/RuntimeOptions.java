@@ -15,7 +15,7 @@ final class RuntimeOptions {
     @Option(
             names = "--ready-timeout",
             paramLabel = "TIME",
-            description = "How long a cluster may take to start (default: 60s).")
+            description = "How long a cluster or an application may take to start (default: 60s).")
     private Duration readyTimeout = RunSettings.DEFAULT_READY_TIMEOUT;
 
     @Option(

@@ -67,7 +67,7 @@ final class ApplicationEnd {
         Unchanged results = new Unchanged();
         while (true) {
             Backlog backlog = backlog();
-            String obstacle = String.join("; ", backlog.remaining());
+            String obstacle = describe(backlog.remaining());
             if (backlog.remaining().isEmpty()) {
                 Outcome outcome = list(CatchUp.reached(backlog.offsets()));
                 Optional<List<ApplicationResult>> listed = outcome.listing().map(Listing::results);
@@ -91,6 +91,11 @@ final class ApplicationEnd {
             run.console().progress("waiting for the application: " + obstacle);
             run.stop().await(POLL_INTERVAL);
         }
+    }
+
+    private static String describe(List<String> remaining) {
+        String first = remaining.stream().findFirst().orElse("");
+        return remaining.size() > 1 ? first + " (and " + (remaining.size() - 1) + " more)" : first;
     }
 
     private Optional<String> whyGiveUp(Duration stalled, Duration deadline) {
