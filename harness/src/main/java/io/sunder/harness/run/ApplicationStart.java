@@ -68,8 +68,8 @@ final class ApplicationStart {
             Listing before = running.results();
             if (before.example().isPresent()) {
                 throw running.error(
-                        "the command of 'results' lists " + before.results().size() + " results before any"
-                                + " input was written, which could hide a loss. The first is\n  "
+                        "the command of 'results' lists " + before.results().size() + " result(s) before any"
+                                + " input was written, which could hide a loss\nThe first is: "
                                 + before.example().get()
                                 + "\nKeep the sink in $SUNDER_DATA or empty it before each run, and print no heading");
             }

@@ -140,7 +140,7 @@ final class RunningApplication implements AutoCloseable {
             throw error("none of the " + listing.results().size() + " " + subject + " has "
                     + (ofInput ? "the id of an input" : "an id") + " at 'id: "
                     + application.id().text()
-                    + "'. The first is\n  "
+                    + "'\nThe first is: "
                     + ApplicationResult.shortForm(listing.example().get())
                     + "\nSet 'id' to value, key, header:NAME or a JSON path such as $.order.id, and write {id} in the"
                     + " 'input' where the application expects an id");

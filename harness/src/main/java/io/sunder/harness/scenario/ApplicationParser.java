@@ -66,9 +66,18 @@ final class ApplicationParser {
                 throw workload.required("content").error(advice);
             }
         }
+        if (application.orderedPerKey() && application.inputs().stream().noneMatch(ApplicationParser::mayHaveKeys)) {
+            throw workload.required("order").error("needs input with keys; set 'key', or 'format: records' for a file");
+        }
         if (application.orderedPerKey() && application.compare() == Compare.LATEST) {
             throw workload.required("order").error("conflicts with 'compare: latest', which ignores earlier results");
         }
+    }
+
+    private static boolean mayHaveKeys(Input input) {
+        return input instanceof Input.Template template
+                ? !template.key().isEmpty()
+                : ((Input.File) input).format() == Input.Format.RECORDS;
     }
 
     private static Program program(Entries workload) {

@@ -86,6 +86,7 @@ class ApplicationParserTest {
             command: x, reads: a, writes: b, consumers: 2              | unknown key 'consumers'
             command: x, reads: a, writes: b, id: order.id              | is not the place of an id
             command: x, reads: a, writes: b, compare: latest           | needs expected results
+            command: x, reads: a, writes: b, order: per-key, input: {file: f} | needs input with keys
             command: x, reads: a, writes: b, input: {topic: c}         | is not a topic of 'reads'
             command: x, reads: a, writes: b, input: {file: f, key: k}  | conflicts with 'file'
             command: x, reads: a, writes: b, input: [{key: k}, {}]     | already has an input
