@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.cluster.ProcessIdentity;
+import io.sunder.harness.cluster.ProcessSession;
 import io.sunder.histories.history.ApplicationEvent.InstanceState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -124,6 +125,42 @@ class ApplicationInstancesTest {
         instances.close();
 
         await(() -> processes.stream().noneMatch(ProcessIdentity::isAlive));
+    }
+
+    @Test
+    void aPausedInstanceDoesNotOutliveAKilledHarness() throws IOException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        Process harness = new ProcessBuilder(
+                        java, "-cp", System.getProperty("java.class.path"), PausingHarness.class.getName())
+                .directory(directory.toFile())
+                .start();
+        try {
+            line("paused");
+            ProcessIdentity instance = process("main");
+
+            harness.destroyForcibly();
+
+            await(() -> !instance.isAlive());
+        } finally {
+            harness.destroyForcibly();
+        }
+    }
+
+    /** Pauses a program that has cleared its environment, and with it the guard's mark. */
+    static final class PausingHarness {
+        private PausingHarness() {}
+
+        public static void main(String[] args) throws IOException, InterruptedException {
+            Path main = Path.of("main");
+            String command = "exec env -i /bin/sh -c 'echo $$ > main; exec sleep 600'";
+            ProcessSession session = ProcessSession.start(command, Path.of("."), Map.of(), Path.of("log"));
+            while (main.toFile().length() == 0) {
+                Thread.sleep(10);
+            }
+            session.pause();
+            Files.writeString(Path.of("paused"), "\n");
+            Thread.sleep(600_000);
+        }
     }
 
     @Test
