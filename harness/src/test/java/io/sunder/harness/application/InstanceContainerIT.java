@@ -22,8 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs a shell command as an instance in Kafka's image. */
 @Tag("docker")
 class InstanceContainerIT {
-    private static final String COMMAND =
-            "trap 'exit 7' TERM; echo started $SUNDER_BOOTSTRAP; while :; do echo >> $SUNDER_DATA/ticks; sleep 0.05; done";
+    /** Uses only the shell's builtins, because the image may have no other programs. */
+    private static final String COMMAND = "trap 'exit 7' TERM; echo started $SUNDER_BOOTSTRAP; i=0;"
+            + " while :; do i=$((i + 1)); [ $((i % 5000)) != 0 ] || echo >> $SUNDER_DATA/ticks; done";
 
     @Test
     void aContainerIsPausedKilledRestartedAndStopped(@TempDir Path directory) throws IOException, InterruptedException {
