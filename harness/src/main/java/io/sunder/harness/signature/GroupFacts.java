@@ -49,9 +49,22 @@ final class GroupFacts {
                                 .filter(any -> wasInOpenPoll(violation)))
                         .or(() -> Optional.of(Set.of(Fact.ADDED_PARTITION_STARTED_LATE))
                                 .filter(any -> wasAdded() && precedesStartOfShareGroup(violation)));
-            case NONMONOTONIC_POLL, LOST_PROCESSING -> trace.ofObsoleteOffset(name, violation);
+            case NONMONOTONIC_POLL -> trace.ofObsoleteOffset(name, violation);
+            case LOST_PROCESSING -> trace.ofObsoleteOffset(name, violation).or(() -> ofSkippedAbort(name, violation));
             default -> Optional.empty();
         };
+    }
+
+    /** The group must have continued exactly where an aborted transaction that consumed the record had stopped. */
+    private Optional<Set<Fact>> ofSkippedAbort(String name, Violation violation) {
+        return partition.index().groups().stream()
+                .flatMap(group -> group.consumptions().stream()
+                        .filter(next -> history.transactions().completed(next.transaction()) == violation.lastEvent())
+                        .filter(next -> group.consumptions().stream()
+                                .anyMatch(skipped ->
+                                        skipped.from() <= violation.offset() && skipped.to() == next.from())))
+                .flatMap(next -> trace.skippedOffsetMarkers().ofLostProcessing(name, next.from(), violation).stream())
+                .findFirst();
     }
 
     private Optional<Set<Fact>> ofLostCommit(String name, Violation violation) {

@@ -18,24 +18,25 @@ import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Finds the committed transactions whose marker never reached the offsets topic, so that the abort marker of a
- * later transaction dropped their offsets (KAFKA-20734). Only transaction version 2 shows this, by the epoch of that marker.
+ * Finds the transactions whose marker never reached the offsets topic, so that the marker of a later transaction gave
+ * their offsets the opposite outcome (KAFKA-20734). Only transaction version 2 shows this, by the epoch of that marker.
  */
 final class SkippedOffsetMarkers {
     private final TracedIncarnations incarnations = new TracedIncarnations();
     private final Set<String> leaderless = new HashSet<>();
     private final Map<ProducerEpoch, Map<String, Long>> sentOffsets = new HashMap<>();
     private final Map<Long, TransactionApi.Request> markerRequests = new HashMap<>();
-    private final List<Commit> commits = new ArrayList<>();
-    private final List<Commit> withoutMarker = new ArrayList<>();
-    private final Map<Commit, Set<Fact>> skipped = new HashMap<>();
+    private final List<Ending> commits = new ArrayList<>();
+    private final List<Ending> aborts = new ArrayList<>();
+    private final List<Ending> withoutMarker = new ArrayList<>();
+    private final Map<Ending, Set<Fact>> skipped = new HashMap<>();
 
-    /** The partitions that had no leader while a commit waited for its marker. */
-    private final Map<Commit, Set<String>> outages = new HashMap<>();
+    /** The partitions that had no leader while a transaction waited for its marker. */
+    private final Map<Ending, Set<String>> outages = new HashMap<>();
 
     private record ProducerEpoch(long producerId, int epoch) {}
 
-    private record Commit(ProducerEpoch producer, Map<String, Long> offsets, long eventsBefore) {}
+    private record Ending(ProducerEpoch producer, boolean aborted, Map<String, Long> offsets, long eventsBefore) {}
 
     private SkippedOffsetMarkers() {}
 
@@ -58,7 +59,7 @@ final class SkippedOffsetMarkers {
      * except for the last, which is that of the second transaction.
      */
     Optional<Set<Fact>> ofTwiceProcessed(String partition, Violation violation) {
-        List<Commit> beyond = commits.stream()
+        List<Ending> beyond = commits.stream()
                 .filter(commit -> commit.offsets.getOrDefault(partition, -1L) > violation.offset()
                         && commit.eventsBefore <= violation.lastEvent())
                 .toList();
@@ -68,12 +69,21 @@ final class SkippedOffsetMarkers {
                 .filter(facts -> !facts.isEmpty());
     }
 
+    /** Returns the facts of skipped records, if a later marker committed {@code offset} for an aborted transaction. */
+    Optional<Set<Fact>> ofLostProcessing(String partition, long offset, Violation violation) {
+        return Fact.common(aborts.stream()
+                .filter(abort -> abort.offsets.getOrDefault(partition, -1L) == offset
+                        && abort.eventsBefore <= violation.lastEvent()
+                        && skipped.containsKey(abort))
+                .map(skipped::get));
+    }
+
     private void accept(TraceEntry entry) {
         incarnations.accept(entry);
         if (entry instanceof MetadataChange change && change.state() instanceof MetadataChange.Partition state) {
             if (state.leader() < 0) {
                 leaderless.add(state.partition());
-                withoutMarker.forEach(commit -> outagesOf(commit).add(state.partition()));
+                withoutMarker.forEach(ending -> outagesOf(ending).add(state.partition()));
             } else {
                 leaderless.remove(state.partition());
             }
@@ -104,11 +114,11 @@ final class SkippedOffsetMarkers {
     private void onEnd(TransactionApi.Step step, long eventsBefore) {
         ProducerEpoch producer = new ProducerEpoch(step.producerId(), step.producerEpoch());
         Map<String, Long> offsets = sentOffsets.remove(producer);
-        if (offsets != null && step.action() == TransactionApi.Action.COMMIT) {
-            Commit commit = new Commit(producer, offsets, eventsBefore);
-            commits.add(commit);
-            withoutMarker.add(commit);
-            outagesOf(commit).addAll(leaderless);
+        if (offsets != null) {
+            Ending ending = new Ending(producer, step.action() == TransactionApi.Action.ABORT, offsets, eventsBefore);
+            (ending.aborted ? aborts : commits).add(ending);
+            withoutMarker.add(ending);
+            outagesOf(ending).addAll(leaderless);
         }
     }
 
@@ -122,27 +132,29 @@ final class SkippedOffsetMarkers {
                 .mapToInt(TransactionApi.Step::producerEpoch)
                 .min()
                 .orElse(-1);
-        boolean aborts = request.transactions().stream()
+        boolean aborted = request.transactions().stream()
                 .anyMatch(step -> step.producerId() == result.producerId()
                         && step.producerEpoch() == epoch
                         && step.action() == TransactionApi.Action.ABORT);
-        List<Commit> ended = withoutMarker.stream()
-                .filter(commit -> commit.producer.producerId == result.producerId() && commit.producer.epoch <= epoch)
+        // The coordinator ends a transaction that has timed out before the producer does.
+        sentOffsets.keySet().removeIf(open -> open.producerId == result.producerId() && open.epoch < epoch);
+        List<Ending> ended = withoutMarker.stream()
+                .filter(ending -> ending.producer.producerId == result.producerId() && ending.producer.epoch <= epoch)
                 .toList();
         withoutMarker.removeAll(ended);
-        for (Commit commit : ended) {
+        for (Ending ending : ended) {
             // A marker has the epoch after that of its transaction.
-            if (aborts && epoch > commit.producer.epoch + 1) {
+            if (aborted != ending.aborted && epoch > ending.producer.epoch + 1) {
                 skipped.put(
-                        commit,
-                        outagesOf(commit).contains(result.partition())
+                        ending,
+                        outagesOf(ending).contains(result.partition())
                                 ? Set.of(Fact.MARKER_MISSING, Fact.PARTITION_WITHOUT_LEADER)
                                 : Set.of(Fact.MARKER_MISSING));
             }
         }
     }
 
-    private Set<String> outagesOf(Commit commit) {
-        return outages.computeIfAbsent(commit, unused -> new HashSet<>());
+    private Set<String> outagesOf(Ending ending) {
+        return outages.computeIfAbsent(ending, unused -> new HashSet<>());
     }
 }

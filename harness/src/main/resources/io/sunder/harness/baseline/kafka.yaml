@@ -253,7 +253,8 @@ findings:
   - ticket: KAFKA-20734
     about: The transaction coordinator skips the markers of a partition without a leader.
     versions: {kafka: 4.3.0..4.4.0}
-    anomalies: [G1a, precommitted-read, lost-write, torn-txn, hanging-transaction, no-progress, twice-processed, lost-commit]
+    anomalies: [G1a, precommitted-read, lost-write, torn-txn, hanging-transaction, no-progress, twice-processed, lost-commit,
+                lost-processing]
     facts: [marker-missing, partition-without-leader]
 
   - ticket: kafka-delayed-commit

@@ -18,7 +18,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Producer 7 commits an offset of {@code orders-0} in epoch 1, and that commit is later missing. */
+/** Producer 7 sends offset 3 of {@code orders-0} in epoch 1, and that offset later has the wrong outcome. */
 class SkippedOffsetMarkersTest {
     private static final String OFFSETS = "__consumer_offsets-0";
 
@@ -28,9 +28,17 @@ class SkippedOffsetMarkersTest {
     private Path directory;
 
     private void commit(int epoch) {
+        sendOffset(epoch);
+        end(Action.COMMIT, epoch);
+    }
+
+    private void sendOffset(int epoch) {
         List<GroupApi.Offset> offsets = List.of(new GroupApi.Offset("orders-0", 3, 0));
         trace.request(CLIENT, 1, new GroupApi.Request("TxnOffsetCommit", "g", "m", 1, "pay", 7, epoch, offsets));
-        trace.request(CLIENT, 2, request("EndTxn", Action.COMMIT, epoch));
+    }
+
+    private void end(Action outcome, int epoch) {
+        trace.request(CLIENT, 2, request("EndTxn", outcome, epoch));
     }
 
     private void marker(Action outcome, int epoch) {
@@ -102,6 +110,46 @@ class SkippedOffsetMarkersTest {
         commit(3);
 
         assertThat(factsOfTwiceProcessed(2)).isEmpty();
+    }
+
+    private Optional<Set<Fact>> factsOfSkipTo(long offset) {
+        return SkippedOffsetMarkers.in(trace.write(directory.resolve(TraceFile.NAME)))
+                .ofLostProcessing(
+                        "orders-0", offset, new Violation(AnomalyKind.LOST_PROCESSING, 0, Records.NONE, 100, 200));
+    }
+
+    @Test
+    void aSkippedAbortMarkerExplainsOnlyASkipToItsOffset() {
+        sendOffset(1);
+        end(Action.ABORT, 1);
+        outage();
+        marker(Action.COMMIT, 5);
+
+        assertThat(factsOfSkipTo(3)).contains(Set.of(Fact.MARKER_MISSING, Fact.PARTITION_WITHOUT_LEADER));
+        assertThat(factsOfSkipTo(4)).isEmpty();
+        assertThat(facts("orders-0")).isEmpty();
+    }
+
+    @Test
+    void aLaterAbortMarkerCommitsNoOffset() {
+        sendOffset(1);
+        end(Action.ABORT, 1);
+        outage();
+        marker(Action.ABORT, 3);
+        marker(Action.COMMIT, 4);
+
+        assertThat(factsOfSkipTo(3)).isEmpty();
+    }
+
+    @Test
+    void theMarkerOfATimedOutTransactionPrecedesTheProducersAbort() {
+        sendOffset(1);
+        marker(Action.ABORT, 2);
+        end(Action.ABORT, 1);
+        outage();
+        marker(Action.COMMIT, 3);
+
+        assertThat(factsOfSkipTo(3)).isEmpty();
     }
 
     @Test
