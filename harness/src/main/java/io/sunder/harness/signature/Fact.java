@@ -169,6 +169,7 @@ public enum Fact {
     AFTER_LOG_DIR_FAILURE(true, "a log directory failed"),
     DIR_FAILED_SINCE_START(true, "a log directory of the broker that exited had failed after its last start"),
     AFTER_LOG_DIR_MOVE(true, "replicas were moved between log directories"),
+    AFTER_DELETE_DELAY(true, "a flush failed when the old log of a moved replica was due for deletion"),
     AFTER_CLOCK_SKEW(true, "a node's clock was wrong"),
     AFTER_REASSIGNMENT(true, "a partition was reassigned"),
     AFTER_VOTER_CHANGE(true, "a node exited in a run in which the voter set changed"),

@@ -22,32 +22,9 @@ final class LogDirFacts {
 
     /** Returns the signature of a node's violation, if its log directories explain it. */
     static Optional<Signature> ofNode(AnomalyKind kind, String node, HistoryIndex history) {
-        Optional<Fact> fact = switch (kind) {
-            case MISPLACED_REPLICA -> ofMisplacedReplicas(node, history);
-            case OFFLINE_LOG_DIR ->
-                Optional.of(Fact.FLUSH_FAILED_AFTER_MOVE)
-                        .filter(any -> history.cluster().incarnations().offlineLogDirs().stream()
-                                .filter(offline -> node.equals("broker-" + offline.broker()))
-                                .anyMatch(offline -> flushedMovedLog(history, offline.broker(), 0, offline.event())));
-            default -> Optional.empty();
-        };
-        return fact.map(found -> new Signature(kind, Set.of(found)));
-    }
-
-    /**
-     * Returns whether a broker failed, between two events, to flush offsets that its log had at an earlier move. The move
-     * closes the old log, although a flush of it may still be queued (KAFKA-19571).
-     */
-    static boolean flushedMovedLog(HistoryIndex history, int broker, long fromEvent, long toEvent) {
-        ReplicaTimeline replicas = history.cluster().replicas();
-        return replicas.failedFlushes().stream()
-                .filter(flush -> flush.broker() == broker
-                        && history.times().earliestNanos(fromEvent) <= flush.time()
-                        && flush.time() <= history.times().latestNanos(toEvent))
-                .anyMatch(flush -> replicas.moves(flush.partition()).stream()
-                        .anyMatch(move -> move.broker() == broker
-                                && move.time() <= flush.time()
-                                && move.logEnd() >= flush.offset()));
+        return kind == AnomalyKind.MISPLACED_REPLICA
+                ? ofMisplacedReplicas(node, history).map(fact -> new Signature(kind, Set.of(fact)))
+                : Optional.empty();
     }
 
     /** Returns the fact of a node's first misplaced replica, provided that each of them has one. */

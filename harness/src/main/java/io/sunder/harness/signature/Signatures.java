@@ -103,10 +103,8 @@ public final class Signatures {
                 } else if (RecreatedReplicas.precede(checked.history(), exit)) {
                     facts.add(Fact.RECREATED_WHILE_DIR_FAILED);
                 }
-                if (LogDirFacts.flushedMovedLog(
-                        checked.history(), exit.node(), exit.startedEvent(), exit.exitedEvent())) {
-                    facts.add(Fact.FLUSH_FAILED_AFTER_MOVE);
-                }
+                facts.addAll(
+                        FailedFlushes.between(checked.history(), exit.node(), exit.startedEvent(), exit.exitedEvent()));
                 add(groups, new Signature(found.kind(), facts, exit.error()), 1, exit.name());
             }
             Signature general =
@@ -115,6 +113,7 @@ public final class Signatures {
                     groups,
                     ResizedSegments.of(found.kind(), name, checked.history())
                             .or(() -> LogDirFacts.ofNode(found.kind(), name, checked.history()))
+                            .or(() -> FailedFlushes.of(found.kind(), name, checked.history()))
                             .or(() -> ofRemovedLeader(found.kind(), name, checked.history()))
                             .or(() -> trace.ofBlockedElection(found.kind(), name))
                             .orElse(general),

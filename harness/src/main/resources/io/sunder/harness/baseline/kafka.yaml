@@ -396,7 +396,7 @@ findings:
   - ticket: KAFKA-19571
     about: A queued flush fails because a move has closed its log, and the broker takes a healthy log directory offline.
     versions: {kafka: ..4.1.1}
-    anomalies: [offline-log-dir]
+    anomalies: [offline-log-dir, no-progress]
     facts: [flush-failed-after-move]
 
   - ticket: KAFKA-19571
@@ -404,6 +404,19 @@ findings:
     versions: {kafka: ..4.1.1}
     anomalies: [node-exit]
     facts: [flush-failed-after-move]
+    error: Shutdown broker because all log dirs
+
+  - ticket: kafka-flush-after-deletion
+    about: A slow flush fails because the old log of a moved replica is deleted, and a healthy log directory goes offline.
+    versions: {kafka: 4.1.2..4.4.0}
+    anomalies: [offline-log-dir, no-progress]
+    facts: [flush-failed-after-move, after-delete-delay]
+
+  - ticket: kafka-flush-after-deletion
+    about: The broker exits if such a flush takes its last log directory offline.
+    versions: {kafka: 4.1.2..4.4.0}
+    anomalies: [node-exit]
+    facts: [flush-failed-after-move, after-delete-delay]
     error: Shutdown broker because all log dirs
 
   - ticket: KAFKA-20742

@@ -359,6 +359,42 @@ class ShippedBaselineTest {
                 .containsExactly(expected, expected);
     }
 
+    /** Broker 2 fails to flush some time after a move, and loses a directory. A replica then stays outside the ISR. */
+    @ParameterizedTest
+    @CsvSource({
+        "60000, 2, false, false, kafka-flush-after-deletion, kafka-flush-after-deletion",
+        "50000, 2, false, false, new, new",
+        "60000, 3, false, false, kafka-flush-after-deletion, new",
+        "60000, 2, true, false, kafka-flush-after-deletion, new",
+        "60000, 2, false, true, kafka-flush-after-deletion, new",
+    })
+    void aFlushOfADeletedLogExplainsOnlyTheReplicasThatStayOffline(
+            long delayMs, int stalled, boolean online, boolean restarted, String ofDirectory, String ofStall) {
+        add("'observer'", "info", "node", "{'node':2,'role':'broker','state':'started'}");
+        observe("replica", "'replica':2,'moved':true,'leo':6");
+        skippedMs += delayMs;
+        observe("replica", "'replica':2,'failed-flush':6");
+        add("'observer'", "info", "node", "{'node':2,'state':'log-dir-offline','log-dir':'disk-a'}");
+        if (restarted) {
+            add("'observer'", "info", "node", "{'node':2,'role':'broker','state':'started'}");
+        }
+        add(
+                "'observer'",
+                "info",
+                "recovery",
+                "{'limit-ms':15000,'retry-timeout-ms':2000,'controller':'serving','nodes':[],'partitions':[{"
+                        + "'partition':'orders-0','recovered':false,'leader':1,'idle-ms':15000,'replicas':["
+                        + "{'node':1,'in-sync':true,'leo':9,'idle-ms':15000},"
+                        + "{'node':4,'in-sync':true,'leo':9,'idle-ms':15000},"
+                        + "{'node':" + stalled + ",'in-sync':false," + (online ? "'leo':6," : "")
+                        + "'idle-ms':15000}]}]}");
+
+        assertThat(groups(SyntheticRun.header("4.4.0"), List.of()))
+                .extracting(group -> group.signature().anomaly().json() + " "
+                        + group.ticket().orElse("new"))
+                .containsExactlyInAnyOrder("offline-log-dir " + ofDirectory, "no-progress " + ofStall);
+    }
+
     /** Broker 1 has five records. It becomes a follower during the failure of a directory, and exits after that. */
     @ParameterizedTest
     @CsvSource({
