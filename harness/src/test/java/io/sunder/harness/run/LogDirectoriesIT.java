@@ -56,6 +56,7 @@ class LogDirectoriesIT {
         "kafka-recreated-replica, kafka-recreated-replica",
         "kafka-unreported-move, kafka-unreported-move",
         "kafka-dir-fails-at-startup, kafka-dir-fails-at-startup",
+        "kafka-flush-after-deletion, kafka-flush-after-deletion",
         "kafka-20961, KAFKA-20961",
         "kafka-read-after-move, kafka-read-after-move",
         "kafka-recovery-deletes-log, kafka-recovery-deletes-log",
