@@ -104,12 +104,14 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
         String transactors = load.has(TxnWorkload.TRANSACTORS)
                 ? load.get(TxnWorkload.TRANSACTORS) + " transactors of " + load.get(TxnWorkload.SENDS) + ", "
                 : "";
+        String clients = load.application().isPresent()
+                ? ""
+                : load.get(Workload.PRODUCERS) + "x" + load.get(Workload.IN_FLIGHT) + " producers, "
+                        + load.get(Workload.CONSUMERS) + "+" + load.get(Workload.END_OFFSET_READERS) + " readers, ";
         return describe(scenario.faults()) + "; "
                 + DurationText.format(scenario.limits().time()) + "; "
                 + scenario.partitions().size() + (scenario.partitions().size() == 1 ? " partition; " : " partitions; ")
-                + load.get(Workload.PRODUCERS) + "x" + load.get(Workload.IN_FLIGHT) + " producers, "
-                + load.get(Workload.CONSUMERS) + "+" + load.get(Workload.END_OFFSET_READERS) + " readers, "
-                + transactors + "rate " + load.get(Workload.RATE);
+                + clients + transactors + "rate " + load.get(Workload.RATE);
     }
 
     private static String describe(List<FaultSpec> faults) {
