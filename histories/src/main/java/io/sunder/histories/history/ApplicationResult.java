@@ -19,6 +19,9 @@ import tools.jackson.databind.JsonNode;
  */
 public record ApplicationResult(
         Optional<String> id, Optional<Position> position, Optional<String> key, Optional<String> content) {
+    /** The content of a result without a value. */
+    public static final String TOMBSTONE = "null";
+
     private static final int MAX_TEXT_LENGTH = 120;
 
     /** A record of an output partition, such as {@code invoices-0}. */
@@ -52,6 +55,11 @@ public record ApplicationResult(
     /** Returns a copy with the short form of a content. Contents are compared as text, so pass a canonical form. */
     public ApplicationResult withContent(String text) {
         return new ApplicationResult(id, position, key, Optional.of(shortForm(text)));
+    }
+
+    /** Returns whether the result has no value, and so deletes its id from a table. */
+    public boolean isTombstone() {
+        return content.filter(TOMBSTONE::equals).isPresent();
     }
 
     /** Returns a short text unchanged, and otherwise its start followed by a checksum of the entire text. */

@@ -1,5 +1,6 @@
 package io.sunder.workloads.application;
 
+import io.sunder.histories.history.ApplicationResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -14,7 +15,7 @@ public sealed interface ComparedContent {
     record Value() implements ComparedContent {
         @Override
         public String of(TextRecord record) {
-            return record.value().map(JsonText::canonical).orElse("null");
+            return record.value().map(JsonText::canonical).orElse(ApplicationResult.TOMBSTONE);
         }
     }
 

@@ -36,10 +36,16 @@ public final class ResultIds {
             id = id.flatMap(input::numberOf).map(Object::toString);
         }
         ApplicationResult result = id.map(ApplicationResult::shortForm)
-                .map(text -> ApplicationResult.of(text)
-                        .withContent(application.content().of(record)))
+                .map(text -> ApplicationResult.of(text).withContent(content(record)))
                 .orElseGet(() -> ApplicationResult.withoutId().withContent(new ComparedContent.Value().of(record)));
         return record.key().map(result::withKey).orElse(result);
+    }
+
+    /** A deletion from a table must be recognized even if contents are not compared. */
+    private String content(TextRecord record) {
+        return application.compare() == Compare.LATEST && record.value().isEmpty()
+                ? ApplicationResult.TOMBSTONE
+                : application.content().of(record);
     }
 
     /** Returns the results that are expected if each input has one. */

@@ -85,4 +85,15 @@ class ResultIdsTest {
                 .map(sum -> ApplicationResult.of("k").withContent(sum.toString()))
                 .toList();
     }
+
+    @Test
+    void aTombstoneOfATableIsKeptEvenIfContentsAreNotCompared() {
+        ResultIds ids = ids("key", new Expected.FaultFreeRun(), Compare.LATEST, new ComparedContent.None());
+
+        assertEquals(
+                List.of(true, false),
+                List.of(
+                        ids.ofLine("{\"key\":\"k\"}").isTombstone(),
+                        ids.ofLine("{\"key\":\"k\",\"value\":1}").isTombstone()));
+    }
 }

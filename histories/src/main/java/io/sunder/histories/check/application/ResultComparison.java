@@ -101,9 +101,21 @@ final class ResultComparison {
         List<Recorded<ApplicationResult>> found = actual.getOrDefault(id, List.of());
         if (contract.compare() == Compare.ALL) {
             compare(id, input, wanted, found);
-        } else if (found.isEmpty() || wanted.isEmpty() || isFinished(input)) {
-            List<ApplicationResult> last = wanted.subList(Math.max(0, wanted.size() - 1), wanted.size());
-            compare(id, input, last, latest(found, last));
+        } else if (found.isEmpty() || isFinished(input)) {
+            compareLatest(id, input, wanted.subList(Math.max(0, wanted.size() - 1), wanted.size()), found);
+        }
+    }
+
+    /** Whether a deleted id ever had a result depends on timing, so a tombstone equals no result. */
+    private void compareLatest(
+            Optional<String> id,
+            Optional<Input> input,
+            List<ApplicationResult> wanted,
+            List<Recorded<ApplicationResult>> found) {
+        List<Recorded<ApplicationResult>> latest = latest(found, wanted);
+        if (!wanted.stream().allMatch(ApplicationResult::isTombstone)
+                || !latest.stream().map(Recorded::value).allMatch(ApplicationResult::isTombstone)) {
+            compare(id, input, wanted, latest);
         }
     }
 

@@ -208,4 +208,19 @@ class ApplicationCheckTest {
         List<Findings> violations = HistoryCheck.check(slice).violations();
         assertTrue(violations.size() == 1 && violations.get(0).kind() == AnomalyKind.LOST_RESULT, violations::toString);
     }
+
+    @Test
+    void aDeletedRowOfATableEqualsOneThatNeverExisted() throws IOException {
+        String header = "app.expected=recorded app.compare=latest";
+        ApplicationResult kept = result("j", "1");
+        ApplicationResult row = result("k", "1");
+        ApplicationResult deleted = result("k", ApplicationResult.TOMBSTONE);
+
+        assertEquals("", check(ApplicationRun.of(header).expects(kept), List.of(kept, row, deleted)));
+        assertEquals("", check(ApplicationRun.of(header).expects(kept, row, deleted), List.of(kept)));
+        assertEquals(
+                "1 unexpected-result violation", check(ApplicationRun.of(header).expects(row, deleted), List.of(row)));
+        assertEquals(
+                "1 unexpected-result violation", check(ApplicationRun.of(header).expects(row), List.of(row, deleted)));
+    }
 }
