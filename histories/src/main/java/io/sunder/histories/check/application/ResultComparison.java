@@ -61,11 +61,12 @@ final class ResultComparison {
                 expectedResults.stream().anyMatch(result -> result.content().isPresent());
         ambiguousInput = inputs.isAmbiguous();
         idsNameInputs = contract.expected() == Expected.ONE_PER_INPUT
-                || inputs.areNamedBy(expected.keySet().stream()
-                        .flatMap(Optional::stream)
-                        .filter(id -> history.expectations().complete()
-                                || inputs.withId(id).isPresent())
-                        .collect(Collectors.toSet()));
+                || (contract.compare() == Compare.ALL
+                        && inputs.areNamedBy(expected.keySet().stream()
+                                .flatMap(Optional::stream)
+                                .filter(id -> history.expectations().complete()
+                                        || inputs.withId(id).isPresent())
+                                .collect(Collectors.toSet())));
         Set<Optional<String>> ids = new LinkedHashSet<>(expected.keySet());
         ids.addAll(actual.keySet());
         ids.forEach(this::compare);

@@ -223,4 +223,13 @@ class ApplicationCheckTest {
         assertEquals(
                 "1 unexpected-result violation", check(ApplicationRun.of(header).expects(row), List.of(row, deleted)));
     }
+
+    @Test
+    void theIdOfAnAggregateIsNotTakenForTheNumberOfAnInput() throws IOException {
+        ApplicationRun run = ApplicationRun.of("app.expected=recorded app.compare=latest")
+                .finalRead(WITHOUT_LAST_INPUT)
+                .expects(result("10", "2"));
+
+        assertEquals("1 unexpected-result undecided, undecided-anomaly", check(run, List.of(result("10", "3"))));
+    }
 }
