@@ -12,7 +12,6 @@ import io.sunder.histories.history.ApplicationEvent.InstanceChanged;
 import io.sunder.histories.history.ApplicationEvent.InstanceState;
 import io.sunder.histories.history.ApplicationEvent.ResultSet;
 import io.sunder.histories.history.ApplicationResult;
-import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.InstanceNames;
@@ -139,9 +138,7 @@ public final class ApplicationCheck {
     }
 
     private List<Findings> findings(ResultComparison comparison, List<Recorded<ApplicationResult>> actual) {
-        List<ResultAnomaly> anomalies = concat(
-                comparison.anomalies(),
-                contract.order() == Order.PER_KEY ? ResultOrder.check(actual, comparison) : List.of());
+        List<ResultAnomaly> anomalies = concat(comparison.anomalies(), reordered(comparison, actual));
         if (anomalies.isEmpty()) {
             return List.of();
         }
@@ -161,6 +158,18 @@ public final class ApplicationCheck {
                             }));
         }
         return findings.findings();
+    }
+
+    private List<ResultAnomaly> reordered(ResultComparison comparison, List<Recorded<ApplicationResult>> actual) {
+        if (contract.order() != Order.PER_KEY) {
+            return List.of();
+        }
+        ResultOrder order = new ResultOrder(actual, comparison);
+        if (!order.isDefined()) {
+            notTested(
+                    "the order per key was not checked: no two results in one partition have the ids of inputs with the same key");
+        }
+        return order.anomalies();
     }
 
     private void requireCaughtUp(long pending) {
@@ -186,10 +195,6 @@ public final class ApplicationCheck {
             notTested("no result was expected of the application");
         } else if (lastHeal.isPresent() && !workedBefore(lastHeal.getAsLong(), completeTrace)) {
             notTested("the application received no input before the last fault ended");
-        }
-        if (contract.order() == Order.PER_KEY
-                && inputs.committed().stream().allMatch(input -> input.key() == Event.NO_RECORD_KEY)) {
-            notTested("no input has a key, so the order per key was not checked");
         }
     }
 

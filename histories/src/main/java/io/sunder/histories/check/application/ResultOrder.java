@@ -31,10 +31,11 @@ final class ResultOrder {
     /** The places of an input's results in the list of all results. */
     private record Copies(Input input, NavigableSet<Integer> places) {}
 
-    private ResultOrder() {}
+    private final List<Recorded<ApplicationResult>> results;
+    private final Map<Sequence, SortedMap<Long, Copies>> sequences = new LinkedHashMap<>();
 
-    static List<ResultAnomaly> check(List<Recorded<ApplicationResult>> results, ResultComparison comparison) {
-        Map<Sequence, SortedMap<Long, Copies>> sequences = new LinkedHashMap<>();
+    ResultOrder(List<Recorded<ApplicationResult>> results, ResultComparison comparison) {
+        this.results = results;
         for (int place = 0; place < results.size(); place++) {
             ApplicationResult result = results.get(place).value();
             Optional<Input> ordered = comparison
@@ -54,14 +55,21 @@ final class ResultOrder {
                         .add(place);
             }
         }
+    }
+
+    /** Returns whether the results of any two inputs have a defined order. */
+    boolean isDefined() {
+        return sequences.values().stream().anyMatch(byOffset -> byOffset.size() > 1);
+    }
+
+    List<ResultAnomaly> anomalies() {
         List<ResultAnomaly> anomalies = new ArrayList<>();
-        sequences.values().forEach(byOffset -> check(List.copyOf(byOffset.values()), results, anomalies));
+        sequences.values().forEach(byOffset -> check(List.copyOf(byOffset.values()), anomalies));
         return anomalies;
     }
 
     /** Choosing the earliest possible copy of each result leaves the most choices for the later ones. */
-    private static void check(
-            List<Copies> inInputOrder, List<Recorded<ApplicationResult>> results, List<ResultAnomaly> anomalies) {
+    private void check(List<Copies> inInputOrder, List<ResultAnomaly> anomalies) {
         Copies previous = inInputOrder.get(0);
         int chosen = -1;
         for (Copies copies : inInputOrder) {

@@ -232,4 +232,15 @@ class ApplicationCheckTest {
 
         assertEquals("1 unexpected-result undecided, undecided-anomaly", check(run, List.of(result("10", "3"))));
     }
+
+    @Test
+    void anOrderThatNoTwoResultsHaveIsNotTested() throws IOException {
+        String ownKeys = ApplicationRun.INPUT.replace("11 of k", "11 of i").replace("12 of k", "12 of j");
+        ApplicationRun otherIds = ApplicationRun.of("app.order=per-key app.expected=recorded")
+                .expects(result("a", "1"), result("b", "2"));
+
+        assertEquals(
+                "application-not-tested", check(new ApplicationRun("app.order=per-key", ownKeys), output(12, 11, 10)));
+        assertEquals("application-not-tested", check(otherIds, List.of(result("b", "2"), result("a", "1"))));
+    }
 }
