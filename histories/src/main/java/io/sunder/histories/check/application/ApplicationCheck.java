@@ -191,10 +191,16 @@ public final class ApplicationCheck {
                 .filter(RecordedFault::tookEffect)
                 .mapToLong(fault -> fault.endIndex().orElse(EventIndex.NEVER))
                 .max();
+        OptionalLong firstFault = history.faults().all().stream()
+                .filter(RecordedFault::tookEffect)
+                .mapToLong(RecordedFault::beginIndex)
+                .min();
         if (nothingExpected) {
             notTested("no result was expected of the application");
         } else if (lastHeal.isPresent() && !workedBefore(lastHeal.getAsLong(), completeTrace)) {
             notTested("the application received no input before the last fault ended");
+        } else if (firstFault.isPresent() && !workedAfter(firstFault.getAsLong())) {
+            notTested("the application had finished its input before the first fault; use more input or a lower rate");
         }
     }
 
@@ -203,6 +209,11 @@ public final class ApplicationCheck {
         return (completeTrace && trace.fetchedBefore(EventIndex.NEVER))
                 ? trace.fetchedBefore(event)
                 : timeline.changes().stream().anyMatch(change -> change.event() < event);
+    }
+
+    private boolean workedAfter(long event) {
+        return trace.workedAfter(event)
+                || inputs.committed().stream().anyMatch(input -> input.events().get(0) > event);
     }
 
     private void notTested(String why) {

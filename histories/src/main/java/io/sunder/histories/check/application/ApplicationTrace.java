@@ -24,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Collects from a protocol trace what the instances did: the input that they fetched, the batches that they wrote to
@@ -247,6 +248,14 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
     /** Returns whether any instance received input before an event of the history. */
     boolean fetchedBefore(long event) {
         return fetches.values().stream().anyMatch(all -> all.get(0).response().eventsBefore() <= event);
+    }
+
+    /** Returns whether any instance received input or wrote results after an event of the history. */
+    boolean workedAfter(long event) {
+        return Stream.concat(
+                        fetches.values().stream().flatMap(List::stream).map(Fetch::response),
+                        writes.stream().map(write -> write.exchange.request()))
+                .anyMatch(message -> message.eventsBefore() > event);
     }
 
     List<Commit> commits(String partition) {

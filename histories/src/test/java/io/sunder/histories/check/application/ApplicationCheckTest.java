@@ -243,4 +243,15 @@ class ApplicationCheckTest {
                 "application-not-tested", check(new ApplicationRun("app.order=per-key", ownKeys), output(12, 11, 10)));
         assertEquals("application-not-tested", check(otherIds, List.of(result("b", "2"), result("a", "1"))));
     }
+
+    @Test
+    void faultsAfterTheEndOfTheInputTestNothing() throws IOException {
+        String begin = "application: {\"kind\":\"instance\",\"instance\":1,\"state\":\"started\"}\n";
+        String fault = "nemesis: kill f1 begin 1\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 1\n";
+        String last = "1: send in-0 12 of k @ 2\n";
+        String first = begin + ApplicationRun.INPUT.replace(last, "");
+
+        assertEquals("application-not-tested", check(new ApplicationRun("", first + last + fault), output(10, 11, 12)));
+        assertEquals("", check(new ApplicationRun("", first + fault + last), output(10, 11, 12)));
+    }
 }
