@@ -60,16 +60,6 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
                     .filter(offset -> offset >= 0)
                     .findFirst();
         }
-
-        /** Returns whether both are attempts to write the same batch. */
-        boolean hasBatchOf(Write other) {
-            return partition.equals(other.partition)
-                    && batch.producerId() == other.batch.producerId()
-                    && (batch.producerId() < 0
-                            ? batch.checksum() == other.batch.checksum()
-                            : batch.producerEpoch() == other.batch.producerEpoch()
-                                    && batch.baseSequence() == other.batch.baseSequence());
-        }
     }
 
     /** A request to commit an offset of an input partition. */
@@ -103,6 +93,7 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
     private final Map<String, List<Resumption>> resumptions = new HashMap<>();
     private final List<Write> writes = new ArrayList<>();
     private final Map<Position, Write> writers = new HashMap<>();
+    private final Map<String, InputActivity> activities = new HashMap<>();
     private boolean hasGap;
 
     ApplicationTrace(ApplicationContract contract, ApplicationTimeline timeline) {
@@ -238,11 +229,15 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
 
     /** Returns the responses in which an instance received an input. */
     List<Fetch> fetchesOf(Input input) {
-        return fetches.getOrDefault(input.partition(), List.of()).stream()
-                .filter(fetch -> fetch.firstOffset <= input.offset()
-                        && input.offset() <= fetch.lastOffset
-                        && fetch.exchange.wasAnswered())
-                .toList();
+        return activityIn(input.partition()).fetchesOf(input.offset());
+    }
+
+    /** Returns the fetches and commits of an input partition. The trace must have been read. */
+    InputActivity activityIn(String partition) {
+        return activities.computeIfAbsent(
+                partition,
+                name -> new InputActivity(
+                        fetches.getOrDefault(name, List.of()), commits.getOrDefault(name, List.of())));
     }
 
     /** Returns whether any instance received input before an event of the history. */
@@ -256,10 +251,6 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
                         fetches.values().stream().flatMap(List::stream).map(Fetch::response),
                         writes.stream().map(write -> write.exchange.request()))
                 .anyMatch(message -> message.eventsBefore() > event);
-    }
-
-    List<Commit> commits(String partition) {
-        return commits.getOrDefault(partition, List.of());
     }
 
     /** Returns the committed offset that an instance last requested before it fetched from a partition. */

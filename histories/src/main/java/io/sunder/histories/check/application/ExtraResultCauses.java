@@ -152,9 +152,8 @@ final class ExtraResultCauses {
     }
 
     private Optional<Cause> lostCommit(Input input, Resumption resumption, List<Exchange> evidence) {
-        return trace.commits(input.partition()).stream()
-                .filter(commit -> commit.succeededBefore(resumption.exchange().sequence()))
-                .reduce((earlier, later) -> later)
+        return trace.activityIn(input.partition())
+                .lastCommitBefore(resumption.exchange().sequence())
                 .filter(commit -> commit.offset() > input.offset())
                 .map(commit -> new Cause(
                         Mechanism.COMMIT_NOT_RETURNED,

@@ -2,9 +2,9 @@ package io.sunder.histories.check.application;
 
 import io.sunder.histories.check.application.ApplicationTrace.Commit;
 import io.sunder.histories.check.application.ApplicationTrace.Fetch;
-import io.sunder.histories.check.application.ApplicationTrace.Transaction;
 import io.sunder.histories.check.application.ApplicationTrace.Write;
 import io.sunder.histories.check.application.Inputs.Input;
+import io.sunder.histories.check.application.MissingWrites.Fate;
 import io.sunder.histories.check.timeline.ApplicationTimeline;
 import io.sunder.histories.check.timeline.ApplicationTimeline.Incarnation;
 import io.sunder.histories.history.ApplicationContract;
@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -45,8 +44,7 @@ final class LossCauses {
     private final ApplicationTrace trace;
     private final Inputs inputs;
     private final ResultComparison results;
-    private final Set<Position> output;
-    private final List<Write> missingWrites = new ArrayList<>();
+    private final MissingWrites missingWrites;
     private final Map<String, Map<Optional<String>, NavigableSet<Long>>> finishedOffsets = new HashMap<>();
 
     LossCauses(
@@ -60,32 +58,17 @@ final class LossCauses {
         this.trace = trace;
         this.inputs = inputs;
         this.results = results;
-        this.output = timeline.results(ResultSet.ACTUAL).orElse(List.of()).stream()
-                .flatMap(result -> result.value().position().stream())
-                .collect(Collectors.toSet());
-        List<Write> writes = trace.writes();
-        for (int i = 0; i < writes.size(); i++) {
-            Write write = writes.get(i);
-            if (write.acks() == 0
-                    || (!isInOutput(write)
-                            && writes.subList(i + 1, writes.size()).stream().noneMatch(write::hasBatchOf))) {
-                missingWrites.add(write);
-            }
-        }
-    }
-
-    private boolean isInOutput(Write write) {
-        return write.baseOffset().stream()
-                .mapToObj(offset -> new Position(write.partition(), offset))
-                .anyMatch(position -> output.contains(position)
-                        && trace.writerOf(position).filter(write::hasBatchOf).isPresent());
+        this.missingWrites = new MissingWrites(
+                trace,
+                timeline.results(ResultSet.ACTUAL).orElse(List.of()).stream()
+                        .flatMap(result -> result.value().position().stream())
+                        .collect(Collectors.toSet()));
     }
 
     /** Returns empty if the trace does not show a commit beyond the input. */
     Optional<Cause> of(Input input) {
-        return trace.commits(input.partition()).stream()
-                .filter(commit -> commit.offset() > input.offset() && commit.mayHaveSucceeded())
-                .findFirst()
+        return trace.activityIn(input.partition())
+                .firstCommitBeyond(input.offset())
                 .flatMap(commit -> of(input, commit));
     }
 
@@ -104,26 +87,15 @@ final class LossCauses {
                     List.of(exchange)));
         }
         Loss loss = new Loss(input, commit, fetch.get());
-        List<Write> candidates = candidates(loss);
-        return first(candidates, write -> truncated(loss, write))
-                .or(() -> first(candidates, write -> rejected(loss, write)))
+        long end = Math.max(commit.exchange().sequence(), nextResultSequence(loss));
+        Function<Fate, Optional<Write>> first = fate ->
+                missingWrites.first(loss.instance(), fate, loss.fetch.response().sequence(), end);
+        return first.apply(Fate.ACKNOWLEDGED)
+                .map(write -> truncated(loss, write))
+                .or(() -> first.apply(Fate.REJECTED).map(write -> rejected(loss, write)))
                 .or(() -> interrupted(loss))
-                .or(() -> first(candidates, write -> Optional.of(unconfirmed(loss, write))))
+                .or(() -> first.apply(Fate.UNCONFIRMED).map(write -> unconfirmed(loss, write)))
                 .or(() -> Optional.of(dropped(loss)));
-    }
-
-    private static Optional<Cause> first(List<Write> writes, Function<Write, Optional<Cause>> cause) {
-        return writes.stream().map(cause).flatMap(Optional::stream).findFirst();
-    }
-
-    private List<Write> candidates(Loss loss) {
-        long end = Math.max(loss.commit.exchange().sequence(), nextResultSequence(loss));
-        return missingWrites.stream()
-                .filter(write -> write.exchange().sender().equals(loss.instance()))
-                .filter(write ->
-                        write.exchange().sequence() > loss.fetch.response().sequence()
-                                && write.exchange().sequence() <= end)
-                .toList();
     }
 
     /** Returns when the result of the next input that has one was written, or the maximum if the trace does not show it. */
@@ -153,10 +125,7 @@ final class LossCauses {
         });
     }
 
-    private Optional<Cause> truncated(Loss loss, Write write) {
-        if (write.baseOffset().isEmpty() || !write.transaction().stream().allMatch(Transaction::isCommitted)) {
-            return Optional.empty();
-        }
+    private Cause truncated(Loss loss, Write write) {
         long base = write.baseOffset().getAsLong();
         TraceMessage response = write.exchange().response().orElseThrow();
         String text = "broker " + response.from() + " acknowledged "
@@ -166,19 +135,19 @@ final class LossCauses {
                 + Extent.seconds(response.timeNanos())
                 + (write.acks() == 1 ? ", and the write was later truncated; " : ", and the cluster lost the write; ")
                 + committed(loss.commit);
-        return Optional.of(cause(
+        return cause(
                 write.acks() == 1 ? Mechanism.RESULT_TRUNCATED : Mechanism.RESULT_LOST_BY_BROKER,
                 loss,
                 text,
                 response,
-                write));
+                write);
     }
 
-    private Optional<Cause> rejected(Loss loss, Write write) {
-        return write.exchange()
-                .error(write.partition())
-                .filter(error -> write.exchange().wasAnswered())
-                .map(error -> failedWrite(loss, write, "failed with " + error));
+    private Cause rejected(Loss loss, Write write) {
+        return failedWrite(
+                loss,
+                write,
+                "failed with " + write.exchange().error(write.partition()).orElseThrow());
     }
 
     private Cause unconfirmed(Loss loss, Write write) {
@@ -218,11 +187,7 @@ final class LossCauses {
      * the later inputs that the instance committed has a result either.
      */
     private Optional<Cause> interrupted(Loss loss) {
-        long committedEnd = trace.commits(loss.input.partition()).stream()
-                .filter(commit -> commit.exchange().sender().equals(loss.instance()) && commit.mayHaveSucceeded())
-                .mapToLong(Commit::offset)
-                .max()
-                .orElseThrow();
+        long committedEnd = trace.activityIn(loss.input.partition()).highestCommitOf(loss.instance());
         Collection<NavigableSet<Long>> finished =
                 finishedOffsets(loss.input.partition()).values();
         boolean outstanding = finished.isEmpty()

@@ -13,6 +13,7 @@ import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.explain.Explainer;
 import io.sunder.histories.explain.Explanation;
 import io.sunder.histories.explain.MessageList;
+import io.sunder.histories.history.ApplicationEvent.CatchUp;
 import io.sunder.histories.history.ApplicationResult;
 import io.sunder.histories.trace.TracedBatch;
 import io.sunder.histories.trace.TransactionApi;
@@ -25,6 +26,7 @@ import io.sunder.histories.verdict.VerdictText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -305,5 +307,28 @@ class ApplicationCausesTest {
                                 && row.from().equals("instance-1")
                                 && row.text().contains("OffsetCommit")),
                 explanation::toString);
+    }
+
+    @Test
+    void manyLossesAreExplainedTogether() throws IOException {
+        int count = 500;
+        StringBuilder input = new StringBuilder();
+        StringBuilder read = new StringBuilder("2: end in-0=" + count + "\n2: assign-beginning in-0\n");
+        for (int offset = 0; offset < count; offset++) {
+            input.append("1: send in-0 " + offset + " @ " + offset + "\n");
+            read.append("2: read in-0 " + offset + "=" + offset + "\n");
+        }
+        ApplicationRun run = new ApplicationRun("app.writes=out", input.toString())
+                .finalRead(read.toString())
+                .catchUp(CatchUp.reached(Map.of("in-0", (long) count)));
+        for (int offset = 0; offset < count; offset++) {
+            run.fetch(1, offset, offset).produce(1, 0, 1).commit(1, offset + 1);
+        }
+
+        Headline headline = check(run, output()).headline().orElseThrow();
+
+        assertEquals(
+                Optional.of(Mechanism.RESULT_UNACKNOWLEDGED), headline.step().flatMap(FaultyStep::mechanism));
+        assertTrue(headline.describe().endsWith("offsets 0-" + (count - 1) + " of in-0"), headline::describe);
     }
 }
