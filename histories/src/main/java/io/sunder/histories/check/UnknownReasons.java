@@ -129,10 +129,7 @@ final class UnknownReasons {
 
     /** Requires an acknowledgement before the end of the last fault that took effect. */
     private void acknowledgedBeforeHeal() {
-        OptionalLong lastEnd = history.faults().all().stream()
-                .filter(RecordedFault::tookEffect)
-                .mapToLong(fault -> fault.endIndex().orElse(Long.MAX_VALUE))
-                .max();
+        OptionalLong lastEnd = history.faults().lastEnd();
         if (lastEnd.isPresent() && history.progress().endedTooEarly(lastEnd.getAsLong())) {
             add(Kind.NOTHING_ACKNOWLEDGED_BEFORE_HEAL, "vacuous: no send was acknowledged before the last fault ended");
         }

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
  * @param lost the number of those that are missing, whether or not the settings allow that
  * @param firstLoss the explanation of the first loss
  * @param unchecked what was not checked, and why
+ * @param missedFaults whether the run had faults, but all checked records were written after the last one had ended
  * @param processingChecked whether the workload is an application, whose results are checked as well
  */
 public record ClientCoverage(
@@ -25,6 +26,7 @@ public record ClientCoverage(
         long lost,
         Optional<String> firstLoss,
         List<Unchecked> unchecked,
+        boolean missedFaults,
         boolean processingChecked) {
     /** The limit of every check of acknowledged writes. */
     public static final String PROCESSING_NOT_CHECKED = "whether your application loses or duplicates results while"
@@ -97,6 +99,7 @@ public record ClientCoverage(
         return count(records, "acknowledged record") + " of your clients in " + topics(checked)
                 + (records == 1 ? " was" : " were") + " checked"
                 + (lost == 0 ? "" : String.format(Locale.ROOT, ", and %,d %s LOST", lost, lost == 1 ? "was" : "were"))
+                + (missedFaults ? "; NONE met a fault, since your clients wrote only after the last one" : "")
                 + (unchecked.isEmpty() ? "" : "; others were not checked");
     }
 

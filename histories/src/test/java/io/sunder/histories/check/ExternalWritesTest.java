@@ -84,6 +84,15 @@ class ExternalWritesTest {
     }
 
     @Test
+    void theHeadlineSaysIfAllWritesFollowedTheLastFault() throws IOException {
+        events = KILLED;
+        trace.at(1100, 8);
+        write(ALL, plain(0, 7), 2);
+
+        assertTrue(VerdictText.describe(check(plain(0, 7))).contains("were checked; NONE met a fault"));
+    }
+
+    @Test
     void anElectionMayLoseRecordsWithAcksOne() throws IOException {
         events = KILLED;
         write(1, plain(0, 7), 1);

@@ -58,6 +58,7 @@ public final class ExternalWrites {
     private final SortedMap<String, Long> checked = new TreeMap<>();
     private final Map<Reason, SortedMap<String, Long>> unchecked = new EnumMap<>(Reason.class);
     private final List<BatchAnomaly> anomalies = new ArrayList<>();
+    private long eventsBeforeFirstWrite = Long.MAX_VALUE;
 
     private ExternalWrites(HistoryIndex history, ExternalLogs.Start start, Set<String> recordedPartitions) {
         this.history = history;
@@ -110,6 +111,7 @@ public final class ExternalWrites {
                 losses.stream().mapToLong(Findings::count).sum(),
                 losses.stream().findFirst().map(found -> found.examples().get(0).explanation()),
                 unchecked(summary),
+                missedFaults(),
                 history.header().flatMap(HistoryHeader::application).isPresent());
         List<UnknownReason> unknown = coverage.unchecked().stream()
                 .filter(part -> preventsValid(part.reason()))
@@ -117,6 +119,11 @@ public final class ExternalWrites {
                         new UnknownReason(UnknownReason.Kind.CLIENTS_NOT_CHECKED, "not checked: " + part.describe()))
                 .toList();
         return new Result(List.copyOf(anomalies), findings, unknown, coverage);
+    }
+
+    /** A fault can also destroy an earlier write, so only writes after its end have missed it. */
+    private boolean missedFaults() {
+        return !checked.isEmpty() && history.faults().lastEnd().stream().anyMatch(end -> end < eventsBeforeFirstWrite);
     }
 
     private void check(String partition, ProducedBatches.Writes writes) {
@@ -138,6 +145,8 @@ public final class ExternalWrites {
         }
         if (!comparable.isEmpty()) {
             comparable.forEach(batch -> checked.merge(topic, (long) batch.records(), Long::sum));
+            comparable.forEach(batch -> eventsBeforeFirstWrite =
+                    Math.min(eventsBeforeFirstWrite, batch.firstAttempt().eventsBefore()));
             ExternalPartition comparison = new ExternalPartition(history, batches, log.orElseThrow(), startEvent);
             anomalies.addAll(comparison.check(comparable, (batch, reason) -> {
                 checked.merge(topic, (long) -batch.records(), Long::sum);

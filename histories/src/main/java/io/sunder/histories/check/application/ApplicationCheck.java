@@ -187,10 +187,7 @@ public final class ApplicationCheck {
     }
 
     private void requireTested(boolean nothingExpected, boolean completeTrace) {
-        OptionalLong lastHeal = history.faults().all().stream()
-                .filter(RecordedFault::tookEffect)
-                .mapToLong(fault -> fault.endIndex().orElse(EventIndex.NEVER))
-                .max();
+        OptionalLong lastHeal = history.faults().lastEnd();
         OptionalLong firstFault = history.faults().all().stream()
                 .filter(RecordedFault::tookEffect)
                 .mapToLong(RecordedFault::beginIndex)

@@ -330,4 +330,12 @@ public final class Faults {
         all.sort((a, b) -> Long.compare(a.beginIndex(), b.beginIndex()));
         return all;
     }
+
+    /** Returns the last event that ends a fault which took effect, or the maximum if such a fault never ended. */
+    public OptionalLong lastEnd() {
+        return all().stream()
+                .filter(RecordedFault::tookEffect)
+                .mapToLong(fault -> fault.endIndex().orElse(Long.MAX_VALUE))
+                .max();
+    }
 }
