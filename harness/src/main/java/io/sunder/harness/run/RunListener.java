@@ -44,6 +44,11 @@ public interface RunListener {
         return false;
     }
 
+    /** Returns whether {@link #started} starts a client, so that the first fault should wait for its first write. */
+    default boolean startsExternalClient() {
+        return false;
+    }
+
     /** Returns whether the run is unknown if the trace may lack writes of external clients, or they use acks=0. */
     default boolean requiresCheckedClients() {
         return false;

@@ -6,6 +6,7 @@ import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.workloads.client.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -18,11 +19,13 @@ import java.util.stream.Stream;
  */
 final class ScheduleClock {
     private static final Duration FIRST_ACK_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final Supplier<Duration> historyTime;
     private final Clock clock;
     private volatile Duration delay = Duration.ZERO;
+    private volatile Duration ceiling = FOREVER;
 
     ScheduleClock(Supplier<Duration> historyTime, Clock clock) {
         this.historyTime = historyTime;
@@ -31,7 +34,8 @@ final class ScheduleClock {
 
     /** Returns the time since the start of the workload, without the delay. */
     Duration elapsed() {
-        return historyTime.get().minus(delay);
+        // The ceiling is read first, because it is lifted after the delay has grown.
+        return Collections.min(List.of(ceiling, historyTime.get().minus(delay)));
     }
 
     /** Makes now the time zero of the schedule. */
@@ -45,24 +49,37 @@ final class ScheduleClock {
      * Faults from a branch on are ignored, because they must not change what happens before it.
      */
     void awaitFirstAcknowledgement(List<FaultSpec> faults, BooleanSupplier ready) throws InterruptedException {
+        await(faults, ready, FIRST_ACK_TIMEOUT);
+    }
+
+    /** Like {@link #awaitFirstAcknowledgement}, until {@code limit} at the latest. Time stands still at the first fault. */
+    void await(List<FaultSpec> faults, BooleanSupplier ready, Duration limit) throws InterruptedException {
+        Duration first = firstFixedTime(faults);
+        if (first.isZero()) {
+            return;
+        }
+        ceiling = first;
+        try {
+            while (!ready.getAsBoolean() && historyTime.get().minus(delay).compareTo(limit) < 0) {
+                clock.sleep(POLL_INTERVAL.toNanos());
+            }
+        } finally {
+            delay = Collections.max(List.of(delay, historyTime.get().minus(first)));
+            ceiling = FOREVER;
+        }
+    }
+
+    private static Duration firstFixedTime(List<FaultSpec> faults) {
         Duration branch = faults.stream()
                 .filter(fault -> fault.fault() instanceof BranchFault)
                 .map(fault -> fault.anchor().earliestTime())
                 .min(Comparator.naturalOrder())
-                .orElse(ChronoUnit.FOREVER.getDuration());
-        Duration first = faults.stream()
+                .orElse(FOREVER);
+        return faults.stream()
                 .flatMap(fault ->
                         fault.anchor() instanceof Anchor.At at ? Stream.of(at.time()) : Stream.<Duration>empty())
                 .filter(time -> time.compareTo(branch) < 0)
                 .min(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
-        if (first.isZero()) {
-            return;
-        }
-        while (!ready.getAsBoolean() && elapsed().compareTo(FIRST_ACK_TIMEOUT) < 0) {
-            clock.sleep(POLL_INTERVAL.toNanos());
-        }
-        Duration overdue = elapsed().minus(first);
-        delay = overdue.isNegative() ? delay : delay.plus(overdue);
     }
 }

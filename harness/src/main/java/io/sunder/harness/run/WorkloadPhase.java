@@ -8,6 +8,8 @@ import io.sunder.harness.report.LiveStatus;
 import io.sunder.harness.report.LiveStatus.ActiveFault;
 import io.sunder.harness.run.RunListener.LiveRun;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.workloads.client.PartitionNames;
 import io.sunder.workloads.client.ProgramException;
 import io.sunder.workloads.client.Recording.Totals;
 import io.sunder.workloads.workload.RunningWorkload;
@@ -17,6 +19,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The part of a run in which clients are active: from the start of the workload to the end of the final read. */
 final class WorkloadPhase {
@@ -92,8 +96,7 @@ final class WorkloadPhase {
                     () -> signals.acknowledged() > 0
                             || workload.failure().isPresent()
                             || run.stop().isRequested());
-            nemesis.start();
-            listener.started(liveRun(nemesis, signals));
+            startSchedule(nemesis, signals);
 
             RunEnd end = new RunEnd(run, bed, nemesis, workload, recovering, journal);
             Duration length = scenario.limits().time();
@@ -139,6 +142,28 @@ final class WorkloadPhase {
             listener.conclude().forEach(problem -> journal.note("client", List.of(problem)));
             end.recordStopDuringFinalRead();
         }
+    }
+
+    /** A client that injects a fault itself ends the wait, because that fault needs the time to pass. */
+    private void startSchedule(FaultScheduler nemesis, RunSignals signals) throws InterruptedException {
+        if (!listener.startsExternalClient() || bed.trace().whyStopped().isPresent()) {
+            nemesis.start();
+            listener.started(liveRun(nemesis, signals));
+            return;
+        }
+        listener.started(liveRun(nemesis, signals));
+        Set<String> own = listener.workloadScenario(scenario).topics().stream()
+                .map(TopicSpec::name)
+                .collect(Collectors.toSet());
+        time.await(
+                scenario.faults(),
+                () -> bed.trace().lowestAcknowledgedOffsets().keySet().stream()
+                                .anyMatch(partition -> !own.contains(PartitionNames.topic(partition)))
+                        || !nemesis.injected().isEmpty()
+                        || listener.isOver(time.elapsed())
+                        || run.stop().isRequested(),
+                time.elapsed().plus(run.settings().readyTimeout()));
+        nemesis.start();
     }
 
     private RunningWorkload newWorkload(RunClients clients) {

@@ -164,6 +164,11 @@ public final class UpListener implements RunListener, AutoCloseable {
     }
 
     @Override
+    public boolean startsExternalClient() {
+        return !command.isEmpty();
+    }
+
+    @Override
     public boolean isOver(Duration elapsed) {
         LiveRun live = parts.orElseThrow().live();
         if (!pastLimit

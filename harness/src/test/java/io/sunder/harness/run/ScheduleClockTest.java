@@ -3,6 +3,9 @@ package io.sunder.harness.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.scenario.ScenarioFile;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -37,5 +40,24 @@ class ScheduleClockTest {
     @Test
     void aFaultAtTimeZeroPrecedesTheFirstAcknowledgement() throws InterruptedException {
         assertEquals(List.of(0L, 0L), start("0s", 25));
+    }
+
+    @Test
+    void theTimeStandsStillAtTheFirstFaultUntilASlowClientWrites() throws InterruptedException {
+        VirtualClock clock = new VirtualClock(now -> {});
+        ScheduleClock schedule = new ScheduleClock(clock::elapsed, clock);
+        List<Long> seen = new ArrayList<>();
+
+        schedule.await(
+                ScenarioFile.parse("s", "{name: s, faults: [{at: 3s, pause: 1, for: 1s}]}")
+                        .faults(),
+                () -> seen.add(schedule.elapsed().toSeconds())
+                        && clock.elapsed().toSeconds() >= 50,
+                Duration.ofMinutes(1));
+        clock.sleep(Duration.ofSeconds(2).toNanos());
+
+        assertEquals(
+                List.of(3L, 5L),
+                List.of(Collections.max(seen), schedule.elapsed().toSeconds()));
     }
 }
