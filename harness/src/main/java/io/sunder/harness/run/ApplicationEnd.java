@@ -29,12 +29,6 @@ final class ApplicationEnd {
     /** The number of stall timeouts after which the wait ends even though the application advances. */
     private static final int MAX_STALL_TIMEOUTS = 5;
 
-    /** The time for which results may follow the commit of their input. */
-    private static final Duration QUIET_AFTER_COMMIT = Duration.ofSeconds(15);
-
-    /** The time for which results may follow the fetch of their input. Kafka Connect flushes every 60 s. */
-    private static final Duration QUIET_AFTER_FETCH = Duration.ofSeconds(75);
-
     private final RunningApplication running;
     private final RunContext run;
     private final Duration stallTimeout;
@@ -58,29 +52,26 @@ final class ApplicationEnd {
      * Waits after the last input has been written. An application that has not caught up may still write the results of
      * input that it has committed, so its outcome has no offsets.
      *
-     * @param complete returns whether results need no further wait
+     * @param complete returns whether every expected result is present
      */
     Outcome await(Predicate<List<ApplicationResult>> complete) throws InterruptedException {
         running.activity().forgetFetchOffsets();
         Duration deadline = running.now().plus(stallTimeout.multipliedBy(MAX_STALL_TIMEOUTS));
-        Unchanged progress = new Unchanged();
-        Unchanged results = new Unchanged();
+        Progress progress = new Progress();
+        ResultWait results = new ResultWait(complete);
         while (true) {
             Backlog backlog = backlog();
             String obstacle = describe(backlog.remaining());
             if (backlog.remaining().isEmpty()) {
                 Outcome outcome = list(CatchUp.reached(backlog.offsets()));
-                Optional<List<ApplicationResult>> listed = outcome.listing().map(Listing::results);
-                Duration quiet =
-                        backlog.committed() && !running.activity().snapshot().hasGroupWithoutCommit()
-                                ? QUIET_AFTER_COMMIT
-                                : QUIET_AFTER_FETCH;
-                if (listed.filter(complete).isPresent() || results.since(listed).compareTo(quiet) >= 0) {
+                boolean committed =
+                        backlog.committed() && !running.activity().snapshot().hasGroupWithoutCommit();
+                if (results.isOver(running.now(), outcome.listing().map(Listing::results), committed)) {
                     return outcome;
                 }
                 obstacle = "it has consumed all input, but its results may still change";
             } else {
-                results = new Unchanged();
+                results = new ResultWait(complete);
             }
             // Only a larger sum is an advance: offsets vanish while a transaction holds them, or a request fails.
             Duration stalled = progress.sinceIncrease(backlog.progress());
@@ -135,23 +126,17 @@ final class ApplicationEnd {
         }
     }
 
-    /** Measures for how long a value has stayed the same. */
-    private final class Unchanged {
-        private Optional<Object> last = Optional.empty();
+    /** Measures for how long a value has not grown. */
+    private final class Progress {
         private long largest;
-        private Duration changed = Duration.ZERO;
-
-        Duration since(Object value) {
-            if (!last.equals(Optional.of(value))) {
-                last = Optional.of(value);
-                changed = running.now();
-            }
-            return running.now().minus(changed);
-        }
+        private Duration increased = running.now();
 
         Duration sinceIncrease(long value) {
-            largest = Math.max(largest, value);
-            return since(largest);
+            if (value > largest) {
+                largest = value;
+                increased = running.now();
+            }
+            return running.now().minus(increased);
         }
     }
 }
