@@ -1,18 +1,19 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.application.Instance;
 import io.sunder.histories.history.InstanceNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Selects an instance of the application, written {@code instance(2)}, or a random one that is alive, written {@code
+ * Selects an instance of the application, written {@code instance(2)}, or a random one that is running, written {@code
  * instance(any)}. An instance is a client, so only the faults that declare it can select one.
  *
  * @param id see {@link InstanceNames}
  */
 public record InstanceSelector(int id) implements Selector {
-    /** Selects a random instance that is alive. */
+    /** Selects a random instance that is running. */
     public static final InstanceSelector ANY = new InstanceSelector(InstanceNames.ANY_ID);
 
     static final String KEYWORD = "instance";
@@ -39,6 +40,14 @@ public record InstanceSelector(int id) implements Selector {
                 fault.name() + " cannot be injected like this: " + USES + "; instances and nodes need separate faults");
     }
 
+    /** Returns the ids from which {@link #ANY} chooses. A paused or stopping instance cannot be paused or stopped. */
+    public static List<Integer> candidates(List<Instance> instances) {
+        return instances.stream()
+                .filter(instance -> instance.state() == Instance.State.RUNNING)
+                .map(instance -> InstanceNames.id(instance.number()))
+                .toList();
+    }
+
     /** Returns the instance's number, or 0 for any instance. */
     int number() {
         return id - InstanceNames.ANY_ID;
@@ -47,7 +56,7 @@ public record InstanceSelector(int id) implements Selector {
     @Override
     public List<Integer> resolve(Roles roles, RandomGenerator random) {
         return equals(ANY)
-                ? FaultContext.shuffled(roles.instances(), random).stream()
+                ? FaultContext.shuffled(roles.runningInstances(), random).stream()
                         .limit(1)
                         .toList()
                 : ids();

@@ -58,6 +58,11 @@ public interface Roles {
         return List.of();
     }
 
+    /** Returns the ids of the instances that are alive, and neither paused nor stopping. */
+    default List<Integer> runningInstances() {
+        return instances();
+    }
+
     /** Returns the id of a service in the target file, or empty if there is no such service. */
     default OptionalInt service(String name) {
         return OptionalInt.empty();

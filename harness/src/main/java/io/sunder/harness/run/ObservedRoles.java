@@ -1,6 +1,7 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.application.Instance;
+import io.sunder.harness.fault.InstanceSelector;
 import io.sunder.harness.fault.Roles;
 import io.sunder.harness.fault.Selector.CoordinatorRole;
 import io.sunder.harness.metadata.QuorumView;
@@ -61,6 +62,11 @@ final class ObservedRoles implements Roles {
     @Override
     public Duration changeTimeout() {
         return changeTimeout;
+    }
+
+    @Override
+    public List<Integer> runningInstances() {
+        return InstanceSelector.candidates(instances.get());
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.histories.history.InstanceNames;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -53,6 +54,7 @@ class InstanceFaultsTest {
             injection.start();
             assertThat(instances.get(1).state()).isEqualTo(Instance.State.RUNNING);
             assertThat(instances.get(2).state()).isNotEqualTo(Instance.State.RUNNING);
+            assertThat(InstanceSelector.candidates(instances.all())).containsExactly(InstanceNames.id(1));
             injection.heal();
 
             assertThat(instances.get(2).state()).isEqualTo(Instance.State.RUNNING);
