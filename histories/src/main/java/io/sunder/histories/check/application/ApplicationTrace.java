@@ -1,6 +1,5 @@
 package io.sunder.histories.check.application;
 
-import io.sunder.histories.check.application.Inputs.Input;
 import io.sunder.histories.check.timeline.ApplicationTimeline;
 import io.sunder.histories.history.ApplicationContract;
 import io.sunder.histories.history.ApplicationResult.Position;
@@ -93,7 +92,6 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
     private final Map<String, List<Resumption>> resumptions = new HashMap<>();
     private final List<Write> writes = new ArrayList<>();
     private final Map<Position, Write> writers = new HashMap<>();
-    private final Map<String, InputActivity> activities = new HashMap<>();
     private boolean hasGap;
 
     ApplicationTrace(ApplicationContract contract, ApplicationTimeline timeline) {
@@ -227,17 +225,12 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
         }
     }
 
-    /** Returns the responses in which an instance received an input. */
-    List<Fetch> fetchesOf(Input input) {
-        return activityIn(input.partition()).fetchesOf(input.offset());
+    List<Fetch> fetches(String partition) {
+        return fetches.getOrDefault(partition, List.of());
     }
 
-    /** Returns the fetches and commits of an input partition. The trace must have been read. */
-    InputActivity activityIn(String partition) {
-        return activities.computeIfAbsent(
-                partition,
-                name -> new InputActivity(
-                        fetches.getOrDefault(name, List.of()), commits.getOrDefault(name, List.of())));
+    List<Commit> commits(String partition) {
+        return commits.getOrDefault(partition, List.of());
     }
 
     /** Returns whether any instance received input before an event of the history. */

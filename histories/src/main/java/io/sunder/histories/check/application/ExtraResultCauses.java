@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Explains duplicated and unexpected results by the fetches of their input, and by the writes at their offsets. */
@@ -22,12 +23,14 @@ final class ExtraResultCauses {
     private final ApplicationContract contract;
     private final ApplicationTimeline timeline;
     private final ApplicationTrace trace;
+    private final Function<String, InputActivity> activity;
     private final List<Write> unacknowledged;
 
     ExtraResultCauses(ApplicationContract contract, ApplicationTimeline timeline, ApplicationTrace trace) {
         this.contract = contract;
         this.timeline = timeline;
         this.trace = trace;
+        this.activity = InputActivity.byPartition(trace);
         this.unacknowledged = trace.writes().stream()
                 .filter(write -> write.acks() != 0
                         && write.batch().producerId() < 0
@@ -39,7 +42,7 @@ final class ExtraResultCauses {
 
     /** Explains the result of an input whose transaction was aborted. */
     Optional<Cause> ofUnexpected(Input input) {
-        return trace.fetchesOf(input).stream()
+        return activity.apply(input.partition()).fetchesOf(input.offset()).stream()
                 .filter(fetch -> input.fate() == Fate.ABORTED && !fetch.readCommitted())
                 .findFirst()
                 .map(fetch -> new Cause(
@@ -53,7 +56,7 @@ final class ExtraResultCauses {
 
     /** Explains the copies of a result, which have positions unless they are in a sink. */
     Optional<Cause> ofDuplicate(Input input, List<Position> copies) {
-        List<Fetch> fetches = trace.fetchesOf(input);
+        List<Fetch> fetches = activity.apply(input.partition()).fetchesOf(input.offset());
         List<Write> writes =
                 copies.stream().flatMap(copy -> trace.writerOf(copy).stream()).toList();
         // An instance may fetch an input and never process it, so prefer the fetches that the writes followed.
@@ -152,7 +155,7 @@ final class ExtraResultCauses {
     }
 
     private Optional<Cause> lostCommit(Input input, Resumption resumption, List<Exchange> evidence) {
-        return trace.activityIn(input.partition())
+        return activity.apply(input.partition())
                 .lastCommitBefore(resumption.exchange().sequence())
                 .filter(commit -> commit.offset() > input.offset())
                 .map(commit -> new Cause(

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** An index of the fetches and commits of one input partition, so that a cause needs no search of the trace. */
 final class InputActivity {
@@ -21,11 +22,17 @@ final class InputActivity {
     private final Map<Incarnation, Long> highestCommits = new HashMap<>();
     private final Map<Long, Optional<Commit>> lastCommits = new HashMap<>();
 
-    /** Takes complete lists in the order of the trace. */
-    InputActivity(List<Fetch> fetches, List<Commit> commits) {
+    private InputActivity(List<Fetch> fetches, List<Commit> commits) {
         this.commits = commits;
         fetches.stream().filter(fetch -> fetch.exchange().wasAnswered()).forEach(this::add);
         commits.stream().filter(Commit::mayHaveSucceeded).forEach(this::add);
+    }
+
+    /** Returns the indexes of a trace that has been read, by partition. Each is built on its first use. */
+    static Function<String, InputActivity> byPartition(ApplicationTrace trace) {
+        Map<String, InputActivity> built = new HashMap<>();
+        return partition ->
+                built.computeIfAbsent(partition, name -> new InputActivity(trace.fetches(name), trace.commits(name)));
     }
 
     private void add(Fetch fetch) {

@@ -42,6 +42,7 @@ final class LossCauses {
     private final ApplicationContract contract;
     private final ApplicationTimeline timeline;
     private final ApplicationTrace trace;
+    private final Function<String, InputActivity> activity;
     private final Inputs inputs;
     private final ResultComparison results;
     private final MissingWrites missingWrites;
@@ -56,6 +57,7 @@ final class LossCauses {
         this.contract = contract;
         this.timeline = timeline;
         this.trace = trace;
+        this.activity = InputActivity.byPartition(trace);
         this.inputs = inputs;
         this.results = results;
         this.missingWrites = new MissingWrites(
@@ -67,13 +69,13 @@ final class LossCauses {
 
     /** Returns empty if the trace does not show a commit beyond the input. */
     Optional<Cause> of(Input input) {
-        return trace.activityIn(input.partition())
+        return activity.apply(input.partition())
                 .firstCommitBeyond(input.offset())
                 .flatMap(commit -> of(input, commit));
     }
 
     private Optional<Cause> of(Input input, Commit commit) {
-        Optional<Fetch> fetch = trace.fetchesOf(input).stream()
+        Optional<Fetch> fetch = activity.apply(input.partition()).fetchesOf(input.offset()).stream()
                 .filter(one -> one.exchange().sender().equals(commit.exchange().sender())
                         && one.response().sequence() < commit.exchange().sequence())
                 .reduce((earlier, later) -> later);
@@ -187,7 +189,7 @@ final class LossCauses {
      * the later inputs that the instance committed has a result either.
      */
     private Optional<Cause> interrupted(Loss loss) {
-        long committedEnd = trace.activityIn(loss.input.partition()).highestCommitOf(loss.instance());
+        long committedEnd = activity.apply(loss.input.partition()).highestCommitOf(loss.instance());
         Collection<NavigableSet<Long>> finished =
                 finishedOffsets(loss.input.partition()).values();
         boolean outstanding = finished.isEmpty()
