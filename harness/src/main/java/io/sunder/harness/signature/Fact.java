@@ -119,6 +119,10 @@ public enum Fact {
             "a delayed request committed that offset again, after its client had committed a higher one"),
     FIRST_OFFSETS_IN_TRANSACTION(
             "the coordinator returned no offset for a group without members, whose only commit was in a transaction"),
+    TWO_OWNERS("two members owned the partition at the same time, and each consumed the record"),
+    ASSIGNED_AFTER_FULL_HEARTBEAT(
+            "one of them reported its partitions again after a failed heartbeat, took the partition in its next poll, and"
+                    + " remained a member"),
     COMMITTED_BEFORE_RETURNED(
             "the offset was already committed while the poll that returned the record was in progress"),
     MARKER_CLEANED_BEFORE_FETCH(

@@ -42,7 +42,10 @@ final class GroupFacts {
                                 .or(this::ofMissingOwner)
                         : Optional.empty();
             case LOST_COMMIT -> ofLostCommit(name, violation);
-            case TWICE_PROCESSED -> trace.skippedOffsetMarkers().ofTwiceProcessed(name, violation);
+            case TWICE_PROCESSED ->
+                trace.skippedOffsetMarkers()
+                        .ofTwiceProcessed(name, violation)
+                        .or(() -> new StaleAssignments(partition, trace).ofTwiceProcessed(violation));
             case GROUP_SKIP ->
                 trace.ofObsoleteOffset(name, violation)
                         .or(() -> Optional.of(Set.of(Fact.COMMITTED_BEFORE_RETURNED))

@@ -44,6 +44,7 @@ final class TraceFacts {
     private @Nullable List<TruncatedCommit> truncatedCommits;
     private @Nullable SharedEpochs sharedEpochs;
     private @Nullable SkippedOffsetMarkers skippedOffsetMarkers;
+    private @Nullable MemberHeartbeats memberHeartbeats;
     private @Nullable List<DoubtfulOutcome> doubtfulOutcomes;
     private @Nullable UnlistedAborts unlistedAborts;
     private @Nullable RemoteStarts remoteStarts;
@@ -99,6 +100,13 @@ final class TraceFacts {
                 .anyMatch(commit -> commit.partition().equals(TopicIncarnations.kafkaName(partition))
                         && commit.offset() > violation.offset()
                         && commit.eventsBefore() <= violation.lastEvent());
+    }
+
+    MemberHeartbeats memberHeartbeats() {
+        if (memberHeartbeats == null) {
+            memberHeartbeats = MemberHeartbeats.in(trace);
+        }
+        return memberHeartbeats;
     }
 
     /** Returns whether a member of a group used the classic protocol. */

@@ -275,6 +275,12 @@ findings:
     anomalies: [no-progress]
     facts: [partition-never-assigned, static-classic-members]
 
+  - ticket: kafka-stale-assignment
+    about: A consumer omits a partition that it is about to take from a full heartbeat, so a second member gets it too.
+    versions: {kafka-clients: 4.0.0..4.4.0}
+    anomalies: [twice-processed]
+    facts: [two-owners, assigned-after-full-heartbeat]
+
   - ticket: kafka-commit-within-poll
     about: The consumer's background thread auto-commits records that the poll in progress has not returned.
     versions: {kafka-clients: ..4.4.0}

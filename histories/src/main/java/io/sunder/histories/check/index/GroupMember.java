@@ -91,7 +91,7 @@ final class GroupMember {
         position.next = Records.NONE;
         confirmedEvent = Math.max(confirmedEvent, event.enclosingInvokeIndex());
         long start = event.endOffset(i);
-        progress.onRebalance(event.index(), start != Event.REVOKED);
+        progress.onRebalance(event.process(), event.index(), start != Event.REVOKED);
         if (start == Event.REVOKED) {
             return;
         }

@@ -20,6 +20,7 @@ public final class GroupProgress {
     private final List<LowFetch> lowFetches = new ArrayList<>(0);
     private final List<HighFetch> highFetches = new ArrayList<>(0);
     private final List<Consumption> consumptions = new ArrayList<>();
+    private final List<OwnerChange> ownerChanges = new ArrayList<>(0);
     /** For a share group, the index of the event that acknowledged each offset. */
     private final Long2LongOpenHashMap acknowledged = new Long2LongOpenHashMap(0);
 
@@ -89,6 +90,9 @@ public final class GroupProgress {
      */
     public record RedeliveryAfterAck(long process, long offset, long acknowledged, long fetchedAfter, long event) {}
 
+    /** An event in which a member was assigned the partition, or gave it up. */
+    public record OwnerChange(long process, long event, boolean assigned) {}
+
     GroupProgress(ObservedGroup group) {
         this.group = group;
         acknowledged.defaultReturnValue(Records.NONE);
@@ -99,9 +103,15 @@ public final class GroupProgress {
     }
 
     /** Records that a member was assigned the partition, or gave it up. */
-    void onRebalance(long event, boolean assigned) {
+    void onRebalance(long process, long event, boolean assigned) {
+        ownerChanges.add(new OwnerChange(process, event, assigned));
         lastAssignedEvent = assigned ? event : lastAssignedEvent;
         lastRevokedEvent = assigned ? lastRevokedEvent : event;
+    }
+
+    /** Returns the assignments and revocations of the partition, in order. */
+    public List<OwnerChange> ownerChanges() {
+        return ownerChanges;
     }
 
     /** Returns the index of the last event that assigned the partition to a member, or {@link Records#NONE}. */
