@@ -64,12 +64,26 @@ final class CleanupFacts {
      * between, and the values that it replaces. It can stop a reader before a plain record, but not make it skip one.
      */
     private boolean explains(MissedMarker missed, Violation violation, int row) {
+        if (violation.kind() == AnomalyKind.COMMITTED_TRUNCATION) {
+            return isCleanedByFollower(missed, violation, row);
+        }
         if (isSkippedPlainRecord(violation)) {
             return violation.offset() < missed.batch.baseOffset() && mayReplace(missed.batch, row);
         }
         return violation.offset() < 0
                 || (missed.batch.baseOffset() <= violation.offset() && violation.offset() <= nextMarkerOffset(missed))
                 || (row != Records.NONE && mayReplace(missed.batch, row));
+    }
+
+    /** With the wrong outcome, the follower's cleaner removes the transaction's records, or earlier ones of their keys. */
+    private boolean isCleanedByFollower(MissedMarker missed, Violation violation, int row) {
+        return row != Records.NONE
+                && violation.offset() <= missed.batch.lastOffset()
+                && mayReplace(missed.batch, row)
+                && partition.index().replicas().lostRecords().stream()
+                        .anyMatch(lost -> lost.event() == violation.lastEvent()
+                                && lost.replica() == missed.hole.follower()
+                                && !lost.replaced());
     }
 
     /** Returns whether a record outside any transaction is missing, although a reader then received a later one. */

@@ -322,7 +322,7 @@ findings:
     about: The log cleaner removes a transaction marker that a replica outside the ISR has not fetched.
     versions: {kafka: ..4.4.0}
     anomalies: [replica-divergence, G1a, lost-write, vanished-read, torn-txn, poll-skip, int-poll-skip, group-skip,
-                lost-processing, hanging-transaction, no-progress, end-offset-regression, stale-end-offset]
+                lost-processing, hanging-transaction, no-progress, end-offset-regression, stale-end-offset, committed-truncation]
     facts: [marker-cleaned-before-fetch]
 
   - ticket: kafka-deleted-key-returns

@@ -133,6 +133,36 @@ class CleanupFactsTest {
                         """.formatted(earlierKey, laterKey, read))).containsExactly(expected);
     }
 
+    /** Broker 2 misses the marker of the aborted value 11 of x. A replica then loses one of the plain records around it. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            the aborted value replaced it  | 2 | x | z | 3=12 | kafka-marker-cleaned
+            it has another key             | 2 | z | w | 3=12 | new
+            it follows the aborted value   | 2 | z | x | 0=10 | new
+            that replica has the marker    | 3 | x | z | 3=12 | new
+            """)
+    void aMissedMarkerExplainsWhatTheCleanerOfThatFollowerRemoves(
+            String name, int replica, String earlierKey, String laterKey, String kept, String expected) {
+        List<TracedBatch> log = List.of(
+                batch(0, 0, 0, Kind.DATA),
+                batch(1, 0, 0, Kind.TRANSACTIONAL),
+                batch(2, 1, -1, Kind.ABORT),
+                batch(3, 0, 1, Kind.DATA),
+                batch(4, 0, 2, Kind.DATA));
+        fetch(3, 10, 0, log, "0 1 2 3 4");
+        fetch(2, 5000, 2, log, "3 4");
+
+        assertThat(tickets("""
+                        1: send orders-0 10 of %2$s @ 0
+                        2: txn orders-0 11 of x
+                        2: fail 1
+                        1: send orders-0 12 of %3$s @ 3
+                        1: send orders-0 13 of y @ 4
+                        3: replica %1$d orders-0 start=0 hw=5 0=10 3=12 4=13
+                        3: replica %1$d orders-0 start=0 hw=5 %4$s 4=13
+                        """.formatted(replica, earlierKey, laterKey, kept))).containsExactly(expected);
+    }
+
     /** A consumer receives the value of x, but not the record at offset 1 that replaced it. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
