@@ -143,6 +143,8 @@ public enum Fact {
             "a member gave up the partition, and no later assignment of the group's members contained it"),
     PARTITION_NEVER_ASSIGNED(
             "the group never assigned the partition, although it assigned others after this one had appeared"),
+    NOTHING_ASSIGNED_SINCE_UPGRADE(
+            "a member converted the classic group to the consumer protocol, which then kept its epoch and assigned no partition at all"),
     STATIC_CLASSIC_MEMBERS("the group had static members of the classic protocol"),
     STATIC_COOPERATIVE_MEMBERS("the group had static members of the classic protocol with the cooperative assignor"),
     COMMIT_BEFORE_RESULT(

@@ -39,6 +39,7 @@ final class GroupFacts {
                 isStallOfGroup(violation)
                         ? blocked.map(this::ofMissingMarker)
                                 .or(() -> trace.ofObsoleteEpoch(name, violation, epochAt(violation.lastEvent())))
+                                .or(this::ofEmptyUpgrade)
                                 .or(this::ofMissingOwner)
                         : Optional.empty();
             case LOST_COMMIT -> ofLostCommit(name, violation);
@@ -150,6 +151,21 @@ final class GroupFacts {
                 cooperative && hasStaticClassicMembers()
                         ? Set.of(Fact.PARTITION_NOT_REASSIGNED, Fact.STATIC_COOPERATIVE_MEMBERS)
                         : Set.of(Fact.PARTITION_NOT_REASSIGNED));
+    }
+
+    /** Returns the facts of a group that has assigned nothing since its conversion to the consumer protocol. */
+    private Optional<Set<Fact>> ofEmptyUpgrade() {
+        return partition.index().groups().stream()
+                .filter(group -> group.lastRevokedEvent() > group.lastAssignedEvent())
+                .map(GroupProgress::group)
+                .filter(group -> groupsOfAllPartitions()
+                        .filter(other -> other.group().equals(group))
+                        .allMatch(other ->
+                                trace.groupUpgrades().keptEpochOfUpgradeAfter(group.name(), other.lastAssignedEvent())))
+                .findFirst()
+                .map(group -> hasStaticClassicMembers()
+                        ? Set.of(Fact.NOTHING_ASSIGNED_SINCE_UPGRADE, Fact.STATIC_CLASSIC_MEMBERS)
+                        : Set.of(Fact.NOTHING_ASSIGNED_SINCE_UPGRADE));
     }
 
     private boolean hasStaticClassicMembers() {

@@ -45,6 +45,7 @@ final class TraceFacts {
     private @Nullable SharedEpochs sharedEpochs;
     private @Nullable SkippedOffsetMarkers skippedOffsetMarkers;
     private @Nullable MemberHeartbeats memberHeartbeats;
+    private @Nullable GroupUpgrades groupUpgrades;
     private @Nullable List<DoubtfulOutcome> doubtfulOutcomes;
     private @Nullable UnlistedAborts unlistedAborts;
     private @Nullable RemoteStarts remoteStarts;
@@ -107,6 +108,13 @@ final class TraceFacts {
             memberHeartbeats = MemberHeartbeats.in(trace);
         }
         return memberHeartbeats;
+    }
+
+    GroupUpgrades groupUpgrades() {
+        if (groupUpgrades == null) {
+            groupUpgrades = GroupUpgrades.in(trace);
+        }
+        return groupUpgrades;
     }
 
     /** Returns whether a member of a group used the classic protocol. */

@@ -275,6 +275,12 @@ findings:
     anomalies: [no-progress]
     facts: [partition-never-assigned, static-classic-members]
 
+  - ticket: kafka-upgrade-without-assignment
+    about: A static member converts a classic group during a rebalance, whose empty assignments then become the target.
+    versions: {kafka: 4.0.0..4.4.0}
+    anomalies: [no-progress]
+    facts: [nothing-assigned-since-upgrade, static-classic-members]
+
   - ticket: kafka-stale-assignment
     about: A consumer omits a partition that it is about to take from a full heartbeat, so a second member gets it too.
     versions: {kafka-clients: 4.0.0..4.4.0}

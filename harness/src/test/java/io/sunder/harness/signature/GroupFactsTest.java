@@ -132,6 +132,37 @@ class GroupFactsTest {
                 .containsExactly("no-progress " + expected);
     }
 
+    /** Each heartbeat is a member and its epoch. Member c is classic, and the others use the consumer protocol. */
+    @ParameterizedTest
+    @CsvSource({
+        "c3 m0 m4 c4, 99, group.instance.id, kafka-upgrade-without-assignment",
+        "n0 n3 c3 n-2 m0 m4, 99, group.instance.id, kafka-upgrade-without-assignment",
+        "c3 m0 m4 c4, 99, client.rack, new",
+        "c3 m0 m4 c4, 0, group.instance.id, new",
+        "c3 m0 m4 c5, 99, group.instance.id, new",
+        "n0 n3 c3 m0 m3, 99, group.instance.id, new",
+        "m0 m4 c4, 99, group.instance.id, new"
+    })
+    void aGroupWithoutAssignmentsIsKnownOnlyIfAStaticMemberConvertedItInItsLastEpoch(
+            String heartbeats, long eventsBefore, String setting, String expected) throws IOException {
+        try (TraceWriter trace = new TraceWriter(Files.newOutputStream(run.resolve(TraceFile.NAME)))) {
+            long sequence = 0;
+            for (String sent : heartbeats.split(" ", -1)) {
+                String api = sent.startsWith("c") ? "Heartbeat" : "ConsumerGroupHeartbeat";
+                int epoch = Integer.parseInt(sent.substring(1));
+                GroupApi.Request request =
+                        new GroupApi.Request(api, "g", sent.substring(0, 1), epoch, "", -1, -1, List.of());
+                trace.write(ofGroup(sequence++, eventsBefore, 1, request));
+            }
+        }
+        String header = SyntheticRun.header("4.4.0")
+                .replace("'tested':{", "'tested':{'settings':{'consumer':{'" + setting + "':{'value':'m'}}},");
+        String group = stalled("subscribe a b\n2: rebalanced a=0 b=0\n2: rebalanced -b")
+                .replace("2: read a 0=0, b 0=0", "2: read a 0=0");
+
+        assertThat(tickets(header, group, false)).containsExactly("no-progress " + expected);
+    }
+
     @Test
     void aCommitOfTheOpenPollIsTheKnownBugOnlyIfThatPollReturnsTheRecord() throws IOException {
         String early = """
@@ -238,10 +269,14 @@ class GroupFactsTest {
     }
 
     private static TraceMessage ofGroup(long sequence, int version, MessageBody body) {
+        return ofGroup(sequence, 0, version, body);
+    }
+
+    private static TraceMessage ofGroup(long sequence, long eventsBefore, int version, MessageBody body) {
         return new TraceMessage(
                 sequence,
                 sequence,
-                0,
+                eventsBefore,
                 TraceMessage.CLIENT,
                 "1",
                 1,
