@@ -103,7 +103,7 @@ findings:
   - ticket: kafka-recovery-deletes-log
     about: Controllers delete their metadata logs after an I/O error, and the quorum forgets committed metadata and topics.
     versions: {kafka: 4.0.0..4.4.0}
-    anomalies: [lost-metadata, lost-write, vanished-read]
+    anomalies: [lost-metadata, lost-write, vanished-read, lost-commit, epoch-fork]
     facts: [controller-deleted-segment]
 
   - ticket: kafka-recovery-deletes-log

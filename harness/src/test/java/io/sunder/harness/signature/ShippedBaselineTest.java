@@ -509,6 +509,36 @@ class ShippedBaselineTest {
         assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
     }
 
+    /** After a deletion in a metadata log, an epoch gets a second leader, and a committed offset goes back. */
+    @ParameterizedTest
+    @CsvSource({"101, true, kafka-recovery-deletes-log", "101, false, new", "1, true, new"})
+    void aDeletedSegmentExplainsLaterElectionsOnlyIfTheQuorumForgotMetadata(int node, boolean forgot, String expected) {
+        add("'observer'", "info", "node", "{'node':101,'role':'controller','state':'started'}");
+        String write = "{'kind':'write','controller':101,'create':[%d],'delete':[],'type':'%s'}";
+        add("'observer'", "info", "quorum", write.formatted(1, "invoke"));
+        add("'observer'", "info", "quorum", write.formatted(1, "ok"));
+        observe("controller", "'leader':1,'epoch':1,'isr':[1]");
+        add(20, "invoke", "commit", "{'orders-0':4},'group':'g'");
+        add(20, "ok", "commit", "{'orders-0':4},'group':'g'");
+        deleteSegment("__cluster_metadata-0", node, node, 0);
+        observe("controller", "'leader':2,'epoch':1,'isr':[2]");
+        add("'observer'", "info", "quorum", write.formatted(2, "invoke"));
+        add("'observer'", "info", "quorum", "{'kind':'read','broker':1,'keys':" + (forgot ? "[2]}" : "[1,2]}"));
+        add(21, "invoke", "committed-offsets", "{'orders-0':null},'group':'g'");
+        add(21, "ok", "committed-offsets", "{'orders-0':3},'group':'g'");
+
+        List<ViolationGroup> groups = groups(SyntheticRun.header("4.4.0"), List.of());
+        for (AnomalyKind kind : List.of(AnomalyKind.EPOCH_FORK, AnomalyKind.LOST_COMMIT)) {
+            assertEquals(
+                    List.of(expected),
+                    groups.stream()
+                            .filter(group -> group.signature().anomaly() == kind)
+                            .map(group -> group.ticket().orElse("new"))
+                            .toList(),
+                    kind.toString());
+        }
+    }
+
     /** Broker 1 exits after the metadata log of some node has lost a segment. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
