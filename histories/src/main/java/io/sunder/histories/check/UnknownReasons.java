@@ -14,6 +14,8 @@ import io.sunder.histories.verdict.UnknownReason.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Collects the reasons why a history cannot be valid even without a violation; see {@link UnknownReason.Kind}.
@@ -23,6 +25,9 @@ import java.util.OptionalLong;
  */
 final class UnknownReasons {
     private static final int MAX_LISTED = 5;
+
+    /** A reader in the run's progress note, with the partitions from which it received nothing. */
+    private static final Pattern PENDING_READER = Pattern.compile("(?:consumer|group) .* \\((.+)\\)");
 
     private final HistoryIndex history;
     private final List<UnknownReason> reasons = new ArrayList<>();
@@ -122,9 +127,21 @@ final class UnknownReasons {
                         && found.anomalyClass() == AnomalyClass.VIOLATION);
         if (stalls.isEmpty() && !hanging) {
             history.progress().pendingClients().stream()
+                    .filter(client -> !waitsBehindAllowedTransactions(client, checked.findings()))
                     .limit(MAX_LISTED)
                     .forEach(client -> add(Kind.STALLED, "no progress after the cluster had recovered: " + client));
         }
+    }
+
+    /** Returns whether the client is a reader, and each partition that it awaits has an allowed hanging transaction. */
+    private static boolean waitsBehindAllowedTransactions(String client, List<Findings> findings) {
+        List<String> blocked = findings.stream()
+                .filter(found ->
+                        found.kind() == AnomalyKind.HANGING_TRANSACTION && found.anomalyClass() == AnomalyClass.ALLOWED)
+                .flatMap(found -> found.byPartition().keySet().stream())
+                .toList();
+        Matcher reader = PENDING_READER.matcher(client);
+        return reader.matches() && blocked.containsAll(List.of(reader.group(1).split(", ")));
     }
 
     /** Requires an acknowledgement before the end of the last fault that took effect. */

@@ -187,6 +187,16 @@ class ProgressTest {
     }
 
     @Test
+    void anAllowedHangingTransactionExplainsOnlyTheReadersOfItsPartition() throws Exception {
+        String awaited = uncleanElection("", "a", "nemesis: progress progress note %s\n");
+        String[] orphan = described("1 false", "1 false");
+        assertEquals("", check(awaited.formatted("consumer 2 (a)"), orphan));
+        assertEquals("stalled", check(awaited.formatted("consumer 2 (a)")));
+        assertEquals("stalled", check(awaited.formatted("consumer 2 (b)"), orphan));
+        assertEquals("stalled", check(awaited.formatted("producer 1 (a)"), orphan));
+    }
+
+    @Test
     void theLastStableOffsetMustPassATransactionThatEnded() throws Exception {
         String hidden = START + "2: whole a 1 @ 1\n" + FAULT + "1: send a 2 @ 2\n@%s\n3: end a=1\n";
         assertEquals("hanging-transaction unread-records", check(hidden.formatted("300s")));
