@@ -38,7 +38,7 @@ workload:
   producer: {delivery.timeout.ms: '5000', linger.ms: '50', metadata.recovery.strategy: none, reconnect.backoff.max.ms: '100', request.timeout.ms: '1000',
     retry.backoff.max.ms: '100', socket.connection.setup.timeout.max.ms: '1000'}
   consumer: {group.protocol: consumer, metadata.recovery.strategy: none, reconnect.backoff.max.ms: '100', retry.backoff.max.ms: '100', socket.connection.setup.timeout.max.ms: '1000'}
-  producer-acks: [all, '1']
+  producer-acks: [all, 1]
   record-keys: 138
   tombstone-percent: 40
 time-limit: 18s
