@@ -1,4 +1,4 @@
-# A follower stops fetching when its time index is full; see docs/kafka-full-time-index.md.
+# A follower stops fetching when its time index is full; see docs/findings/kafka-full-time-index.md.
 # This episode of a hunt is not shrunk. It depends on its seed, and needs --runtime simulation.
 name: hunt
 about: An episode with the features frequent-cleanup, short-broker-sessions, compressed-offsets, log, compaction, branching, large-records, tombstones,

@@ -1,4 +1,4 @@
-# Two members of a consumer group own one partition, and both process its records; see docs/kafka-stale-assignment.md.
+# Two members of a consumer group own one partition, and both process its records; see docs/findings/kafka-stale-assignment.md.
 # This episode of a hunt is not shrunk. It depends on its seed, and needs --runtime simulation.
 name: hunt
 about: An episode with the features spare-broker, frequent-cleanup, short-broker-sessions, compressed-offsets, txn, short-segments, unreplicated-topic,

@@ -1,4 +1,4 @@
-# A group assigns no partition after its conversion to the consumer protocol; see docs/kafka-upgrade-without-assignment.md.
+# A group assigns no partition after its conversion to the consumer protocol; see docs/findings/kafka-upgrade-without-assignment.md.
 # This episode of a hunt is not shrunk. It depends on its seed, and needs --runtime simulation.
 name: hunt
 about: An episode with the features small-replica-fetches, short-broker-timeout, short-broker-sessions, compressed-offsets, group, small-isr,

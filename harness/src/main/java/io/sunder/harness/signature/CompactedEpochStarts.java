@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
 /**
  * Finds the Fetch responses that let a follower keep records beyond the start of a later leader epoch, because the
  * leader had copied its log after compaction removed the first batches of that epoch; see
- * {@code docs/kafka-compacted-epoch-start.md}.
+ * {@code docs/findings/kafka-compacted-epoch-start.md}.
  */
 final class CompactedEpochStarts {
     /**

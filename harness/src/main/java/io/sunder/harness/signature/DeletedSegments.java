@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds the segments that log recovery deleted while the node's disk was failing; see
- * {@code docs/kafka-recovery-deletes-log.md}. Kafka logs the same message for a segment that is really corrupt.
+ * {@code docs/findings/kafka-recovery-deletes-log.md}. Kafka logs the same message for a segment that is really
+ * corrupt.
  */
 final class DeletedSegments {
     private DeletedSegments() {}

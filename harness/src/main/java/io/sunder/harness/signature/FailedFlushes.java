@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Recognizes a flush that fails on the old log of a moved replica, and its consequences. The move itself closed that
- * log (KAFKA-19571), or its deletion did; see {@code docs/kafka-flush-after-deletion.md}.
+ * log (KAFKA-19571), or its deletion did; see {@code docs/findings/kafka-flush-after-deletion.md}.
  */
 final class FailedFlushes {
     private static final String DELETE_DELAY = "log.segment.delete.delay.ms";

@@ -20,8 +20,8 @@ import java.util.function.BiConsumer;
 
 /**
  * Finds the offsets that a leader committed after it had forgotten a pending expansion of the ISR; see
- * {@code docs/kafka-forgotten-expansion.md}. Only the server log shows when a leader applied a metadata record, which
- * can be long after its delivery.
+ * {@code docs/findings/kafka-forgotten-expansion.md}. Only the server log shows when a leader applied a metadata
+ * record, which can be long after its delivery.
  */
 final class ForgottenExpansions {
     private static final int ACKS_ALL = -1;

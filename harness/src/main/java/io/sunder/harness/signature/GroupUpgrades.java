@@ -12,7 +12,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * Finds the conversions of classic groups to the consumer protocol (KIP-848) after which the group never had another
- * epoch. See {@code docs/kafka-upgrade-without-assignment.md}.
+ * epoch. See {@code docs/findings/kafka-upgrade-without-assignment.md}.
  */
 final class GroupUpgrades {
     private static final long NONE = -1;

@@ -62,7 +62,8 @@ final class LogDirFacts {
     /**
      * Returns whether a broker began a reassigned partition with an empty log in its last incarnation, after a
      * directory had failed in an earlier one, and has not moved it since. Until the broker has registered again, the
-     * controller records the surviving directory for an added replica; see {@code docs/kafka-unassigned-directory.md}.
+     * controller records the surviving directory for an added replica; see
+     * {@code docs/findings/kafka-unassigned-directory.md}.
      */
     private static boolean wasAddedAfterRepair(HistoryIndex history, int broker, String partition) {
         long lastExit = history.cluster().incarnations().exits().stream()
@@ -89,7 +90,7 @@ final class LogDirFacts {
 
     /**
      * Returns whether a broker completed its last move of a replica, and had begun another before, whose response it
-     * can have applied to the last; see {@code docs/kafka-unreported-move.md}.
+     * can have applied to the last; see {@code docs/findings/kafka-unreported-move.md}.
      */
     private static boolean completedRepeatedMove(ReplicaTimeline replicas, int broker, String partition) {
         List<BegunMove> begun = replicas.begunMoves(partition).stream()
@@ -101,7 +102,10 @@ final class LogDirFacts {
                                 && move.time() > begun.get(begun.size() - 1).time());
     }
 
-    /** Returns whether a replica was reassigned and has no directory; see {@code docs/kafka-unassigned-directory.md}. */
+    /**
+     * Returns whether a replica was reassigned and has no directory; see
+     * {@code docs/findings/kafka-unassigned-directory.md}.
+     */
     private static boolean wasAdded(MetadataDifference difference, HistoryIndex history) {
         return difference.aspect() == Aspect.UNASSIGNED_DIR
                 && history.faults().all().stream()
@@ -110,7 +114,7 @@ final class LogDirFacts {
 
     /**
      * Returns whether the incarnation that exited had found a future log beside its current log; see
-     * {@code docs/kafka-leftover-future-log.md}.
+     * {@code docs/findings/kafka-leftover-future-log.md}.
      */
     static boolean followsBlockedPromotion(HistoryIndex history, Exit exit) {
         long startNanos = history.times().earliestNanos(exit.startedEvent());

@@ -12,7 +12,8 @@ import java.util.Set;
 
 /**
  * Finds the Fetch responses that gave a consumer records beyond a high watermark from before a move between log
- * directories. Such a high watermark can have a position in the old log; see {@code docs/kafka-read-after-move.md}.
+ * directories. Such a high watermark can have a position in the old log; see
+ * {@code docs/findings/kafka-read-after-move.md}.
  */
 final class ReadsAfterMoves {
     /**

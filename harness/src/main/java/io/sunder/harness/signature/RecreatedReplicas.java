@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /**
  * Finds the replicas that a broker created again while one of its log directories was failing; see
- * {@code docs/kafka-recreated-replica.md}.
+ * {@code docs/findings/kafka-recreated-replica.md}.
  */
 final class RecreatedReplicas {
     private RecreatedReplicas() {}

@@ -18,7 +18,7 @@ import java.util.Set;
 
 /**
  * Finds the leaders that had started their log at the end of a remote segment. Such a replica does not know the
- * transactions that were open at that offset; see {@code docs/kafka-tiered-producer-state.md}.
+ * transactions that were open at that offset; see {@code docs/findings/kafka-tiered-producer-state.md}.
  */
 final class RemoteStarts {
     /** With {@code follower.fetch.last.tiered.offset.enable}, either error can send a follower to the remote tier. */

@@ -11,7 +11,7 @@ import java.util.Set;
 
 /**
  * Finds the effects of brokers that stayed eligible leader replicas (ELR) although a reassignment had removed their
- * replicas; see {@code docs/kafka-removed-elr-member.md}.
+ * replicas; see {@code docs/findings/kafka-removed-elr-member.md}.
  */
 final class RemovedElrMembers {
     private final TracedIncarnations incarnations = new TracedIncarnations();

@@ -22,7 +22,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * Finds the transactions for which two coordinators sent opposite markers, because the first had loaded records above the
- * high watermark that it later truncated. See {@code docs/kafka-uncommitted-outcome.md}.
+ * high watermark that it later truncated. See {@code docs/findings/kafka-uncommitted-outcome.md}.
  */
 final class ReversedOutcomes {
     private final List<UncommittedLoad> loads;

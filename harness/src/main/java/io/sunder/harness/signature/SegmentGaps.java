@@ -13,8 +13,8 @@ import java.util.Map;
 
 /**
  * The offsets of a partition that a broker lost in a power failure, although its log continued after them; see
- * {@code docs/kafka-segment-gap.md}. Compaction also leaves gaps, so an offset of a compacted log counts only if the
- * replicas that never lost data all have it.
+ * {@code docs/findings/kafka-segment-gap.md}. Compaction also leaves gaps, so an offset of a compacted log counts only
+ * if the replicas that never lost data all have it.
  */
 final class SegmentGaps {
     /**

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /**
  * Recognizes a member that applied an assignment after the coordinator had withdrawn it. A consumer takes a new
  * partition only in a poll, and omits it from a full heartbeat until then, which the coordinator takes for a revocation.
- * See {@code docs/kafka-stale-assignment.md}.
+ * See {@code docs/findings/kafka-stale-assignment.md}.
  */
 final class StaleAssignments {
     private final ViolatedPartition partition;

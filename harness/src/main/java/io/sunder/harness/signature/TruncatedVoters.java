@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds the nodes that have truncated a range of their metadata log in which a voter set was then committed.
- * Kafka does not read that range again, so the node keeps its old voter set; see {@code docs/kraft-voters-lost.md}.
+ * Kafka does not read that range again, so the node keeps its old voter set; see
+ * {@code docs/findings/kafka-voters-lost.md}.
  */
 final class TruncatedVoters {
     private final List<Long> voterOffsets;
