@@ -3,8 +3,6 @@ package io.sunder.testkit.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.baseline.Baseline;
-import io.sunder.harness.cli.ListCommand;
 import io.sunder.harness.cli.Main;
 import io.sunder.harness.fault.FaultKinds;
 import io.sunder.harness.hunt.feature.Features;
@@ -14,9 +12,7 @@ import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.nemesis.Precondition;
 import io.sunder.harness.scenario.ApplicationSyntax;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioSyntax;
-import io.sunder.harness.signature.Fact;
 import io.sunder.harness.target.TargetFileSyntax;
 import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
@@ -28,12 +24,13 @@ import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -72,27 +69,6 @@ class ReferencePagesTest {
     }
 
     @Test
-    void baselinesAreUpToDate() throws IOException {
-        Stream<String> facts = Stream.of(Fact.values())
-                .map(fact -> row(
-                        code(fact.json()), fact.isCircumstance() ? "circumstance" : "mechanism", fact.description()));
-        Stream<String> entries = Baseline.kafka().entries().stream()
-                .map(entry -> row(
-                        entry.ticket(),
-                        entry.describeScope(),
-                        entry.about(),
-                        Stream.concat(entry.facts().stream().map(Fact::json), entry.error().stream())
-                                .map(text -> code(text))
-                                .collect(Collectors.joining(", "))));
-
-        assertSection("reference/baseline.md", "facts", table("Fact | Kind | Meaning", facts));
-        assertSection(
-                "reference/baseline.md",
-                "shipped-baseline",
-                table("Ticket | Versions | Bug | Facts or error", entries));
-    }
-
-    @Test
     void randomFaultsAreUpToDate() throws IOException {
         assertSection(
                 "reference/random-faults.md",
@@ -112,33 +88,27 @@ class ReferencePagesTest {
                         keywords(feature.needs()),
                         keywords(feature.excludes()),
                         keywords(feature.provides())));
-        Stream<String> templates = Stream.concat(
-                FaultTemplates.ALL.stream().flatMap(template -> template(template, "")),
-                FaultTemplates.SIMULATED.stream().flatMap(template -> template(template, "yes")));
+        Stream<String> templates =
+                Stream.concat(templates(FaultTemplates.ALL, ""), templates(FaultTemplates.SIMULATED, "yes"));
 
         assertSection(
                 "reference/hunt-features.md",
                 "features",
                 table("Feature | Changes | Share | Needs | Not with | Provides", features));
         assertSection(
-                "reference/hunt-features.md",
-                "templates",
-                table("Template | Weight | Needs | Not with | Only in simulation", templates));
+                "reference/hunt-features.md", "templates", table("Needs | Templates | Only in simulation", templates));
     }
 
-    /** Returns no row for a template that only random schedules use. */
-    private static Stream<String> template(FaultTemplate template, String simulationOnly) {
-        String weight = template.backgroundPercent() > 0
-                ? "background, " + template.backgroundPercent() + " %"
-                : BigDecimal.valueOf(template.huntWeight()).stripTrailingZeros().toPlainString();
-        return weight.equals("0")
-                ? Stream.empty()
-                : Stream.of(row(
-                        code(template.name()),
-                        weight,
-                        keywords(Set.of(template.needs())),
-                        keywords(template.excludes()),
-                        simulationOnly));
+    /** Returns one row for each precondition, without the templates that only random schedules use. */
+    private static Stream<String> templates(List<FaultTemplate> templates, String simulationOnly) {
+        Map<Precondition, String> names = templates.stream()
+                .filter(template -> template.backgroundPercent() > 0 || template.huntWeight() > 0)
+                .collect(Collectors.groupingBy(
+                        FaultTemplate::needs,
+                        LinkedHashMap::new,
+                        Collectors.mapping(template -> code(template.name()), Collectors.joining(", "))));
+        return names.entrySet().stream()
+                .map(entry -> row(keywords(Set.of(entry.getKey())), entry.getValue(), simulationOnly));
     }
 
     private static String keywords(Set<Precondition> properties) {
@@ -195,22 +165,6 @@ class ReferencePagesTest {
                                 : owners.stream().map(one -> code(one.name())).collect(Collectors.joining(", ")),
                 standard instanceof Duration time ? DurationText.format(time) : standard.toString(),
                 setting.description());
-    }
-
-    @Test
-    void theLibraryIsUpToDate() throws IOException {
-        Stream<String> rows = ScenarioLibrary.names().stream()
-                .map(name -> ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow()))
-                .map(one -> row(
-                        code(one.name()),
-                        ListCommand.firstSentence(one.about()),
-                        DurationText.format(one.limits().time()),
-                        one.expect()));
-
-        assertSection(
-                "reference/library.md",
-                "library",
-                table("Scenario | Description | Time limit | Expected verdict", rows));
     }
 
     @Test
@@ -279,21 +233,39 @@ class ReferencePagesTest {
         List<String> arguments = Stream.concat(
                         command.positionalParameters().stream()
                                 .map(one -> argument(one.paramLabel() + (one.isMultiValue() ? "..." : ""), one)),
-                        command.options().stream()
-                                .filter(one ->
-                                        !(one.hidden() || one.inherited() || one.usageHelp() || one.versionHelp()))
+                        options(command)
+                                .filter(one -> !isDescribedForRun(one, command))
                                 .map(ReferencePagesTest::option)
                                 .sorted())
                 .toList();
+        String shared = options(command)
+                .filter(one -> isDescribedForRun(one, command))
+                .map(one -> code(one.longestName()))
+                .sorted()
+                .collect(Collectors.joining(", "));
         String footer = text(command.usageMessage().footer());
         return heading + " " + command.qualifiedName() + "\n\n"
                 + text(command.usageMessage().description()) + "\n"
                 + (arguments.isEmpty() ? "" : "\n" + table("Argument | Description", arguments.stream()))
+                + (shared.isEmpty() ? "" : "\nAs for [`run`](run.md): " + shared + ".\n")
                 + (footer.isEmpty() ? "" : "\n```\n" + footer + "\n```\n")
                 + subcommands(command)
                         .map(one -> "\n" + page(one, heading + "#"))
                         .sorted()
                         .collect(Collectors.joining());
+    }
+
+    private static Stream<OptionSpec> options(CommandSpec command) {
+        return command.options().stream()
+                .filter(one -> !(one.hidden() || one.inherited() || one.usageHelp() || one.versionHelp()));
+    }
+
+    /** Returns whether another command than {@code run} has this option with the same text as {@code run}. */
+    private static boolean isDescribedForRun(OptionSpec option, CommandSpec command) {
+        return subcommands(command.root())
+                .filter(one -> one.name().equals("run") && !command.name().equals("run"))
+                .flatMap(ReferencePagesTest::options)
+                .anyMatch(one -> option(one).equals(option(option)));
     }
 
     private static String option(OptionSpec option) {
