@@ -62,7 +62,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Verifies the documented behavior of follower fetching, section by section, from outside a running cluster: with
  * clients, on the wire, and in files and logs. {@code -Dsunder.claims.target=kafka} runs it against Kafka. The printed
- * lines are the table in docs/target-broker.md. Broker 1 leads; broker 3 fetches 10,000 to 20,000 bytes at a time.
+ * lines are the measurements. Broker 1 leads; broker 3 fetches 10,000 to 20,000 bytes at a time.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
