@@ -57,13 +57,12 @@ class ContractTableTest {
 
     private List<String> lines(AnomalyKind kind, List<String> written) {
         if (OTHER_NAMES.contains(kind)) {
-            return List.of("| `" + kind.json() + "` | " + kind.description() + " | see the rows above | | |");
+            return List.of("| `" + kind.json() + "` | see the rows above | | |");
         }
         List<String> lines = ContractHistories.rows().stream()
                 .filter(row -> kind(row).equals(kind.json()))
                 .sorted()
-                .map(row ->
-                        "| " + String.join(" | ", row, kind.description(), classes(row), source(row, written)) + " |")
+                .map(row -> "| " + String.join(" | ", row, classes(row), source(row, written)) + " |")
                 .toList();
         assertFalse(lines.isEmpty(), kind.json() + " has no history in ContractHistories");
         return lines;

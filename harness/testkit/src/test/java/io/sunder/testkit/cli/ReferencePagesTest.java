@@ -83,8 +83,6 @@ class ReferencePagesTest {
         Stream<String> features = Features.ALL.stream()
                 .map(feature -> row(
                         code(feature.name()),
-                        YamlValue.keyword(feature.scope()),
-                        Integer.toString(feature.percent()),
                         keywords(feature.needs()),
                         keywords(feature.excludes()),
                         keywords(feature.provides())));
@@ -92,9 +90,7 @@ class ReferencePagesTest {
                 Stream.concat(templates(FaultTemplates.ALL, ""), templates(FaultTemplates.SIMULATED, "yes"));
 
         assertSection(
-                "reference/hunt-features.md",
-                "features",
-                table("Feature | Changes | Share | Needs | Not with | Provides", features));
+                "reference/hunt-features.md", "features", table("Feature | Needs | Not with | Provides", features));
         assertSection(
                 "reference/hunt-features.md", "templates", table("Needs | Templates | Only in simulation", templates));
     }
@@ -287,15 +283,15 @@ class ReferencePagesTest {
         return "`" + text + "`";
     }
 
-    private static String row(String... cells) {
+    static String row(String... cells) {
         return Stream.of(cells).map(cell -> cell.replace("|", "\\|")).collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 
-    private static String table(String head, Stream<String> rows) {
+    static String table(String head, Stream<String> rows) {
         return "| " + head + " |\n|" + head.replaceAll("[^|]+", "---") + "|\n" + rows.collect(Collectors.joining());
     }
 
-    private static void assertSection(String file, String name, String table) throws IOException {
+    static void assertSection(String file, String name, String table) throws IOException {
         String page = Files.readString(DOCS.resolve(file));
         String marker = "<!-- generated: " + name + " (see CONTRIBUTING.md) -->\n";
         assertTrue(page.contains(marker), file + " lacks " + marker);
