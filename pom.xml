@@ -439,6 +439,9 @@
           <version>3.6.1</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
+            <environmentVariables>
+              <SUNDER_WORKER_OPTIONS>-XX:+BytecodeVerificationRemote</SUNDER_WORKER_OPTIONS>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -447,6 +450,8 @@
           <version>3.6.1</version>
           <configuration>
             <environmentVariables>
+              <!-- Bytecode verification finds the bugs of the simulator's rewriter. -->
+              <SUNDER_WORKER_OPTIONS>-XX:+BytecodeVerificationRemote</SUNDER_WORKER_OPTIONS>
               <!-- Testcontainers' helper images would need a registry. Tests stop their own containers. -->
               <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
               <TESTCONTAINERS_TINYIMAGE_CONTAINER_IMAGE>sunder/target-broker:local</TESTCONTAINERS_TINYIMAGE_CONTAINER_IMAGE>

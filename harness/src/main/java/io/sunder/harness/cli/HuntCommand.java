@@ -55,6 +55,9 @@ import picocli.CommandLine.Parameters;
             "was stopped, or fewer than half of the episodes reached a verdict, else 0."
         })
 final class HuntCommand implements Callable<Integer> {
+    /** In this time, a worker with the optimizing compiler has made up for its slower start. */
+    private static final Duration LONG_BUDGET = Duration.ofMinutes(5);
+
     @Parameters(
             arity = "0..1",
             paramLabel = "SCENARIO",
@@ -160,6 +163,9 @@ final class HuntCommand implements Callable<Integer> {
                     .orElseGet(() -> DefaultRuntime.choose(chosen -> settings(chosen, base), console));
             if (settings.runtime() == RuntimeKind.SIMULATION) {
                 SimulatedRun.prepare(console);
+            }
+            if (budget.compareTo(LONG_BUDGET) < 0) {
+                SimulatedRun.expectFew();
             }
             return hunt(settings, console);
         }

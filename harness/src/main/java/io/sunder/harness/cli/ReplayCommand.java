@@ -74,6 +74,9 @@ final class ReplayCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         UsageException.requireAtLeast(1, "--times", times);
+        if (times == 1) {
+            SimulatedRun.expectFew();
+        }
         SavedRun saved = options.open();
         Reproduction reproduction = new Reproduction(saved.outcome(), saved.select(options.anomalyNames), keepAll);
         saved.exactScenario().ifPresent(scenario -> reproduction.expectExactly(saved.directory()));

@@ -8,6 +8,7 @@ import io.sunder.harness.run.Interruption.StoppedException;
 import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.ScenarioRun;
+import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -117,6 +118,7 @@ final class RunCommand implements Callable<Integer> {
             System.out.print(describes(text, effective) ? text : ScenarioWriter.text(effective));
             return ExitCode.VALID;
         }
+        SimulatedRun.expectFew();
         Interruption stop = new Interruption();
         try (Console console = verbosity.open();
                 GracefulShutdown shutdown = new GracefulShutdown(stop)) {

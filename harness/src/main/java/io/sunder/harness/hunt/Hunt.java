@@ -10,7 +10,6 @@ import io.sunder.harness.report.Console.Colour;
 import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.RunException;
-import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.summary.CampaignPlan;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.trial.TimeBudget;
@@ -54,9 +53,6 @@ public final class Hunt implements AutoCloseable {
     static final String SLICE = "slice.jsonl";
 
     private static final Duration MAX_GRACE = Duration.ofMinutes(5);
-
-    /** In this time, a worker with the optimizing compiler has made up for its slower start. */
-    private static final Duration LONG_BUDGET = Duration.ofMinutes(5);
 
     private static final int MAX_KEPT_ERRORS = 5;
     private static final int MAX_KEPT_KNOWN = 5;
@@ -171,9 +167,6 @@ public final class Hunt implements AutoCloseable {
             throws InterruptedException, IOException {
         this.stopCondition = stopCondition;
         this.listener = listener;
-        if (settings.isSimulated() && settings.budget().compareTo(LONG_BUDGET) >= 0) {
-            SimulatedRun.expectMany();
-        }
         boolean fresh = settings.isSimulated() || settings.base().isPresent();
         return run(() -> fresh ? new FreshClusterExecutor(runs) : new ReusedClusterExecutor(runs));
     }

@@ -17,6 +17,7 @@ import io.sunder.harness.simulation.WorkerInstallation.NodeClassPath;
 import io.sunder.harness.simulation.WorkerMessage;
 import io.sunder.harness.simulation.WorkerMessage.SimulationTotals;
 import io.sunder.harness.simulation.WorkerRequest;
+import io.sunder.harness.simulation.WorkerTuning;
 import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Target;
@@ -45,6 +46,8 @@ public final class SimulatedRun {
     /** The memory of this JVM, with the launcher's heap of 512 MB. */
     private static final long OWN_MEMORY_BYTES = 700_000_000L;
 
+    private static volatile WorkerTuning tuning = WorkerTuning.MANY_SIMULATIONS;
+
     private SimulatedRun() {}
 
     /**
@@ -56,9 +59,9 @@ public final class SimulatedRun {
         WorkerInstallation.get(console::progress);
     }
 
-    /** Announces hundreds of simulations, so that workers trade a slower start for a higher speed. */
-    public static void expectMany() {
-        SimulationWorker.expectManySimulations();
+    /** Announces that this JVM ends after a few simulations, so that workers trade their speed for a faster start. */
+    public static void expectFew() {
+        tuning = WorkerTuning.FEW_SIMULATIONS;
     }
 
     /** Returns how many simulations this machine can run at a time: one for each core, as far as the memory suffices. */
@@ -177,7 +180,9 @@ public final class SimulatedRun {
 
     /** A simulation has nothing to clean up, so a stop request kills it at once. */
     private static WorkerMessage simulate(RunContext run, WorkerInstallation installation, WorkerRequest request) {
-        List<String> options = new ArrayList<>(run.settings().jvmOptions());
+        List<String> options =
+                new ArrayList<>(tuning.jvmOptions(run.settings().cluster().targets()));
+        options.addAll(run.settings().jvmOptions());
         options.remove(InstrumentedJar.OPTION); // it is part of the request
         options.addAll(run.settings().simulation().jvmOptions());
         options.addAll(Pattern.compile("\\s+")

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,9 +25,6 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * A worker JVM, as the harness sees it. A worker runs one simulation at a time. Idle workers are kept until this JVM
  * exits, because a warm worker is several times as fast as a new one.
- *
- * <p>The optimizing JIT compiler makes a worker more than twice as fast, but only after some dozens of simulations. The
- * first workers therefore run without it, and are replaced once one of them has shown that there is much work.
  */
 public final class SimulationWorker implements AutoCloseable {
     /** The system property that turns off a worker's watchdog, so that a debugger can suspend it. */
@@ -41,20 +37,6 @@ public final class SimulationWorker implements AutoCloseable {
     private static final List<String> IGNORE_TERMINAL_SIGNALS =
             List.of("/bin/sh", "-c", "trap '' INT HUP QUIT; exec \"$@\"", "sunder-worker");
 
-    /** The CPU time after which a worker without the optimizing compiler is replaced. */
-    private static final Duration UNOPTIMIZED_CPU_LIMIT = Duration.ofMinutes(1);
-
-    private static final List<String> UNOPTIMIZED = List.of("-XX:TieredStopAtLevel=1");
-
-    /** A simulation spends its time in thousands of methods, and in no loop. Deep inlining would mostly delay them. */
-    private static final List<String> OPTIMIZED = List.of(
-            "-XX:MaxInlineLevel=5",
-            "-XX:FreqInlineSize=80",
-            "-XX:InlineSmallCode=800",
-            "-XX:LoopOptsCount=5",
-            "-XX:LoopUnrollLimit=0",
-            "-XX:-UseLoopPredicate");
-
     private static final int MAX_LOG_LINES = 10;
     private static final int EXIT_TIMEOUT_SECONDS = 10;
 
@@ -63,13 +45,10 @@ public final class SimulationWorker implements AutoCloseable {
 
     private static final Set<SimulationWorker> RUNNING = ConcurrentHashMap.newKeySet();
 
-    private static volatile boolean optimizeNewWorkers;
-
     static {
         Runtime.getRuntime().addShutdownHook(new Thread(SimulationWorker::stopAll, "sunder-workers-end"));
     }
 
-    private final boolean optimized = optimizeNewWorkers;
     private final List<String> command;
     private final Path directory;
     private final Process process;
@@ -82,7 +61,6 @@ public final class SimulationWorker implements AutoCloseable {
                 Files.createTempDirectory(parent, ProcessHandle.current().pid() + "-");
         List<String> all = new ArrayList<>(IGNORE_TERMINAL_SIGNALS);
         all.addAll(List.of(command.get(0), "-Djava.io.tmpdir=" + directory));
-        all.addAll(optimized ? OPTIMIZED : UNOPTIMIZED);
         all.addAll(command.subList(1, command.size()));
         ProcessBuilder builder =
                 new ProcessBuilder(all).directory(directory.toFile()).redirectError(log().toFile());
@@ -179,11 +157,6 @@ public final class SimulationWorker implements AutoCloseable {
     /** Keeps the worker for the next simulation if its last one finished, and otherwise stops it. */
     @Override
     public void close() {
-        if (!optimized
-                && process.info().totalCpuDuration().orElse(Duration.ZERO).compareTo(UNOPTIMIZED_CPU_LIMIT) > 0) {
-            optimizeNewWorkers = true;
-            reusable = false;
-        }
         SimulationWorker surplus = this;
         if (reusable) {
             synchronized (IDLE) {
@@ -194,11 +167,6 @@ public final class SimulationWorker implements AutoCloseable {
         if (surplus != null) {
             surplus.stop();
         }
-    }
-
-    /** Starts all further workers with the optimizing compiler, because the caller has hundreds of simulations. */
-    public static void expectManySimulations() {
-        optimizeNewWorkers = true;
     }
 
     /** Stops the idle workers, so that the next simulation runs in a new JVM. */

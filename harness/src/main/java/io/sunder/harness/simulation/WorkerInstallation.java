@@ -82,6 +82,10 @@ public final class WorkerInstallation {
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:ReservedCodeCacheSize=240m",
             "-XX:-UsePerfData",
+            "-XX:+UnlockDiagnosticVMOptions",
+            // The first simulation loads 15,000 classes, for which both would otherwise grow in many steps.
+            "-XX:SymbolTableSize=524288",
+            "-XX:MetaspaceSize=256m",
             "-Dsunder.node.container=true", // a node has no pipe to the harness, and no terminal
             // Netty's pools outlive threads and depend on garbage collection, and its ids come from the machine.
             "-Dio.netty.allocator.type=unpooled",
