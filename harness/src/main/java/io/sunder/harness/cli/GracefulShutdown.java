@@ -50,6 +50,11 @@ public final class GracefulShutdown implements AutoCloseable {
         return code;
     }
 
+    /** Returns the code that was last given to {@link #exitWith}. */
+    int exitCode() {
+        return exitCode.get();
+    }
+
     private void shutDown() {
         runs.stop();
         single.ifPresent(Interruption::request);

@@ -163,16 +163,10 @@ final class RunCommand implements Callable<Integer> {
         try {
             ScenarioRun.Result result = new ScenarioRun(settings, console, stop, Clock.system())
                     .keepingData(keepData)
+                    .announcingVerdictTo(checked -> shutdown.exitWith(printVerdict(settings, checked, known, console)))
                     .execute(Instant.now());
-            TrialKey key = Trial.of(settings).key();
-            TrialResult classified =
-                    TrialResult.of(key, ExpectedVerdict.VALID, result).against(known);
-            new RunOutput(console, result.verdict())
-                    .expecting(TrialResult.of(key, settings.scenario().expected(), result)
-                            .against(known))
-                    .comparing(classified, known)
-                    .print(result.directory());
-            return shutdown.exitWith(ExitCode.of(classified.statusWithoutKnown()));
+            RunOutput.printSequel(console, result.directory(), result.verdict().outcome());
+            return shutdown.exitCode();
         } catch (StoppedException e) {
             console.result("sunder: " + e.getMessage());
             return shutdown.exitWith(ExitCode.UNKNOWN);
@@ -183,6 +177,19 @@ final class RunCommand implements Callable<Integer> {
             }
             throw e;
         }
+    }
+
+    /** Prints the verdict, and returns its exit code. */
+    private static int printVerdict(RunSettings settings, ScenarioRun.Result result, Baseline known, Console console) {
+        TrialKey key = Trial.of(settings).key();
+        TrialResult classified =
+                TrialResult.of(key, ExpectedVerdict.VALID, result).against(known);
+        new RunOutput(console, result.verdict())
+                .expecting(TrialResult.of(key, settings.scenario().expected(), result)
+                        .against(known))
+                .comparing(classified, known)
+                .printVerdict(result.directory());
+        return ExitCode.of(classified.statusWithoutKnown());
     }
 
     /** Prepends the command line to the scenario's text, so that the run directory records what was run. */

@@ -15,11 +15,12 @@ import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Prints the end of a single run: its details if they were requested, and then its verdict. */
+/** Prints the end of a single run: its details if they were requested, its verdict, and the next commands. */
 final class RunOutput {
     private final Console console;
     private final Verdict verdict;
@@ -88,20 +89,37 @@ final class RunOutput {
         return this;
     }
 
-    void print(RunDirectory run) {
-        SimulationSummary.of(run.path(), verdict.outcome() == Outcome.INVALID).ifPresent(simulation -> {
-            simulation.lines().forEach(console::detail);
+    /** Prints the verdict, which does not have to wait for the automatic replay and the report. */
+    void printVerdict(RunDirectory run) {
+        console.conclude(summary.leaveRoomFor(sequel(run, verdict.outcome(), true)));
+    }
+
+    /** Prints what follows the verdict once the run's directory is complete. */
+    static void printSequel(Console console, RunDirectory run, Outcome outcome) {
+        console.endPhase();
+        SimulationSummary.of(run.path(), outcome == Outcome.INVALID)
+                .filter(SimulationSummary::diverged)
+                .ifPresent(simulation -> simulation.lines().forEach(console::detail));
+        console.verbatim(console.render(sequel(run, outcome, Files.exists(run.report()))));
+    }
+
+    private static TerminalSummary sequel(RunDirectory run, Outcome outcome, boolean hasReport) {
+        TerminalSummary sequel = TerminalSummary.sequel();
+        SimulationSummary.of(run.path(), outcome == Outcome.INVALID).ifPresent(simulation -> {
             List<String> evidence = new ArrayList<>(simulation.confirmation());
             if (simulation.diverged()) {
-                summary.add(Rank.ESSENTIAL, "replayed", String.join("; ", simulation.replay()));
+                sequel.add(Rank.ESSENTIAL, "replayed", String.join("; ", simulation.replay()));
             } else if (!simulation.replay().isEmpty()) {
                 evidence.add(0, "replayed exactly");
             }
             if (!evidence.isEmpty()) {
-                summary.add(Rank.IMPORTANT, "evidence", String.join("; ", evidence));
+                sequel.add(Rank.IMPORTANT, "evidence", String.join("; ", evidence));
             }
         });
-        NextCommands.addForRun(summary, run, verdict.outcome());
-        console.conclude(summary);
+        if (hasReport) {
+            sequel.addPath("report", NextCommands.relative(run.report()));
+        }
+        NextCommands.add(sequel, NextCommands.name(run), outcome);
+        return sequel;
     }
 }

@@ -101,7 +101,8 @@ final class UpCommand implements Callable<Integer> {
                     new ScenarioRun(settings, console, stop, Clock.system()).execute(Instant.now(), listener);
             RunOutput output = new RunOutput(console, result.verdict());
             listener.describeAppended().ifPresent(output::appended);
-            output.print(result.directory());
+            output.printVerdict(result.directory());
+            RunOutput.printSequel(console, result.directory(), result.verdict().outcome());
             return shutdown.exitWith(
                     listener.commandFailed()
                             ? ExitCode.INVALID

@@ -88,11 +88,11 @@ public final class RunReport {
     private final Optional<SimulationSummary> simulation;
     private final List<String> omissions = new ArrayList<>();
 
-    private RunReport(CheckedHistory checked, Path history, Optional<Path> run) {
+    private RunReport(CheckedHistory checked, List<ViolationGroup> signatures, Path history, Optional<Path> run) {
         this.verdict = checked.verdict();
         this.index = checked.history();
         this.run = run;
-        this.signatures = Signatures.of(checked, run);
+        this.signatures = signatures;
         this.simulation =
                 run.flatMap(directory -> SimulationSummary.of(directory, verdict.outcome() == Outcome.INVALID));
         findings = verdict.findings().stream()
@@ -137,7 +137,14 @@ public final class RunReport {
      */
     public static String of(CheckedHistory checked, Path history, Optional<Path> run, Path directory)
             throws IOException {
-        return new RunReport(checked, history, run).render(history, directory.toRealPath());
+        return of(checked, Signatures.of(checked, run), history, run, directory);
+    }
+
+    /** Like {@link #of(CheckedHistory, Path, Optional, Path)}, for a caller that has derived the signatures. */
+    public static String of(
+            CheckedHistory checked, List<ViolationGroup> signatures, Path history, Optional<Path> run, Path directory)
+            throws IOException {
+        return new RunReport(checked, signatures, history, run).render(history, directory.toRealPath());
     }
 
     private String render(Path history, Path directory) throws IOException {

@@ -5,6 +5,7 @@ import io.sunder.histories.verdict.Printable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -35,6 +36,7 @@ public final class TerminalSummary {
     private final Colour colour;
     private final String result;
     private final String description;
+    private Optional<TerminalSummary> sequel = Optional.empty();
     private final List<Statement> statements = new ArrayList<>();
     private final List<Literal> literals = new ArrayList<>();
 
@@ -43,6 +45,17 @@ public final class TerminalSummary {
         this.colour = colour;
         this.result = result;
         this.description = Printable.line(description);
+    }
+
+    /** Starts the rest of a summary whose result has already been printed. */
+    public static TerminalSummary sequel() {
+        return new TerminalSummary(Colour.PLAIN, "", "");
+    }
+
+    /** Leaves enough rows free for a {@link #sequel} like this one. */
+    public TerminalSummary leaveRoomFor(TerminalSummary expected) {
+        sequel = Optional.of(expected);
+        return this;
     }
 
     /** Appends a statement. A label has at most nine characters. */
@@ -75,10 +88,11 @@ public final class TerminalSummary {
 
     /** Returns the lines for a screen that is {@code width} columns wide. */
     public List<String> lines(int width, boolean colours) {
-        List<String> lines =
-                new ArrayList<>(WordWrap.lines(colour.paint(result, colours) + "  " + description, width, LABEL_WIDTH));
+        List<String> lines = new ArrayList<>(heading(width, colours));
         List<String> end = literalLines(width);
-        int free = MAX_ROWS - rows(WordWrap.lines(result + "  " + description, width, LABEL_WIDTH), width);
+        int free = MAX_ROWS
+                - rows(heading(width, false), width)
+                - sequel.map(rest -> rows(rest.lines(width, false), width)).orElse(0);
         int[] granted = grantRows(free - rows(end, width), width);
         String previousLabel = "";
         for (int i = 0; i < statements.size(); i++) {
@@ -91,6 +105,12 @@ public final class TerminalSummary {
         }
         lines.addAll(end);
         return lines;
+    }
+
+    private List<String> heading(int width, boolean colours) {
+        return result.isEmpty()
+                ? List.of()
+                : WordWrap.lines(colour.paint(result, colours) + "  " + description, width, LABEL_WIDTH);
     }
 
     /** Returns the number of rows of each statement. All required statements get one before any gets its second. */

@@ -26,7 +26,7 @@ final class FindingReplay {
     static void save(RunContext run, Consumer<RunContext> simulation) throws IOException {
         Path original = run.directory().path();
         Path replay = Files.createDirectory(original.resolve(DIRECTORY));
-        run.console().progress("replaying the finding");
+        run.console().progressIfSlow("replaying the finding");
         ReplayComparison comparison;
         try {
             RunSettings settings = run.settings().withSimulation(SimulationOptions.DEFAULT);

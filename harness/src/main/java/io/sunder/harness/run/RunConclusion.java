@@ -15,8 +15,10 @@ import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.commons.io.function.IORunnable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,30 +49,43 @@ final class RunConclusion {
         this.keepData = keepData;
     }
 
-    /** Saves the verdict, the replica dumps and the HTML report. A finding of a simulation is replayed first. */
     Result conclude(CheckedHistory checked) {
+        return conclude(checked, result -> {});
+    }
+
+    /**
+     * Saves the verdict, the replica dumps and the HTML report. A finding of a simulation is replayed before the report.
+     *
+     * @param onVerdict receives the result before the replay and the report, which cannot change it
+     */
+    Result conclude(CheckedHistory checked, Consumer<Result> onVerdict) {
         saveVerdict(checked.verdict());
         long durationMs = checked.history().times().lastTime() / 1_000_000;
         saveEvidence(
                 "the duration", () -> RunDirectory.write(directory.timing(), "{\"duration-ms\":" + durationMs + "}\n"));
         FollowUp followUp = settings.isSimulated() ? settings.simulation().followUp() : FollowUp.REPORT;
+        if (followUp != FollowUp.NONE) {
+            condense(checked.verdict().findings()); // signatures need the dumps
+        }
+        Result result = Result.of(directory, checked);
+        onVerdict.accept(result);
         if (followUp == FollowUp.REPORT_AND_REPLAY && checked.verdict().outcome() == Outcome.INVALID) {
             saveEvidence("the replay", () -> FindingReplay.save(run, replay -> SimulatedRun.record(replay, written)));
         }
         if (followUp != FollowUp.NONE) {
-            report(checked);
+            report(checked, result);
         }
-        return Result.of(directory, checked);
+        return result;
     }
 
-    private void report(CheckedHistory checked) {
-        console.progress("writing the report");
-        condense(checked.verdict().findings());
+    private void report(CheckedHistory checked, Result result) {
+        console.progressIfSlow("writing the report");
+        Path path = directory.path();
         saveEvidence(
                 "the HTML report",
                 () -> AtomicFile.write(
                         directory.report(),
-                        RunReport.of(checked, directory.history(), Optional.of(directory.path()), directory.path())));
+                        RunReport.of(checked, result.violations(), directory.history(), Optional.of(path), path)));
     }
 
     void condense(List<Findings> findings) {
@@ -106,10 +121,12 @@ final class RunConclusion {
                     // The run may have been aborted because the disk is full.
                     problem.addSuppressed(e);
                 }
-                report(checked);
+                condense(verdict.findings());
+                Result result = Result.of(directory, checked);
+                report(checked, result);
                 if (verdict.outcome() == Outcome.INVALID) {
                     console.note("the run was aborted: " + problem.getMessage());
-                    return Result.of(directory, checked);
+                    return result;
                 }
             } catch (HistoryException e) {
                 problem.addSuppressed(e);

@@ -59,6 +59,7 @@ public final class ScenarioRun {
     private final Interruption stop;
     private final Clock clock;
     private boolean keepData;
+    private Consumer<Result> onVerdict = result -> {};
 
     /** Creates a run that prints its progress to {@code console}, and ends early if {@code stop} is requested. */
     public ScenarioRun(RunSettings settings, Console console, Interruption stop, Clock clock) {
@@ -74,6 +75,12 @@ public final class ScenarioRun {
     /** Sets whether the nodes' partition logs are kept regardless of size. By default, large logs are only dumped. */
     public ScenarioRun keepingData(boolean enabled) {
         keepData = enabled;
+        return this;
+    }
+
+    /** Passes the result to a receiver as soon as it is known, which may be before the replay and the report. */
+    public ScenarioRun announcingVerdictTo(Consumer<Result> receiver) {
+        onVerdict = receiver;
         return this;
     }
 
@@ -105,12 +112,14 @@ public final class ScenarioRun {
         if (settings.isSimulated()) {
             SimulatedRun.prepare(console);
             RunDirectory directory = createDirectory(now, listener);
-            return conclusion(directory).conclude(simulate(directory));
+            return conclusion(directory).conclude(simulate(directory), onVerdict);
         }
         RunDirectory directory = createDirectory(now, listener);
         Optional<Result> salvaged = recordOrSalvage(directory, listener);
         console.progress("checking the history");
-        return salvaged.orElseGet(() -> conclusion(directory).conclude(HistoryCheck.examine(directory.history())));
+        salvaged.ifPresent(onVerdict);
+        return salvaged.orElseGet(
+                () -> conclusion(directory).conclude(HistoryCheck.examine(directory.history()), onVerdict));
     }
 
     /** Records the run in an existing directory, and checks its history. */

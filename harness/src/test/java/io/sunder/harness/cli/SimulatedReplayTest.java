@@ -22,6 +22,7 @@ import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.histories.history.Compression;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.simulator.kernel.StepTrace;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -131,6 +132,18 @@ class SimulatedReplayTest {
                 .containsSubsequence("INVALID  1 of 1 replay was exact", "not yet tried", "next ", " explain ");
         assertThat(output(replayAs(simulatedRun("bbbb", "other", "1", "first", "different"), Status.INVALID)))
                 .containsSubsequence("UNKNOWN  0 of 1 replay", "replayed  DIVERGED");
+    }
+
+    @Test
+    void aRunSaysAfterItsVerdictThatItsReplayHasDiverged() throws IOException {
+        ReplayComparison.of(original, simulatedRun("bbbb", "other", "1", "first", "different"))
+                .write(original);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Console console = new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8), false, false, 80);
+
+        RunOutput.printSequel(console.withVerbosity(Console.Verbosity.QUIET), RunDirectory.of(original), Outcome.INVALID);
+
+        assertThat(bytes.toString(StandardCharsets.UTF_8)).startsWith("replayed  DIVERGED");
     }
 
     private String output(Reproduction reproduction) {

@@ -38,6 +38,15 @@ class TerminalSummaryTest {
                 .sum();
     }
 
+    @Test
+    void aSummaryAndItsSequelShareTheRows() {
+        TerminalSummary sequel = TerminalSummary.sequel().addPath("report", "report.html");
+        TerminalSummary summary = summary().addAll(Rank.ESSENTIAL, "cause", Collections.nCopies(9, LONG), 9);
+
+        assertThat(sequel.lines(80, false)).containsExactly("report    report.html");
+        assertThat(summary.leaveRoomFor(sequel).lines(80, false)).hasSize(TerminalSummary.MAX_ROWS - 1);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {40, 80, 120})
     void anyAmountOfTextFitsAndTheCommandStaysIntact(int width) {
