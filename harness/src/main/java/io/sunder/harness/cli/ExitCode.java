@@ -3,6 +3,10 @@ package io.sunder.harness.cli;
 import io.sunder.harness.report.Console.Colour;
 import io.sunder.harness.report.TerminalSummary;
 import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.UsageException;
+import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
 
@@ -48,6 +52,14 @@ public final class ExitCode {
             case UNKNOWN -> UNKNOWN;
             case HARNESS_ERROR -> HARNESS;
         };
+    }
+
+    static int of(SunderException error) {
+        return error instanceof UsageException
+                        || error instanceof ScenarioException
+                        || error instanceof HistoryException
+                ? USAGE
+                : HARNESS;
     }
 
     /** Returns the more severe code, in the order invalid, usage error, harness error, unknown, valid. */

@@ -4,8 +4,6 @@ import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.RunProvenance;
 import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.trial.UsageException;
-import io.sunder.harness.yaml.ScenarioException;
-import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.SunderException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -216,10 +214,9 @@ public final class Main implements Runnable {
         if (error instanceof UsageException) {
             return usage(new ParameterException(line, error.getMessage()));
         }
-        if (error instanceof SunderException) {
+        if (error instanceof SunderException known) {
             System.err.println("sunder: " + error.getMessage());
-            boolean invalidInput = error instanceof ScenarioException || error instanceof HistoryException;
-            return invalidInput ? ExitCode.USAGE : ExitCode.HARNESS;
+            return ExitCode.of(known);
         }
         System.err.println("sunder: unexpected error: " + error);
         if (!debug) {

@@ -14,14 +14,19 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.simulation.SimulationWorker;
+import io.sunder.harness.simulation.WorkerInstallation;
 import io.sunder.harness.trial.Trial;
 import io.sunder.harness.trial.TrialKey;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
+import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.Printable;
 import io.sunder.workloads.client.Clock;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +54,8 @@ import picocli.CommandLine.Spec;
             "  sunder run --target kafka:4.3.1 --seed 7",
             "  sunder run quickstart --print > my.yaml",
             "  sunder run my.yaml --property replica.lag.time.max.ms=5000",
+            "  sunder run kafka-missed-epoch --runtime simulation",
+            "  sunder run my.yaml --runtime simulation --watch",
             "  sunder run defect-kip-101 --defect KIP-101",
             "",
             "Ctrl-C heals all faults, checks the history and stops all nodes; the verdict is then unknown or invalid."
@@ -94,6 +101,12 @@ final class RunCommand implements Callable<Integer> {
             description = "Validate the scenario, apply the options, and print it as YAML without running it.")
     private boolean print;
 
+    @Option(
+            names = "--watch",
+            description = "Run the scenario again, with the same seed, whenever its file is saved. Ctrl-C ends the"
+                    + " command, with the exit code of the last try.")
+    private boolean watch;
+
     @Mixin
     private SharedOptions.BaselineOption baseline = new SharedOptions.BaselineOption();
 
@@ -103,34 +116,78 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     private VerbosityOptions verbosity = new VerbosityOptions();
 
+    /** A scenario's text, its content before the options were applied, and the run that results from both. */
+    private record ResolvedScenario(String text, Scenario asWritten, RunSettings settings) {}
+
     @Override
     public Integer call() throws InterruptedException {
         Baseline known = baseline.read();
-        String text = ScenarioLibrary.resolve(scenario);
-        Scenario asWritten = options.overrides.parse(scenario, text);
-        Scenario effective = options.applyTo(asWritten);
         requireEngineFitsRuntime();
-        RunSettings settings =
-                debug.applyTo(options.settings(effective, asRun(text), toxiproxy, NameValue.map(images)));
+        if (watch) {
+            return watch(known);
+        }
+        ResolvedScenario resolved = resolve(ScenarioLibrary.resolve(scenario));
         if (print) {
-            settings.requireRunnable();
+            resolved.settings.requireRunnable();
+            Scenario effective = resolved.settings.scenario();
             // Prefer the original text, which has the author's comments.
-            System.out.print(describes(text, effective) ? text : ScenarioWriter.text(effective));
+            System.out.print(describes(resolved.text, effective) ? resolved.text : ScenarioWriter.text(effective));
             return ExitCode.VALID;
         }
         SimulatedRun.expectFew();
         Interruption stop = new Interruption();
         try (Console console = verbosity.open();
                 GracefulShutdown shutdown = new GracefulShutdown(stop)) {
-            console.print("scenario  " + effective.name() + " on "
-                    + settings.cluster().target() + ", seed " + effective.seed());
-            options.overrides
-                    .tooLate(asWritten)
-                    .forEach(fault ->
-                            console.print("skipped   " + fault.id() + ": it would start after the time limit"));
-            debug.announce(console);
-            return execute(settings, known, console, stop, shutdown);
+            return execute(resolved, known, console, stop, shutdown);
         }
+    }
+
+    private ResolvedScenario resolve(String text) {
+        Scenario asWritten = options.overrides.parse(scenario, text);
+        RunSettings settings =
+                options.settings(options.applyTo(asWritten), asRun(text), toxiproxy, NameValue.map(images));
+        return new ResolvedScenario(text, asWritten, debug.applyTo(settings));
+    }
+
+    /** Runs the scenario now and after each save, until a signal arrives. A save does not abort the current run. */
+    private int watch(Baseline known) throws InterruptedException {
+        Path file = fileToWatch();
+        WatchedFile watched = new WatchedFile(file);
+        Interruption stop = new Interruption();
+        try (Console console = verbosity.open();
+                GracefulShutdown shutdown = new GracefulShutdown(stop)) {
+            do {
+                shutdown.exitWith(ExitCode.UNKNOWN);
+                WorkerInstallation.forgetLocalBuilds();
+                try {
+                    execute(resolve(ScenarioFile.text(file)), known, console, stop, shutdown);
+                } catch (SunderException e) {
+                    console.endPhase();
+                    System.err.println("sunder: " + e.getMessage());
+                    shutdown.exitWith(ExitCode.of(e));
+                }
+                if (!stop.isRequested()) {
+                    console.print("\nwatching  " + scenario + "; save it to run it again, or press Ctrl-C\n");
+                }
+            } while (watched.awaitSave(stop));
+            SimulationWorker.stopIdle(); // the shutdown hook halts the JVM as soon as the command has ended
+            return shutdown.exitCode();
+        }
+    }
+
+    private Path fileToWatch() {
+        if (print) {
+            throw new UsageException("--watch cannot be combined with --print");
+        }
+        Path file = Path.of(scenario);
+        if (!Files.isRegularFile(file)) {
+            throw new UsageException("--watch needs a scenario file, but " + scenario
+                    + (ScenarioLibrary.text(scenario).isPresent()
+                            ? " is in the library; copy it with: "
+                                    + NextCommands.command("run " + scenario + " --print > my.yaml")
+                            : " is not a file"));
+        }
+        return file;
     }
 
     /** Returns whether the text still describes the scenario, that is, no option has changed it. */
@@ -158,8 +215,15 @@ final class RunCommand implements Callable<Integer> {
 
     /** Runs the scenario. The output and the exit code are produced here, before the shutdown hook may halt the JVM. */
     private int execute(
-            RunSettings settings, Baseline known, Console console, Interruption stop, GracefulShutdown shutdown)
+            ResolvedScenario resolved, Baseline known, Console console, Interruption stop, GracefulShutdown shutdown)
             throws InterruptedException {
+        RunSettings settings = resolved.settings;
+        console.print("scenario  " + settings.scenario().name() + " on "
+                + settings.cluster().target() + ", seed " + settings.scenario().seed());
+        options.overrides
+                .tooLate(resolved.asWritten)
+                .forEach(fault -> console.print("skipped   " + fault.id() + ": it would start after the time limit"));
+        debug.announce(console);
         try {
             ScenarioRun.Result result = new ScenarioRun(settings, console, stop, Clock.system())
                     .keepingData(keepData)

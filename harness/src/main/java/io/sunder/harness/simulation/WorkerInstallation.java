@@ -156,6 +156,17 @@ public final class WorkerInstallation {
         return shared;
     }
 
+    /** Makes the next simulation read the jars of local builds again, because the user may have rebuilt them. */
+    public static synchronized void forgetLocalBuilds() {
+        if (shared != null) {
+            shared.retainReleases();
+        }
+    }
+
+    private synchronized void retainReleases() {
+        targets.keySet().removeIf(target -> !Target.isReleased(target.toString()));
+    }
+
     /** Patches the JDK and rewrites the jars into another directory, so that the first use can be measured again. */
     public static void prepareIn(Path directory, JvmTarget target) throws IOException {
         new WorkerInstallation(ClusterProgress.silent(), Optional.of(directory))

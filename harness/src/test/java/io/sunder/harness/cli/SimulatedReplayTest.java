@@ -141,7 +141,8 @@ class SimulatedReplayTest {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Console console = new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8), false, false, 80);
 
-        RunOutput.printSequel(console.withVerbosity(Console.Verbosity.QUIET), RunDirectory.of(original), Outcome.INVALID);
+        RunOutput.printSequel(
+                console.withVerbosity(Console.Verbosity.QUIET), RunDirectory.of(original), Outcome.INVALID);
 
         assertThat(bytes.toString(StandardCharsets.UTF_8)).startsWith("replayed  DIVERGED");
     }
