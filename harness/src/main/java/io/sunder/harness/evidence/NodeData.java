@@ -176,11 +176,16 @@ public final class NodeData {
         });
     }
 
+    /** Returns whether a file is one of Kafka's indexes, which are preallocated and no evidence. */
+    public static boolean isIndex(Path file) {
+        return file.getFileName().toString().matches("\\d+\\.(time)?index(\\.\\w+)?");
+    }
+
     /** Deletes the index files, which a broker can rebuild. Returns the size of the remaining files in bytes. */
     private static long dropIndexes(Path partition) throws IOException {
         long bytes = 0;
         for (Path file : list(partition)) {
-            if (file.getFileName().toString().matches("\\d+\\.(time)?index(\\.\\w+)?")) {
+            if (isIndex(file)) {
                 Files.delete(file);
             } else {
                 bytes += Files.size(file);

@@ -1,12 +1,15 @@
 package io.sunder.harness.hunt;
 
+import io.sunder.harness.run.NodesInMemory;
 import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.SimulationOptions;
 import io.sunder.harness.run.SimulationOptions.FollowUp;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -21,6 +24,9 @@ final class FreshClusterExecutor implements EpisodeExecutor {
     /** The last episode, unless it has failed. */
     private Optional<Executed> last = Optional.empty();
 
+    /** The files of the last episode's nodes. Most episodes find nothing, and so never reach the disk. */
+    private Optional<NodesInMemory> nodes = Optional.empty();
+
     FreshClusterExecutor(OngoingRuns runs) {
         this.runs = runs;
     }
@@ -28,7 +34,10 @@ final class FreshClusterExecutor implements EpisodeExecutor {
     @Override
     public CheckedHistory execute(RunSettings episode, RunDirectory directory, Supplier<Optional<Scenario>> next)
             throws InterruptedException {
-        last = Optional.empty();
+        close();
+        if (episode.isSimulated()) {
+            nodes = NodesInMemory.create(directory);
+        }
         CheckedHistory checked = runs.record(episode, directory);
         last = Optional.of(new Executed(episode, directory, checked));
         return checked;
@@ -46,6 +55,7 @@ final class FreshClusterExecutor implements EpisodeExecutor {
 
     @Override
     public void saveEvidence(RunDirectory directory, boolean complete) {
+        releaseMemory();
         SimulationOptions options =
                 SimulationOptions.DEFAULT.withFollowUp(complete ? FollowUp.REPORT_AND_REPLAY : FollowUp.REPORT);
         last.ifPresent(episode -> runs.conclude(episode.settings.withSimulation(options), directory, episode.checked));
@@ -54,5 +64,18 @@ final class FreshClusterExecutor implements EpisodeExecutor {
     @Override
     public void close() {
         last = Optional.empty();
+        releaseMemory();
+    }
+
+    /** Moves the nodes' files to the episode's directory, unless that has been deleted. */
+    private void releaseMemory() {
+        if (nodes.isPresent()) {
+            try (NodesInMemory memory = nodes.get()) {
+                nodes = Optional.empty();
+                memory.moveToDisk();
+            } catch (IOException e) {
+                throw new RunException("the nodes' files cannot be saved: " + IoReason.of(e), e);
+            }
+        }
     }
 }

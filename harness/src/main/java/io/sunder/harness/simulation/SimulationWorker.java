@@ -7,7 +7,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -57,8 +56,7 @@ public final class SimulationWorker implements AutoCloseable {
 
     private SimulationWorker(List<String> command, Path parent) throws IOException {
         this.command = command;
-        this.directory =
-                Files.createTempDirectory(parent, ProcessHandle.current().pid() + "-");
+        this.directory = ScratchDirectory.create(parent, "");
         List<String> all = new ArrayList<>(IGNORE_TERMINAL_SIGNALS);
         all.addAll(List.of(command.get(0), "-Djava.io.tmpdir=" + directory));
         all.addAll(command.subList(1, command.size()));
@@ -82,20 +80,8 @@ public final class SimulationWorker implements AutoCloseable {
         }
         return ClusterException.wrapIo("a simulation worker cannot be started", () -> {
             Path parent = Files.createDirectories(CacheDirectory.find().resolve("workers"));
-            deleteAbandonedDirectories(parent);
             return new SimulationWorker(command, parent);
         });
-    }
-
-    private static synchronized void deleteAbandonedDirectories(Path parent) throws IOException {
-        try (DirectoryStream<Path> directories = Files.newDirectoryStream(parent, "[0-9]*-*")) {
-            for (Path directory : directories) {
-                String owner = directory.getFileName().toString().split("-", 2)[0];
-                if (ProcessHandle.of(Long.parseLong(owner)).isEmpty()) {
-                    FileUtils.deleteQuietly(directory.toFile());
-                }
-            }
-        }
     }
 
     /**
