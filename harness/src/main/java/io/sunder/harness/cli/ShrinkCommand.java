@@ -46,14 +46,12 @@ import picocli.CommandLine.Option;
             "  sunder shrink store/my-scenario/20261202T165412.878Z --budget 2h --times 10",
             "",
             "RUN is a run directory, or its name in the store. A smaller scenario is kept if its rate is not lower than",
-            "the original's (Fisher's exact test, one-sided, level 0.5). In simulation, it is kept if one of a few seeds",
-            "shows the anomaly, and the result is a scenario with a seed that replays exactly.",
+            "the original's (Fisher's exact test, one-sided, level 0.5). In simulation, it is kept if it shows the",
+            "anomaly, and the result is a scenario with a seed that replays exactly.",
             "Exit code: 0 the scenario is minimal; 2 the budget was used up, the command was stopped, or the anomaly was",
             "           not reproduced; 254 no such run, or the run has no anomaly; 255 harness error."
         })
 final class ShrinkCommand implements Callable<Integer> {
-    private static final int MIN_TIMES = 3;
-
     @Mixin
     private ReplayOptions options = new ReplayOptions();
 
@@ -65,7 +63,7 @@ final class ShrinkCommand implements Callable<Integer> {
             paramLabel = "N",
             description =
                     "Number of trials of the original, and the maximum per candidate. The result is confirmed by"
-                            + " up to twice as many. In simulation: the maximum number of seeds per candidate (default: ${DEFAULT-VALUE}).")
+                            + " up to twice as many. In simulation: the number of seeds per candidate for a rare race (default: ${DEFAULT-VALUE}).")
     private int times = 5;
 
     @Option(
@@ -134,10 +132,7 @@ final class ShrinkCommand implements Callable<Integer> {
     }
 
     private ShrinkTask task() {
-        if (times < MIN_TIMES) {
-            throw new UsageException(
-                    "--times must be at least " + MIN_TIMES + ", not " + times + ": fewer trials cannot compare rates");
-        }
+        UsageException.requireAtLeast(1, "--times", times);
         if (options.anomalyNames.size() > 1) {
             throw new UsageException("shrink takes only one --anomaly");
         }

@@ -2,7 +2,6 @@ package io.sunder.harness.shrink;
 
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.shrink.TrialEvaluator.ShrinkStoppedException;
 import io.sunder.harness.shrink.TrialEvaluator.TrialSample;
 import io.sunder.harness.trial.Proportion;
 import io.sunder.harness.trial.Symptom;
@@ -10,46 +9,56 @@ import io.sunder.harness.trial.TrialResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
  * The strategy for simulations. A scenario with a seed always has the same result, so no pair is run twice and no rate
- * is estimated. A candidate is tried with its own seed and then with the following ones, and keeps the first that shows
- * the symptom. The decisions do not depend on the number of jobs.
+ * is estimated. A candidate is tried only with its own seed, unless the original misses the symptom with a neighbouring
+ * seed. The symptom is then a rare race, so a candidate is also tried with the following seeds, and keeps the first that
+ * shows it. The decisions do not depend on the number of jobs.
  */
 final class SeedStrategy implements ShrinkStrategy {
-    /** One candidate can make the simulator fail with all of its seeds. If several in a row do, the machine is at fault. */
+    /** One candidate can make the simulator fail with all of its seeds. If several in a row do, the machine is suspect. */
     private static final int MAX_FAILED_CANDIDATES = 3;
 
-    private final TrialEvaluator evaluator;
-    private final Symptom symptom;
-    private final int seeds;
-    private final int jobs;
-    private int failedCandidates;
+    /** The number of further seeds with which the original must show the symptom, or else it is a rare race. */
+    private static final int NEIGHBOURS = 2;
 
-    SeedStrategy(TrialEvaluator evaluator, Symptom symptom, int seeds, int jobs) {
+    private final TrialEvaluator evaluator;
+    private final int maxSeeds;
+    private final int jobs;
+    private int candidateSeeds;
+    private int failedCandidates;
+    private String lastError = "";
+
+    SeedStrategy(TrialEvaluator evaluator, int maxSeeds, int jobs) {
         this.evaluator = evaluator;
-        this.symptom = symptom;
-        this.seeds = seeds;
+        this.maxSeeds = maxSeeds;
         this.jobs = jobs;
     }
 
     /** The original may need another seed, if it was found on real nodes or with other builds. */
     @Override
     public Evaluation original(Scenario scenario) throws InterruptedException {
-        return evaluate(scenario, error -> {
-            throw new RunException("the scenario failed to run: " + error.message());
-        });
+        Evaluation evaluation = evaluate(scenario, maxSeeds);
+        if (failedCandidates > 0) {
+            throw new RunException("the scenario failed to run: " + lastError);
+        }
+        List<Scenario> nearest = seeded(scenario, Math.min(maxSeeds, 1 + NEIGHBOURS));
+        Predicate<TrialResult> miss = result -> !evaluator.symptom().isShownBy(result);
+        candidateSeeds = runUntil(nearest, miss).stream().anyMatch(miss) ? maxSeeds : 1;
+        return evaluation;
     }
 
     @Override
     public Evaluation candidate(Scenario scenario) throws InterruptedException {
-        return evaluate(scenario, error -> {
-            if (++failedCandidates == MAX_FAILED_CANDIDATES) {
-                throw new ShrinkStoppedException("the harness can no longer run any scenario: " + error.message());
-            }
-        });
+        Evaluation evaluation = evaluate(scenario, candidateSeeds);
+        if (failedCandidates == MAX_FAILED_CANDIDATES) {
+            evaluator.requireWorkingMachine(lastError);
+            failedCandidates = 0;
+        }
+        return evaluation;
     }
 
     @Override
@@ -57,20 +66,33 @@ final class SeedStrategy implements ShrinkStrategy {
         return Optional.empty();
     }
 
-    /** {@code ifAllFail} receives a harness error if no seed has reached a verdict. */
-    private Evaluation evaluate(Scenario scenario, Consumer<TrialResult> ifAllFail) throws InterruptedException {
-        List<Scenario> seeded = IntStream.range(0, seeds)
+    private static List<Scenario> seeded(Scenario scenario, int seeds) {
+        return IntStream.range(0, seeds)
                 .mapToObj(index -> scenario.withSeed(scenario.seed() + index))
                 .toList();
-        int earlierTrials = evaluator.newTrials();
+    }
+
+    /** Returns the results of the scenarios in order, at least up to the first that is decisive. */
+    private List<TrialResult> runUntil(List<Scenario> scenarios, Predicate<TrialResult> decisive)
+            throws InterruptedException {
         List<TrialResult> results = new ArrayList<>();
-        while (results.size() < seeds && results.stream().noneMatch(symptom::isShownBy)) {
-            results.addAll(evaluator.once(seeded.subList(results.size(), Math.min(seeds, results.size() + jobs))));
+        while (results.size() < scenarios.size() && results.stream().noneMatch(decisive)) {
+            int end = Math.min(scenarios.size(), results.size() + jobs);
+            results.addAll(evaluator.once(scenarios.subList(results.size(), end)));
         }
+        return results;
+    }
+
+    private Evaluation evaluate(Scenario scenario, int seeds) throws InterruptedException {
+        Symptom symptom = evaluator.symptom();
+        List<Scenario> seeded = seeded(scenario, seeds);
+        int earlierTrials = evaluator.newTrials();
+        List<TrialResult> results = runUntil(seeded, symptom::isShownBy);
         if (results.stream().anyMatch(TrialResult::hasVerdict)) {
             failedCandidates = 0;
         } else {
-            ifAllFail.accept(results.get(0));
+            failedCandidates++;
+            lastError = results.get(0).message();
         }
         int misses = (int)
                 results.stream().takeWhile(result -> !symptom.isShownBy(result)).count();

@@ -36,6 +36,16 @@ import java.util.stream.Stream;
  * @param jobs the number of simulations that run at a time
  */
 public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int times, int jobs) {
+    private static final int MIN_REAL_TIMES = 3;
+
+    /** Throws a {@link UsageException} if {@code times} is too low to compare rates on real nodes. */
+    public ShrinkTask {
+        if (run.runtime() != RuntimeKind.SIMULATION && times < MIN_REAL_TIMES) {
+            throw new UsageException("--times must be at least " + MIN_REAL_TIMES + " on real nodes, not " + times
+                    + ": fewer trials cannot compare rates");
+        }
+    }
+
     boolean isSimulated() {
         return run.runtime() == RuntimeKind.SIMULATION;
     }

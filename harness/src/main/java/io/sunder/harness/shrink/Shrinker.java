@@ -86,7 +86,7 @@ public final class Shrinker {
     /**
      * Creates a shrinker for simulations, whose result is a scenario with a seed that shows the symptom.
      *
-     * @param seeds the maximum number of seeds per candidate
+     * @param seeds the number of seeds per candidate if the symptom is a rare race
      * @param jobs how many of them run at a time; above 1, {@code rerun} must be thread-safe
      */
     public static Shrinker forSimulation(
@@ -99,7 +99,7 @@ public final class Shrinker {
             ShrinkListener listener) {
         return new Shrinker(
                 new TrialEvaluator(rerun, symptom, new ResultFile(directory), budget, listener),
-                evaluator -> new SeedStrategy(evaluator, symptom, seeds, jobs),
+                evaluator -> new SeedStrategy(evaluator, seeds, jobs),
                 directory,
                 listener);
     }

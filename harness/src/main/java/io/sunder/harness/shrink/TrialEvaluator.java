@@ -77,6 +77,10 @@ final class TrialEvaluator {
         file.read().forEach(result -> trialsOf(result.key()).add(result));
     }
 
+    Symptom symptom() {
+        return symptom;
+    }
+
     /** Returns the rate of all trials of a scenario so far. */
     Proportion rateSoFar(Scenario scenario) {
         return symptom.rate(trialsOf(key(scenario)));
@@ -139,10 +143,14 @@ final class TrialEvaluator {
         } finally {
             pool.shutdown();
         }
-        return scenarios.stream()
-                .map(scenario -> trialsOf(key(scenario)))
-                .map(all -> all.get(all.size() - 1))
-                .toList();
+        List<TrialResult> results = new ArrayList<>();
+        for (Scenario scenario : scenarios) {
+            List<TrialResult> all = trialsOf(key(scenario));
+            TrialResult latest = all.get(all.size() - 1);
+            results.add(latest);
+            runnable = symptom.isShownBy(latest) ? Optional.of(scenario) : runnable;
+        }
+        return results;
     }
 
     /** Returns the number of trials that {@link #once} has run. */
@@ -165,10 +173,15 @@ final class TrialEvaluator {
             throw new RunException(
                     "the scenario failed to run " + MAX_CONSECUTIVE_ERRORS + " times: " + result.message());
         }
-        if (!symptom.counts(runWithinBudget(runnable.get()))) {
-            throw new ShrinkStoppedException("the harness can no longer run any scenario: " + result.message());
-        }
+        requireWorkingMachine(result.message());
         return result.asMiss();
+    }
+
+    /** Stops the shrinking with this error unless a scenario that has shown the symptom still runs. */
+    void requireWorkingMachine(String error) throws InterruptedException {
+        if (!symptom.counts(runWithinBudget(runnable.orElseThrow()))) {
+            throw new ShrinkStoppedException("the harness can no longer run any scenario: " + error);
+        }
     }
 
     /** Starts no trial that would exceed the budget if it took as long as the previous one. */

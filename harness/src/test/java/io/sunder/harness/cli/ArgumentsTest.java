@@ -95,7 +95,7 @@ class ArgumentsTest {
             replay nothing                        | nothing: no such run: neither a directory with a schedule.yaml nor the name of a run in store
             replay nothing --times 0              | --times must be at least 1, not 0
             shrink nothing                        | nothing: no such run: neither a directory with a schedule.yaml nor the name of a run in store
-            shrink nothing --times 2              | --times must be at least 3, not 2
+            shrink nothing --times 0              | --times must be at least 1, not 0
             run --nemesis kil                     | did you mean 'kill'?
             run --defect KIP-102                  | did you mean 'KIP-101'?
             run --target kafak:4.3.1              | did you mean 'kafka'?

@@ -83,10 +83,29 @@ class SeedStrategyTest {
     }
 
     @Test
+    void aSymptomThatNeighbouringSeedsShowIsShrunkWithOneSeed() throws InterruptedException {
+        ShrinkResult shrunk =
+                shrink(directory, 1, scenario -> ids(scenario).contains("cause") ? Status.INVALID : Status.VALID);
+
+        assertThat(ids(shrunk.smallest().orElseThrow())).containsExactly("cause");
+        assertThat(executed)
+                .filteredOn(candidate -> candidate.seed() != 10)
+                .containsExactly(ORIGINAL.withSeed(11), ORIGINAL.withSeed(12));
+    }
+
+    @Test
+    void candidatesThatCannotRunDoNotStopTheShrinkingWhileOthersRun() throws InterruptedException {
+        ShrinkResult shrunk =
+                shrink(directory, 1, scenario -> ids(scenario).size() == 4 ? Status.INVALID : Status.HARNESS_ERROR);
+
+        assertThat(shrunk.unfinished()).isEmpty();
+    }
+
+    @Test
     void theTimeAfterTheAnomalyIsCutFirst() throws InterruptedException {
         shrink(directory, 1, SeedStrategyTest::bug);
 
-        assertThat(executed.subList(1, executed.size())).isNotEmpty().allSatisfy(candidate -> {
+        assertThat(executed.subList(2, executed.size())).isNotEmpty().allSatisfy(candidate -> {
             assertThat(candidate.limits().time()).isLessThanOrEqualTo(Duration.ofSeconds(5));
             assertThat(ids(candidate)).doesNotContain("late");
         });
@@ -104,7 +123,7 @@ class SeedStrategyTest {
     @Test
     void harnessErrorsStopTheShrinkingAndOnlyTheyAreRunAgain() throws InterruptedException {
         ShrinkResult stopped =
-                shrink(directory, 1, scenario -> executed.size() > 2 ? Status.HARNESS_ERROR : bug(scenario));
+                shrink(directory, 1, scenario -> executed.size() > 3 ? Status.HARNESS_ERROR : bug(scenario));
         assertThat(stopped.unfinished()).get().asString().contains("can no longer run");
         executed.clear();
 
