@@ -10,7 +10,12 @@ topics:
     partitions: 1
     replication-factor: 3
     config: {min.insync.replicas: 2, retention.ms: 600000, segment.ms: 120000}
-properties: {producer.id.expiration.ms: 300000, producer.id.expiration.check.interval.ms: 60000}
+properties:
+  producer.id.expiration.ms: 300000
+  producer.id.expiration.check.interval.ms: 60000
+  # Idle threads would make the hour slow to simulate.
+  num.io.threads: 2
+  num.network.threads: 1
 workload: {name: log, producers: 2, consumers: 1, rate: 1}
 time-limit: 1h
 faults:

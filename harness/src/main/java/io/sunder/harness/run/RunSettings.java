@@ -143,7 +143,7 @@ public record RunSettings(
         Target target = Target.parse(scenario.target());
         Map<String, String> properties = new HashMap<>();
         if (scenario.cluster().defaults() == Defaults.KAFKA) {
-            properties.putAll(KafkaConfiguration.kafkaTimeouts());
+            properties.putAll(KafkaConfiguration.kafkaDefaults());
             properties.keySet().removeIf(name -> !target.supportsProperty(name));
         }
         properties.putAll(scenario.cluster().properties());

@@ -86,7 +86,7 @@ final class RunWorkload {
     /** Returns the settings with the scenario's defaults and with security properties. Its own take precedence. */
     static WorkloadSettings settings(Scenario scenario, Map<String, String> security) {
         WorkloadSettings settings = scenario.cluster().defaults() == Defaults.KAFKA
-                ? scenario.workload().withKafkaTimeouts()
+                ? scenario.workload().withKafkaDefaults()
                 : scenario.workload();
         for (var clients : List.of(Workload.PRODUCER, Workload.CONSUMER)) {
             Map<String, String> properties = new HashMap<>(security);

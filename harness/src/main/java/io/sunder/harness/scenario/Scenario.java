@@ -63,7 +63,7 @@ public record Scenario(
      * @param properties Kafka node properties, which override the harness's defaults
      * @param images overrides of the container images {@code kafka}, {@code target-broker} and {@code toxiproxy}
      * @param features levels of features such as {@code transaction.version}; others keep the release's default
-     * @param defaults the timeouts of the nodes, and also of the clients, where the scenario sets none
+     * @param defaults the settings of the nodes, and also of the clients, where the scenario sets none
      */
     public record ClusterSettings(
             int brokers,

@@ -89,7 +89,7 @@ public final class ScenarioSyntax {
             key(
                             "defaults",
                             ScalarSyntax.constants(Defaults.class, "is not a set of defaults"),
-                            "The timeouts of brokers and clients: Sunder's short ones, or Kafka's own.")
+                            "The settings of brokers and clients: Sunder's short timeouts, or Kafka's defaults.")
                     .orElse(Defaults.SUNDER),
             key("properties", KafkaSettings.NODE, "Node properties. NAME@2 applies only to node 2.")
                     .withSynonyms("config", "settings", "broker-config"),

@@ -100,16 +100,18 @@ public final class KafkaConfiguration {
     /** Returns the settings in which Sunder's nodes deviate from Kafka's defaults, apart from their addresses. */
     public static Map<String, String> tuning(int brokers) {
         Map<String, String> properties = new TreeMap<>(fastFailover());
-        properties.putAll(smallMachine(brokers));
+        properties.putAll(smallMachine());
+        properties.putAll(required(brokers));
         return properties;
     }
 
-    /** Returns the timeouts that Sunder shortens, with Kafka's default values. */
-    public static Map<String, String> kafkaTimeouts() {
-        Map<String, String> timeouts = new TreeMap<>(fastFailover());
-        timeouts.replaceAll(
-                (name, shortened) -> KafkaDefinitions.BROKER.defaultOf(name).orElseThrow());
-        return timeouts;
+    /** Returns the settings of {@link #tuning} that Sunder can do without, with Kafka's default values. */
+    public static Map<String, String> kafkaDefaults() {
+        Map<String, String> properties = new TreeMap<>(fastFailover());
+        properties.putAll(smallMachine());
+        properties.replaceAll(
+                (name, tuned) -> KafkaDefinitions.BROKER.defaultOf(name).orElseThrow());
+        return properties;
     }
 
     private static <T> String join(List<T> parts, Function<T, String> text) {
@@ -137,26 +139,34 @@ public final class KafkaConfiguration {
                 Map.entry("group.initial.rebalance.delay.ms", "0"));
     }
 
-    /** Returns few threads, small buffers and single-partition internal topics, to fit three brokers on two CPUs. */
-    private static Map<String, String> smallMachine(int brokers) {
+    /** Returns few threads and single-partition internal topics, to fit three brokers on two CPUs. */
+    private static Map<String, String> smallMachine() {
+        return Map.of(
+                "num.network.threads", "1",
+                "num.io.threads", "2",
+                "background.threads", "2",
+                "group.coordinator.threads", "1",
+                "share.coordinator.threads", "1",
+                "offsets.topic.num.partitions", "1",
+                "transaction.state.log.num.partitions", "1",
+                "share.coordinator.state.topic.num.partitions", "1");
+    }
+
+    /**
+     * Returns the settings that every run needs. A client must not recreate a deleted topic, the cleaner's buffer must
+     * fit a node's heap, and the internal topics must fit fewer than three brokers.
+     */
+    private static Map<String, String> required(int brokers) {
         String replicas = Integer.toString(Math.min(3, brokers));
         String minimum = Integer.toString(Math.min(2, brokers));
-        return Map.ofEntries(
-                Map.entry("auto.create.topics.enable", "false"),
-                Map.entry("num.network.threads", "1"),
-                Map.entry("num.io.threads", "2"),
-                Map.entry("background.threads", "2"),
-                Map.entry("group.coordinator.threads", "1"),
-                Map.entry("share.coordinator.threads", "1"),
-                Map.entry("log.cleaner.dedupe.buffer.size", "2097152"),
-                Map.entry("offsets.topic.num.partitions", "1"),
-                Map.entry("offsets.topic.replication.factor", replicas),
-                Map.entry("transaction.state.log.num.partitions", "1"),
-                Map.entry("transaction.state.log.replication.factor", replicas),
-                Map.entry("transaction.state.log.min.isr", minimum),
-                Map.entry("share.coordinator.state.topic.num.partitions", "1"),
-                Map.entry("share.coordinator.state.topic.replication.factor", replicas),
-                Map.entry("share.coordinator.state.topic.min.isr", minimum));
+        return Map.of(
+                "auto.create.topics.enable", "false",
+                "log.cleaner.dedupe.buffer.size", "2097152",
+                "offsets.topic.replication.factor", replicas,
+                "transaction.state.log.replication.factor", replicas,
+                "transaction.state.log.min.isr", minimum,
+                "share.coordinator.state.topic.replication.factor", replicas,
+                "share.coordinator.state.topic.min.isr", minimum);
     }
 
     /** Formats properties for {@link java.util.Properties#load}. {@code Properties.store} would add a timestamp. */

@@ -21,15 +21,24 @@ class KafkaDefaultsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"log", "group", "txn", "share"})
-    void noTimeOfABrokerOrAClientDiffersFromKafkas(String workload) {
+    void onlyWhatEveryRunNeedsDiffersFromKafkasDefaults(String workload) {
         String yaml = "workload: {name: " + workload + "}\n";
 
         assertThat(RunProvenanceTest.provenance(yaml).settings())
                 .filteredOn(setting -> setting.name().endsWith(".ms"))
                 .hasSizeGreaterThan(20);
         assertThat(RunProvenanceTest.provenance(yaml + "defaults: kafka").settings())
-                .filteredOn(setting -> setting.name().endsWith(".ms"))
-                .isEmpty();
+                .filteredOn(setting -> !setting.inScenario())
+                .map(ChangedSetting::name)
+                .isSubsetOf(
+                        "auto.create.topics.enable",
+                        "log.cleaner.dedupe.buffer.size",
+                        "allow.auto.create.topics",
+                        "auto.offset.reset",
+                        "enable.auto.commit",
+                        "isolation.level",
+                        "enable.idempotence",
+                        "share.acknowledgement.mode");
     }
 
     @Test

@@ -96,6 +96,14 @@ public final class ClientDefaults {
     private static final Map<String, String> TRANSACTIONAL = Map.of(
             ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, "10000", ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, "8000");
 
+    /** The properties that define what a workload reads and commits, so that the checks rely on them. */
+    private static final Set<String> REQUIRED = Set.of(
+            ConsumerConfig.GROUP_ID_CONFIG,
+            ConsumerConfig.ISOLATION_LEVEL_CONFIG,
+            ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
+            ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
+            ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG);
+
     /** Properties that a share consumer rejects, because the broker or the group controls them. */
     private static final Set<String> UNSUPPORTED_BY_SHARE_CONSUMERS = Set.of(
             ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
@@ -202,29 +210,29 @@ public final class ClientDefaults {
         return protocol.trim().equalsIgnoreCase("classic");
     }
 
-    /** Returns a producer's overrides, extended so that every time that this class sets has Kafka's default again. */
-    public static Map<String, String> withKafkaProducerTimeouts(Map<String, String> overrides, boolean transactional) {
-        return withKafkaTimeouts(
+    /** Returns a producer's overrides, extended so that everything that this class sets has Kafka's default again. */
+    public static Map<String, String> withKafkaProducerDefaults(Map<String, String> overrides, boolean transactional) {
+        return withKafkaDefaults(
                 overrides,
                 ProducerConfig.configDef(),
                 List.of(COMMON, PRODUCER, transactional ? TRANSACTIONAL : Map.of()));
     }
 
-    /** Returns a consumer's overrides, extended so that every time that this class sets has Kafka's default again. */
-    public static Map<String, String> withKafkaConsumerTimeouts(Map<String, String> overrides) {
-        return withKafkaTimeouts(
+    /** Returns a consumer's overrides, extended so that only what the checks rely on differs from Kafka's defaults. */
+    public static Map<String, String> withKafkaConsumerDefaults(Map<String, String> overrides) {
+        return withKafkaDefaults(
                 overrides,
                 ConsumerConfig.configDef(),
-                List.of(COMMON, CONSUMER, isClassic(overrides) ? CLASSIC_MEMBER : Map.of()));
+                List.of(COMMON, CONSUMER, MEMBER, isClassic(overrides) ? CLASSIC_MEMBER : Map.of()));
     }
 
-    private static Map<String, String> withKafkaTimeouts(
-            Map<String, String> overrides, ConfigDef definition, List<Map<String, ?>> shortened) {
+    private static Map<String, String> withKafkaDefaults(
+            Map<String, String> overrides, ConfigDef definition, List<Map<String, ?>> tuned) {
         Map<String, Object> defaults = definition.defaultValues();
         Map<String, String> properties = new HashMap<>(overrides);
-        shortened.stream()
+        tuned.stream()
                 .flatMap(group -> group.keySet().stream())
-                .filter(name -> name.endsWith(".ms"))
+                .filter(name -> !REQUIRED.contains(name))
                 .forEach(name -> properties.putIfAbsent(name, String.valueOf(defaults.get(name))));
         return properties;
     }

@@ -143,11 +143,11 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
         };
     }
 
-    /** Returns a copy whose clients have Kafka's default timeouts and backoffs, except for those that are set here. */
-    public WorkloadSettings withKafkaTimeouts() {
+    /** Returns a copy whose clients have Kafka's defaults, except for what is set here or the checks rely on. */
+    public WorkloadSettings withKafkaDefaults() {
         return with(
                         Workload.PRODUCER,
-                        ClientDefaults.withKafkaProducerTimeouts(get(Workload.PRODUCER), has(TxnWorkload.TRANSACTORS)))
-                .with(Workload.CONSUMER, ClientDefaults.withKafkaConsumerTimeouts(get(Workload.CONSUMER)));
+                        ClientDefaults.withKafkaProducerDefaults(get(Workload.PRODUCER), has(TxnWorkload.TRANSACTORS)))
+                .with(Workload.CONSUMER, ClientDefaults.withKafkaConsumerDefaults(get(Workload.CONSUMER)));
     }
 }
