@@ -35,8 +35,8 @@ import picocli.CommandLine.Option;
         name = "shrink",
         description = {
             "Finds the smallest scenario that reproduces the anomaly of a run.",
-            "It removes faults, clients, topics and operations, and shortens the run. It writes a scenario file, a short",
-            "history and a summary. Repeat the command to resume.",
+            "It removes faults, clients, partitions, operations and non-default settings, and shortens the run. It writes",
+            "a scenario file, a short history and a summary. Repeat the command to resume.",
             ""
         },
         footer = {

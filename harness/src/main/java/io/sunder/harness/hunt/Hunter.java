@@ -33,6 +33,7 @@ import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -51,6 +52,9 @@ final class Hunter implements TrialSource {
 
     /** The number of seeds with which the shrinker tries a scenario in simulation. */
     private static final int SHRINK_SEEDS = 3;
+
+    /** The partitions and settings of a finding are shrunk for at most a tenth of the hunt's budget. */
+    private static final int SETUP_BUDGET_DIVISOR = 10;
 
     private record Episode(EpisodePlan plan, Trial trial) {}
 
@@ -229,7 +233,7 @@ final class Hunter implements TrialSource {
         }
     }
 
-    /** Reruns a finding on a fresh cluster, removes the faults that it does not need, and saves the rest. Returns a summary. */
+    /** Reruns a finding on a fresh cluster, removes what it does not need, and saves the rest. Returns a summary. */
     private String shrink(EpisodePlan plan, TrialResult finding, Symptom symptom) throws InterruptedException {
         Path directory = Path.of(finding.runPath());
         Optional<AnomalyKind> anomaly = finding.newFindings().stream()
@@ -238,40 +242,52 @@ final class Hunter implements TrialSource {
         Scenario original = generator.scenario(
                 plan, EpisodeGenerator.DEFAULT_TOPIC, plan.seed(finding.key().seed()));
         Scenario smallest = original;
+        List<String> remaining = List.of();
         String summary;
         try {
             anomaly.ifPresent(kind -> ShrinkDirectory.writeSlice(directory, kind, directory.resolve(Hunt.SLICE)));
-            Rerun rerun = candidate -> rerun(plan, candidate, finding);
-            TimeBudget unlimited = new TimeBudget(TimeBudget.UNLIMITED);
-            Path trials = directory.resolve("shrink");
-            Shrinker shrinker = settings.isSimulated()
-                    ? Shrinker.forSimulation(
-                            rerun, symptom, SHRINK_SEEDS, 1, trials, unlimited, new ShrinkListener() {})
-                    : new Shrinker(rerun, symptom, SHRINK_TRIALS, trials, unlimited, new ShrinkListener() {});
-            ShrinkResult shrunk = shrinker.shrinkFaults(original);
+            ShrinkResult shrunk = shrinker(candidate -> rerun(plan, candidate, finding), symptom, directory, TimeBudget.UNLIMITED)
+                    .shrinkFaults(original);
             smallest = generator.reduced(shrunk.smallest().orElse(original));
+            if (shrunk.unfinished().isEmpty()) {
+                Duration share = settings.budget().dividedBy(SETUP_BUDGET_DIVISOR);
+                shrunk = shrunk.followedBy(shrinker(this::rerunAlone, symptom, directory, share).shrinkSetup(smallest));
+                smallest = generator.reduced(shrunk.smallest().orElseThrow());
+            }
+            remaining = shrunk.describeSettings();
             summary = summarize(original, smallest, shrunk);
         } catch (SunderException e) {
             summary = "not shrunk: " + e.getMessage();
         }
-        String heading = (finding.headline() + "\n" + summary).replaceAll("(?m)^", "# ");
+        String heading = String.join("\n", finding.headline(), summary, String.join("\n", remaining))
+                .strip()
+                .replaceAll("(?m)^", "# ");
         Seal.ofThisUser().write(directory.resolve(Hunt.SHRUNK), heading + "\n" + ScenarioWriter.text(smallest));
         return summary;
     }
 
+    private Shrinker shrinker(Rerun rerun, Symptom symptom, Path finding, Duration limit) {
+        Path trials = finding.resolve("shrink");
+        TimeBudget budget = new TimeBudget(limit);
+        return settings.isSimulated()
+                ? Shrinker.forSimulation(rerun, symptom, SHRINK_SEEDS, 1, trials, budget, new ShrinkListener() {})
+                : new Shrinker(rerun, symptom, SHRINK_TRIALS, trials, budget, new ShrinkListener() {});
+    }
+
     private String summarize(Scenario original, Scenario smallest, ShrinkResult shrunk) {
-        String faults = smallest.faults().size() + " of " + original.faults().size() + " faults";
+        String size = smallest.faults().size() + " of " + original.faults().size() + " faults and "
+                + smallest.partitions().size() + " of " + original.partitions().size() + " partitions";
         if (shrunk.originalRate().trials() == 0) {
             return "the hunt ended before it could be rerun";
         }
         if (settings.isSimulated()) {
             return shrunk.rate().hits() == 0
                     ? "not reproduced in simulation"
-                    : "shrunk to " + faults + "; reproduced with --runtime simulation and seed " + smallest.seed();
+                    : "shrunk to " + size + "; reproduced with --runtime simulation and seed " + smallest.seed();
         }
         return "reproduced on a fresh cluster in " + shrunk.originalRate()
-                + (smallest.faults().size() < original.faults().size()
-                        ? "; shrunk to " + faults + ", reproduced in " + shrunk.rate()
+                + (!smallest.equals(original)
+                        ? "; shrunk to " + size + ", reproduced in " + shrunk.rate()
                         : "");
     }
 
@@ -288,13 +304,7 @@ final class Hunter implements TrialSource {
                         .filter(fault -> fault.id().equals(kept.id()))
                         .map(fault -> fault.withAnchor(withEventOf(fault, kept.anchor()))))
                 .toList();
-        Optional<TrialResult> result =
-                runner.sample(trial(generator.reduced(full.withFaults(faults))), (trial, created) -> {
-                    RunDirectory directory = startRun(created);
-                    CheckedHistory checked = cluster.execute(trial.settings(), directory, Optional::empty);
-                    diagnosis = Optional.of(diagnose(trial, directory, checked));
-                    return diagnosis.get().result();
-                });
+        Optional<TrialResult> result = sample(generator.reduced(full.withFaults(faults)));
         Optional<TrialResult> other = result.filter(rerun -> rerun.newFindings().stream()
                 .anyMatch(group -> !Symptom.of(group.signature()).isShownBy(finding)));
         other.ifPresent(rerun -> recordAsEpisode(rerun, finding));
@@ -302,6 +312,28 @@ final class Hunter implements TrialSource {
             cluster.close();
         }
         return result.map(rerun -> other.isPresent() ? rerun.withRunPath("") : rerun.deleteRun());
+    }
+
+    /** Runs a candidate on a cluster of its own. The time after the hunt's budget is left to the confirmation. */
+    private Optional<TrialResult> rerunAlone(Scenario candidate) throws InterruptedException {
+        if (hunt.isOver()) {
+            return Optional.empty();
+        }
+        cluster.close();
+        try {
+            return sample(candidate).map(TrialResult::deleteRun);
+        } finally {
+            cluster.close();
+        }
+    }
+
+    private Optional<TrialResult> sample(Scenario scenario) throws InterruptedException {
+        return runner.sample(trial(scenario), (trial, created) -> {
+            RunDirectory directory = startRun(created);
+            CheckedHistory checked = cluster.execute(trial.settings(), directory, Optional::empty);
+            diagnosis = Optional.of(diagnose(trial, directory, checked));
+            return diagnosis.get().result();
+        });
     }
 
     /** Returns the anchor with the event for which a fault waits, since that can name a partition of the new topic. */

@@ -95,7 +95,12 @@ public record TopicSpec(
     }
 
     TopicSpec withoutSecrets() {
-        return new TopicSpec(name, partitions, replicationFactor, replicas, SecretSettings.masked(config), existing);
+        return withConfig(SecretSettings.masked(config));
+    }
+
+    /** Returns a copy with another topic configuration. */
+    public TopicSpec withConfig(Map<String, String> newConfig) {
+        return new TopicSpec(name, partitions, replicationFactor, replicas, newConfig, existing);
     }
 
     /** Returns a copy with another number of partitions. An explicit assignment is shortened or repeated. */

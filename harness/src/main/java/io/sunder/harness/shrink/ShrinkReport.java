@@ -42,6 +42,7 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
         result.smallest().ifPresent(smallest -> {
             lines.add("shrunk     " + describe(smallest));
             lines.add(shows + task.describe(smallest, result.rate()));
+            result.describeSettings().forEach(line -> lines.add("           " + line));
         });
         result.run().filter(run -> task.isSimulated()).ifPresent(run -> {
             SimulationSummary.of(run, true).ifPresent(summary -> lines.addAll(summary.lines()));
@@ -111,7 +112,8 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
         return describe(scenario.faults()) + "; "
                 + DurationText.format(scenario.limits().time()) + "; "
                 + scenario.partitions().size() + (scenario.partitions().size() == 1 ? " partition; " : " partitions; ")
-                + clients + transactors + "rate " + load.get(Workload.RATE);
+                + clients + transactors + "rate " + load.get(Workload.RATE) + "; "
+                + new RemovableSettings(scenario).all().size() + " settings";
     }
 
     private static String describe(List<FaultSpec> faults) {

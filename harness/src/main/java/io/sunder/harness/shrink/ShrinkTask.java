@@ -127,6 +127,7 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
                 result.smallest(),
                 result.rate(),
                 shown.or(result::run),
+                result.settings(),
                 result.decisions(),
                 result.unfinished().or(() -> problem));
     }
@@ -155,8 +156,11 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
         if (result.smallest().isEmpty() || result.originalRate().hits() == 0) {
             return new ShrinkReport(this, result, command, Optional.empty());
         }
+        Scenario smallest = result.smallest().get();
         directory.writeScenario(
-                result.smallest().get(), heading(result.smallest().get(), result.rate()) + "\n" + command);
+                smallest,
+                String.join(
+                        "\n", heading(smallest, result.rate()), command, String.join("\n", result.describeSettings())));
         // If the original is the smallest scenario, its trials were deleted. The saved run shows the same anomaly.
         Path evidence = result.run().filter(Files::isDirectory).orElse(run.directory());
         ShrinkReport report =

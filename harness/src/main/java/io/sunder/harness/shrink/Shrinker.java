@@ -18,6 +18,7 @@ import io.sunder.harness.trial.TimeBudget;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.explain.DeltaDebugging;
+import io.sunder.histories.history.Provenance;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -31,9 +32,9 @@ import java.util.function.Function;
 
 /**
  * Minimizes a scenario that shows a symptom. It reduces the faults by delta debugging, and then applies the other
- * reductions greedily until none succeeds. A {@link ShrinkStrategy} decides which
- * candidates are good enough, and whether the result must be confirmed. The same trials lead to the same decisions, so a new instance on the same
- * directory resumes an interrupted one. Each instance shrinks once.
+ * reductions greedily until none succeeds. Last, it returns settings to Kafka's defaults, again by delta debugging. A
+ * {@link ShrinkStrategy} decides which candidates are good enough, and whether the result must be confirmed. The same
+ * trials lead to the same decisions, so a new instance on the same directory resumes an interrupted one. Each instance shrinks once.
  */
 public final class Shrinker {
     private static final int MAX_PASSES = 3;
@@ -55,6 +56,12 @@ public final class Shrinker {
      * @param candidates returns smaller scenarios, the smallest first; none if nothing can be removed
      */
     record Reduction(String name, Function<Scenario, List<Scenario>> candidates) {}
+
+    /** A series of reductions whose result is then confirmed. */
+    @FunctionalInterface
+    private interface Phase {
+        void run() throws InterruptedException;
+    }
 
     /**
      * Creates a shrinker.
@@ -105,7 +112,8 @@ public final class Shrinker {
     }
 
     /**
-     * Reduces faults, durations and load. Returns the best result so far if the budget ends or the rerun is stopped.
+     * Reduces faults, durations, partitions, load and settings. Returns the best result so far if the budget ends or the
+     * rerun is stopped.
      *
      * @param concrete the recorded schedule of the original run, which has the injection time of each fault
      * @throws RunException if the original scenario cannot be run
@@ -126,28 +134,37 @@ public final class Shrinker {
         List<Reduction> reductions = new ArrayList<>();
         reductions.add(new Reduction("faults", faultTimes::withoutOneFault));
         reductions.addAll(new TimeReductions(faultTimes).all());
+        reductions.addAll(PartitionReductions.all());
         reductions.addAll(LoadReductions.all());
-        return minimize(original, faultTimes, anomalyTimes, reductions);
+        return minimize(original, () -> {
+            reduce(new TimeReductions(faultTimes).endAfter(anomalyTimes));
+            reduceFaults(smallest(), faultTimes);
+            reduceGreedily(reductions);
+        }, this::reduceSettings);
     }
 
     /** Like {@link #shrink(Scenario, Scenario)}, but only removes faults, which takes far fewer trials. */
     public ShrinkResult shrinkFaults(Scenario original) throws InterruptedException {
-        return minimize(original, new FaultTimes(original), List.of(), List.of());
+        return minimize(original, () -> reduceFaults(smallest(), new FaultTimes(original)));
     }
 
-    private ShrinkResult minimize(
-            Scenario original, FaultTimes faultTimes, List<Duration> anomalyTimes, List<Reduction> reductions)
-            throws InterruptedException {
+    /** Like {@link #shrink(Scenario, Scenario)}, but only removes topics, partitions and settings. */
+    public ShrinkResult shrinkSetup(Scenario original) throws InterruptedException {
+        return minimize(original, () -> reduceGreedily(PartitionReductions.all()), this::reduceSettings);
+    }
+
+    private ShrinkResult minimize(Scenario original, Phase... phases) throws InterruptedException {
         try {
             Evaluation measured = strategy.original(original);
             decide("original", measured, true);
             if (!measured.good()) {
                 return result(original, Optional.of("the original did not show the anomaly again"));
             }
-            reduce(new TimeReductions(faultTimes).endAfter(anomalyTimes));
-            reduceFaults(smallest(), faultTimes);
-            reduceGreedily(reductions);
-            confirm();
+            for (Phase phase : phases) {
+                int confirmed = accepted.size();
+                phase.run();
+                confirm(confirmed);
+            }
             return result(original, Optional.empty());
         } catch (ShrinkStoppedException e) {
             return result(original, Optional.of(String.valueOf(e.getMessage())));
@@ -159,13 +176,13 @@ public final class Shrinker {
                 ? evaluator.rateSoFar(original)
                 : accepted.getLast().sample().rate();
         Optional<Evaluation> best = accepted.stream().findFirst();
+        Optional<TrialResult> hit = best.flatMap(smallest -> smallest.sample().lastHit());
         return new ShrinkResult(
                 originalRate,
                 best.map(Evaluation::scenario),
                 best.map(smallest -> smallest.sample().rate()).orElse(originalRate),
-                best.flatMap(smallest -> smallest.sample().lastHit())
-                        .flatMap(TrialResult::directory)
-                        .map(RunDirectory::path),
+                hit.flatMap(TrialResult::directory).map(RunDirectory::path),
+                hit.flatMap(TrialResult::provenance).map(Provenance::settings).orElse(List.of()),
                 decisions,
                 unfinished);
     }
@@ -181,6 +198,23 @@ public final class Shrinker {
                 Integer.MAX_VALUE);
         if (needed.size() == 1) {
             tryCandidate("faults", original.withFaults(List.of()));
+        }
+    }
+
+    /**
+     * Removes all settings at once, or else as many as possible. Other settings permit other behaviour and reach other
+     * bugs, so the finding must be a violation, whose check follows the settings, and it must keep its cause.
+     */
+    private void reduceSettings() throws InterruptedException {
+        TrialResult hit = accepted.getFirst().sample().lastHit().orElseThrow();
+        if (hit.violations().isEmpty() || !RemovableSettings.canBeRemoved(smallest())) {
+            return;
+        }
+        evaluator.requireCausesOf(hit);
+        RemovableSettings settings = new RemovableSettings(smallest());
+        if (!tryCandidate("settings", settings.only(List.of()))) {
+            DeltaDebugging.minimal(
+                    settings.all(), kept -> tryCandidate("settings", settings.only(kept)), Integer.MAX_VALUE);
         }
     }
 
@@ -223,10 +257,10 @@ public final class Shrinker {
         return decide(step, evaluation, evaluation.good());
     }
 
-    /** Falls back to earlier scenarios until one is confirmed, or needs no confirmation. */
-    private void confirm() throws InterruptedException {
+    /** Falls back to earlier scenarios until one is confirmed, or needs no confirmation, as the oldest {@code certain} do. */
+    private void confirm(int certain) throws InterruptedException {
         boolean confirmed = false;
-        while (!confirmed && accepted.size() > 1) {
+        while (!confirmed && accepted.size() > certain) {
             Optional<Evaluation> again = strategy.confirm(accepted.getFirst());
             if (again.isEmpty()) {
                 return;

@@ -35,11 +35,12 @@ final class TrialEvaluator {
     private static final int DIGEST_BYTES = 8;
 
     private final Rerun rerun;
-    private final Symptom symptom;
     private final ResultFile file;
     private final TimeBudget budget;
     private final ShrinkListener listener;
     private final Map<TrialKey, List<TrialResult>> saved = new HashMap<>();
+
+    private Symptom symptom;
 
     /** A scenario that has shown the symptom, and is therefore known to be runnable. */
     private Optional<Scenario> runnable = Optional.empty();
@@ -79,6 +80,11 @@ final class TrialEvaluator {
 
     Symptom symptom() {
         return symptom;
+    }
+
+    /** Requires of all later trials that their findings have the same causes as those of this trial. */
+    void requireCausesOf(TrialResult hit) {
+        symptom = symptom.withCausesOf(hit);
     }
 
     /** Returns the rate of all trials of a scenario so far. */

@@ -2,11 +2,13 @@ package io.sunder.harness.trial;
 
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.signature.Signature;
+import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What a trial must show to reproduce a failure. Replay, shrinking, the self-test and the hunt all use this definition
@@ -56,6 +58,19 @@ public final class Symptom {
     /** Returns the symptom of a verdict, whatever its reason. */
     public static Symptom verdict(Outcome outcome) {
         return new Symptom("the verdict " + outcome.json(), result -> result.status() == Status.of(outcome.json()));
+    }
+
+    /** Returns this symptom, but not shown by a result in which one of the anomalies of {@code hit} has another cause. */
+    public Symptom withCausesOf(TrialResult hit) {
+        List<Signature> known = signatures(hit).toList();
+        Predicate<Signature> otherCause =
+                found -> known.stream().anyMatch(signature -> signature.anomaly() == found.anomaly())
+                        && known.stream().noneMatch(found::hasCauseOf);
+        return new Symptom(description, test.and(result -> signatures(result).noneMatch(otherCause)));
+    }
+
+    private static Stream<Signature> signatures(TrialResult result) {
+        return result.findings().groups().stream().map(ViolationGroup::signature);
     }
 
     public boolean isShownBy(TrialResult result) {

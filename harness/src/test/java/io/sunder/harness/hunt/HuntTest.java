@@ -14,6 +14,7 @@ import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.scenario.Defaults;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -196,7 +197,17 @@ class HuntTest {
         assertThat(shrunk.faults()).map(FaultSpec::id).containsExactly("f2");
         assertThat(finding.resolve("slice.jsonl")).exists();
         assertThat(results.get(0).details().get(0)).contains("reproduced on a fresh cluster", "shrunk to 1 of");
-        assertThat(executed).map(scenario -> scenario.topics().get(0).name()).doesNotHaveDuplicates();
+        assertThat(onSharedCluster()).map(scenario -> scenario.topics().get(0).name()).doesNotHaveDuplicates();
+        assertThat(shrunk.cluster().defaults()).isEqualTo(Defaults.KAFKA);
+        assertThat(shrunk.cluster().properties()).isEmpty();
+        assertThat(shrunk.partitions()).hasSizeLessThan(executed.get(0).partitions().size());
+    }
+
+    /** Omits the runs that shrink partitions and settings. Each has its own cluster, and therefore needs no new topic. */
+    private List<Scenario> onSharedCluster() {
+        return executed.stream()
+                .takeWhile(scenario -> !scenario.topics().get(0).name().equals(EpisodeGenerator.DEFAULT_TOPIC))
+                .toList();
     }
 
     @Test
@@ -205,7 +216,7 @@ class HuntTest {
         hunt(1, scenario -> scenario.faults().size() == executed.get(0).faults().size() ? DUPLICATE : VALID);
 
         assertThat(ScenarioWriter.text(executed.get(0))).containsPattern("is: truncation,?\\s+partition: orders1-");
-        assertThat(executed.subList(1, executed.size()))
+        assertThat(executed.subList(1, onSharedCluster().size()))
                 .hasSizeGreaterThan(2)
                 .map(ScenarioWriter::text)
                 .noneMatch(text -> text.matches("(?s).*orders1?-\\d.*"));
