@@ -46,6 +46,10 @@ public final class JdkInternals {
     @Internal("jdk/internal/misc/VM.getNanoTimeAdjustment(J)J")
     static native long nanoTimeAdjustment(long offsetSeconds);
 
+    /** Returns 0 until {@code System.initPhase1} has ended. */
+    @Internal("jdk/internal/misc/VM.initLevel()I")
+    static native int initLevel();
+
     @Internal("jdk/internal/vm/ContinuationScope.<init>(Ljava/lang/String;)V")
     static native Object newScope(String name);
 

@@ -96,12 +96,28 @@ public final class ValueHooks {
     /** All identity hash codes are equal in the simulator's JVM, which would make maps of enums slow. */
     @Hook(value = "java/lang/Enum.hashCode()I", at = Point.BODY, when = "always")
     public static int hashEnum(Enum<?> constant) {
-        return constant.name().hashCode();
+        return hashName(constant.name());
     }
 
     /** Becomes {@code Class.hashCode}. The name of a hidden class, such as a lambda's, contains an address. */
     public static int hashClass(Class<?> type) {
-        return type.isHidden() ? 1 : type.getName().hashCode();
+        return type.isHidden() ? 1 : hashName(type.getName());
+    }
+
+    /**
+     * Returns {@code name.hashCode()}. The JDK hashes classes before {@code System.initPhase1} has set its shared
+     * secrets. {@link String#hashCode} would then initialize {@code ArraysSupport}, which would keep a null secret.
+     */
+    @SuppressWarnings("LoopOverCharArray") // the bounds check of charAt would initialize another class early
+    private static int hashName(String name) {
+        if (JdkInternals.initLevel() > 0) {
+            return name.hashCode();
+        }
+        int hash = 0;
+        for (char character : name.toCharArray()) {
+            hash = 31 * hash + character;
+        }
+        return hash;
     }
 
     public static boolean isInHostsTable(@Nullable String host) {

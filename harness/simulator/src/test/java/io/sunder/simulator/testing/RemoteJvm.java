@@ -30,6 +30,11 @@ public final class RemoteJvm implements AutoCloseable {
         return SimulatorJdk.find().orElseGet(() -> Assumptions.abort(SimulatorJdk.advice()));
     }
 
+    /** Returns the cache that all tests share. */
+    public static RewriteCache cache() throws IOException {
+        return new RewriteCache(Path.of("target", "rewritten").toAbsolutePath(), step -> {});
+    }
+
     /** Runs a test method, and throws an {@link AssertionError} with the remote stack trace if it fails. */
     synchronized void run(List<String> request) throws IOException {
         if (process == null || !process.isAlive()) {
@@ -67,7 +72,7 @@ public final class RemoteJvm implements AutoCloseable {
     /** Only the tests are rewritten. Their libraries, such as AssertJ, do not wait or read the clock. */
     private static Process start() throws IOException {
         SimulatorJdk jdk = jdk();
-        RewriteCache cache = new RewriteCache(Path.of("target", "rewritten").toAbsolutePath(), step -> {});
+        RewriteCache cache = cache();
         List<Path> classPath = new ArrayList<>(cache.rewritten(
                 List.of(RewriteCache.location(RemoteTests.class)), List.of(ProcessLog.class), jar -> true));
         Pattern.compile(File.pathSeparator)
