@@ -1,7 +1,7 @@
 # A follower stops fetching when its time index is full; see docs/findings/kafka-full-time-index.md.
 # This episode of a hunt is not shrunk. It depends on its seed, and needs --runtime simulation.
 name: hunt
-about: An episode with the features frequent-cleanup, short-broker-sessions, compressed-offsets, log, compaction, branching, large-records, tombstones,
+about: An episode with the features frequent-cleanup, short-broker-sessions, compressed-offsets, log, compaction, large-records, tombstones,
   mixed-acks, async-consumer.
 target: kafka:4.4.0
 brokers: 3

@@ -2,7 +2,7 @@
 # This episode of a hunt is not shrunk. It depends on its seed, and needs --runtime simulation.
 name: hunt
 about: An episode with the features spare-broker, frequent-cleanup, short-broker-sessions, compressed-offsets, txn, short-segments, unreplicated-topic,
-  compaction, branching, single-record-batches, last-epochs, consumer-protocol, classic-assignor, short-member-sessions, long-group-id, offset-committers.
+  compaction, single-record-batches, last-epochs, consumer-protocol, classic-assignor, short-member-sessions, long-group-id, offset-committers.
 target: kafka:4.4.0
 brokers: 4
 controllers: 1

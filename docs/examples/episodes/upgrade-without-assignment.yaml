@@ -2,7 +2,7 @@
 # This episode of a hunt is not shrunk. It depends on its seed, and needs --runtime simulation.
 name: hunt
 about: An episode with the features small-replica-fetches, short-broker-timeout, short-broker-sessions, compressed-offsets, group, small-isr,
-  second-topic, unreplicated-topic, deleted-records, branching, short-delivery-timeout, consumer-protocol, classic-assignor, static-members, short-poll-interval,
+  second-topic, unreplicated-topic, deleted-records, short-delivery-timeout, consumer-protocol, classic-assignor, static-members, short-poll-interval,
   long-group-id.
 target: kafka:4.4.0
 brokers: 3

@@ -1,7 +1,6 @@
 package io.sunder.harness.hunt;
 
 import io.sunder.harness.campaign.WorkShard;
-import io.sunder.harness.fault.BranchFault;
 import io.sunder.harness.fault.CorruptFault;
 import io.sunder.harness.fault.DataLossFault;
 import io.sunder.harness.fault.DiskErrorFault;
@@ -11,7 +10,6 @@ import io.sunder.harness.fault.KillFault;
 import io.sunder.harness.fault.PowerLossFault;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.TearFilesFault;
-import io.sunder.harness.hunt.EpisodePlan.Branch;
 import io.sunder.harness.hunt.EpisodePlan.PlannedFault;
 import io.sunder.harness.hunt.feature.EpisodeBuilder;
 import io.sunder.harness.hunt.feature.FeatureSampler;
@@ -252,35 +250,6 @@ final class EpisodeGenerator implements Episodes {
         return new PlannedFault(slowdown * startMs, slowdown * durationMs, template.name(), random.nextLong());
     }
 
-    /** Returns whether later episodes may branch from one with this plan. */
-    boolean allowsBranches(EpisodePlan plan) {
-        return sampler.properties(plan.features()).contains(Precondition.BRANCHING);
-    }
-
-    /**
-     * Returns a plan that repeats a simulated episode up to a time, and then has other choices and up to two more faults.
-     *
-     * @param parentSeed the seed of that episode's scenario
-     * @param atMs the time after the start of the workload; later than the parent's own branches
-     */
-    EpisodePlan branch(EpisodePlan parent, long parentSeed, int atMs, RandomDraws draws) {
-        RandomGenerator random = draws.generator();
-        List<PlannedFault> added = new ArrayList<>();
-        for (int count = draws.oneOf(1, 2); count > 0; count--) {
-            String template = draws.weighted(templates(parent.features()), FaultTemplate::huntWeight)
-                    .name();
-            int startMs = added.isEmpty() ? 0 : random.nextInt(300);
-            PlannedFault fault = new PlannedFault(startMs, random.nextInt(300, 1_500), template, random.nextLong());
-            if (Stream.concat(parent.allFaults().stream(), added.stream())
-                    .noneMatch(other -> conflict(fault, other, parent.features()))) {
-                added.add(fault);
-            }
-        }
-        List<Branch> branches = new ArrayList<>(parent.branches());
-        branches.add(new Branch(parentSeed, atMs, random.nextInt(Integer.MAX_VALUE), added));
-        return new EpisodePlan(parent.features(), parent.faults(), branches);
-    }
-
     /** Returns a plan of the faults that may be combined, preferring earlier candidates. */
     private EpisodePlan safePlan(FeatureSet features, List<PlannedFault> candidates) {
         List<PlannedFault> faults = new ArrayList<>();
@@ -348,18 +317,10 @@ final class EpisodeGenerator implements Episodes {
      */
     @Override
     public Scenario scenario(EpisodePlan plan, String topic, long seed) {
-        List<FaultSpec> faults = schedule(plan.faults(), plan.features(), topic, "f", Duration.ZERO);
-        // A branch must keep the cluster of its parent, and episodes on processes share theirs.
+        List<FaultSpec> faults = schedule(plan, topic);
+        // Episodes on processes share their cluster.
         boolean electsPeriodically = settings.isSimulated()
                 && faults.stream().map(FaultSpec::fault).anyMatch(EpisodeGenerator::replacesLogDir);
-        for (int i = 0; i < plan.branches().size(); i++) {
-            Branch branch = plan.branches().get(i);
-            String id = "b" + (i + 1);
-            Duration at = Duration.ofMillis(branch.atMs());
-            faults.add(
-                    new FaultSpec(id, new Anchor.At(at), Duration.ofMillis(1), new BranchFault(branch.seed()), true));
-            faults.addAll(schedule(branch.faults(), plan.features(), topic, id + "-f", at));
-        }
         EpisodeBuilder episode = sampler.apply(plan.features(), topic);
         Scenario scenario = new Scenario(
                 Hunt.NAME,
@@ -380,15 +341,14 @@ final class EpisodeGenerator implements Episodes {
         return new TargetFit(scenario).adapted(change -> {});
     }
 
-    private List<FaultSpec> schedule(
-            List<PlannedFault> faults, FeatureSet features, String topic, String idPrefix, Duration notBefore) {
+    private List<FaultSpec> schedule(EpisodePlan plan, String topic) {
         List<FaultSpec> specs = new ArrayList<>();
-        for (int i = 0; i < faults.size(); i++) {
-            PlannedFault planned = faults.get(i);
+        for (int i = 0; i < plan.faults().size(); i++) {
+            PlannedFault planned = plan.faults().get(i);
             Duration delay = Duration.ofMillis(planned.startMs());
-            Anchor.On start = new Anchor.On(new Condition.Acked(12), notBefore, delay, TIME_LIMIT);
-            var slot = new FaultChain.Slot(idPrefix + (i + 1), start, Duration.ofMillis(planned.durationMs()));
-            specs.addAll(chain(planned, features, topic).schedule(slot));
+            Anchor.On start = new Anchor.On(new Condition.Acked(12), Duration.ZERO, delay, TIME_LIMIT);
+            var slot = new FaultChain.Slot("f" + (i + 1), start, Duration.ofMillis(planned.durationMs()));
+            specs.addAll(chain(planned, plan.features(), topic).schedule(slot));
         }
         return specs;
     }

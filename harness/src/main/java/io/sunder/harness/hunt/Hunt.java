@@ -74,7 +74,6 @@ public final class Hunt implements AutoCloseable {
     private final Episodes generator;
     private final CampaignDirectory directory;
     private final ShardFile shardFile;
-    private final Optional<Branches> branches;
     private final Optional<Coverage> coverage;
     private final TimeBudget budget;
     private final double earlierSeconds;
@@ -98,8 +97,6 @@ public final class Hunt implements AutoCloseable {
             throws IOException {
         this.settings = settings;
         this.generator = generator;
-        this.branches =
-                generator instanceof EpisodeGenerator random ? Optional.of(new Branches(random)) : Optional.empty();
         this.directory = directory;
         this.runs = runs;
         this.console = console;
@@ -259,11 +256,7 @@ public final class Hunt implements AutoCloseable {
     /** Plans depend on the episode's number, so shards draw different plans. */
     EpisodePlan plan(int episode) {
         RandomDraws draws = new RandomDraws(Clock.system().random(settings.seed(), episode));
-        return branches.flatMap(known -> known.next(draws)).orElseGet(() -> generator.draw(episode, draws));
-    }
-
-    Optional<Branches> branches() {
-        return branches;
+        return generator.draw(episode, draws);
     }
 
     /** Adds the code coverage that an episode has written to a directory. */

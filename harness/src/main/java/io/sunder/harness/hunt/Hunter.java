@@ -99,7 +99,7 @@ final class Hunter implements TrialSource {
             int number = hunt.nextEpisode();
             try {
                 EpisodePlan plan = hunt.plan(number);
-                RunSettings run = trial(onNewTopic(plan, plan.seed(number))).settings();
+                RunSettings run = trial(onNewTopic(plan, number)).settings();
                 episodes.add(new Episode(plan, new Trial(new TrialKey(Hunt.NAME, number), run)));
                 return episodes.getLast();
             } catch (ScenarioException e) {
@@ -132,8 +132,6 @@ final class Hunter implements TrialSource {
             try {
                 CheckedHistory checked = cluster.execute(trial.settings(), directory, this::prepareNext);
                 hunt.collectCoverage(cluster.coverageDirectory());
-                long seed = trial.settings().scenario().seed();
-                hunt.branches().ifPresent(branches -> branches.learn(episodes.element().plan, seed, checked));
                 diagnosis = Optional.of(diagnose(trial, directory, checked));
             } catch (FailedStartException e) {
                 ScenarioRun.Result run = ScenarioRun.Result.of(directory, HistoryCheck.examine(directory.history()));
@@ -240,7 +238,7 @@ final class Hunter implements TrialSource {
                 .findFirst()
                 .map(group -> group.signature().anomaly());
         Scenario original = generator.scenario(
-                plan, EpisodeGenerator.DEFAULT_TOPIC, plan.seed(finding.key().seed()));
+                plan, EpisodeGenerator.DEFAULT_TOPIC, finding.key().seed());
         Scenario smallest = original;
         List<String> remaining = List.of();
         String summary;

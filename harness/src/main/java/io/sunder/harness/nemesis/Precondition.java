@@ -39,8 +39,6 @@ public enum Precondition {
     /** Faults of any template may wait for a protocol event. */
     EVENT_TRIGGERS,
 
-    /** Later episodes may replay this one up to a rare state, and continue with other choices. */
-    BRANCHING,
     /** The brokers run the log cleaner and retention several times per second. */
     FREQUENT_CLEANUP,
 

@@ -70,14 +70,13 @@ class EpisodeGeneratorTest {
     void everyPlanIsASafeAndValidScenarioAndEveryFaultKindIsDrawn(RuntimeKind runtime) {
         EpisodeGenerator generator = generator(runtime);
         // These are drawn only if the user gives them.
-        Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew", "run"));
+        Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew", "run", "branch"));
         if (runtime == RuntimeKind.PROCESS) {
             kinds.add("raise-metadata-version"); // the next episode would use the same cluster
         }
         for (int i = 0; i < 500; i++) {
             EpisodePlan plan = generator.draw(1 + 40 * i, draws);
-            boolean branches = i % 5 == 0 && generator.allowsBranches(plan);
-            Scenario scenario = generator.scenario(branches ? generator.branch(plan, i, 900, draws) : plan, "t", i);
+            Scenario scenario = generator.scenario(plan, "t", i);
             assertEquals(scenario, ScenarioFile.parse("episode", ScenarioWriter.text(scenario)));
             assertThat(plan.faults()).hasSizeBetween(1, EpisodeGenerator.MAX_FAULTS);
             List<String> crashes = scenario.faults().stream()
@@ -133,10 +132,9 @@ class EpisodeGeneratorTest {
         List<PlannedFault> wipe = List.of(new PlannedFault(0, 500, "wipe", 1));
         List<PlannedFault> stop = List.of(new PlannedFault(0, 500, "stop", 1));
         EpisodePlan wiped = new EpisodePlan(features, wipe);
-        EpisodePlan wipedInBranch = new EpisodePlan(features, stop, List.of(new EpisodePlan.Branch(1, 900, 1, wipe)));
 
         assertThat(simulated.scenario(wiped, "t", 1).cluster().properties()).containsKey(interval);
-        assertThat(simulated.scenario(wipedInBranch, "t", 1).cluster().properties())
+        assertThat(simulated.scenario(new EpisodePlan(features, stop), "t", 1).cluster().properties())
                 .doesNotContainKey(interval);
         assertThat(GENERATOR.scenario(wiped, "t", 1).cluster().properties()).doesNotContainKey(interval);
     }
