@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  sunder explain latest",
-            "  sunder explain latest orders-0 --anomaly lost-write:2",
+            "  sunder explain latest --partition orders-0 --anomaly lost-write:2",
             "  sunder explain latest --message 5210 --messages 40",
             "  sunder explain latest --partition orders-0 --offset 1009",
             "  sunder explain history.jsonl --value 317",

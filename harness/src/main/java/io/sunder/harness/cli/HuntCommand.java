@@ -118,10 +118,6 @@ final class HuntCommand implements Callable<Integer> {
             description = "Seed of the random choices (default: ${DEFAULT-VALUE}).")
     private long seed;
 
-    @Option(names = "--unguided", hidden = true, description = "Accepted for older scripts; every hunt is unguided.")
-    @SuppressWarnings("UnusedVariable")
-    private boolean unguided;
-
     @Mixin
     private SharedOptions.BaselineOption baseline = new SharedOptions.BaselineOption();
 

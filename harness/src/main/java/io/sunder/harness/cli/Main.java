@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
@@ -146,7 +146,17 @@ public final class Main implements Runnable {
     }
 
     static int execute(String... arguments) {
-        return commandLine().execute(LegacyArguments.translate(arguments));
+        return commandLine().execute(withHelpOption(arguments));
+    }
+
+    /** Turns {@code help COMMAND...} into {@code COMMAND... --help}. Picocli's help knows no nested commands. */
+    private static String[] withHelpOption(String... arguments) {
+        List<String> words = new ArrayList<>(List.of(arguments));
+        words.removeIf("--debug"::equals);
+        if (words.size() < 2 || !words.get(0).equals("help") || words.get(1).startsWith("-")) {
+            return arguments;
+        }
+        return Stream.concat(words.stream().skip(1), Stream.of("--help")).toArray(String[]::new);
     }
 
     /** Returns the root command with all its subcommands. */
@@ -227,10 +237,8 @@ public final class Main implements Runnable {
 
     private static int usage(ParameterException error) {
         CommandLine line = error.getCommandLine();
-        Optional<String> advice = LegacyArguments.adviceFor(
-                error instanceof UnmatchedArgumentException unmatched ? unmatched.getUnmatched() : List.of());
-        System.err.println("sunder: " + advice.orElse(error.getMessage()));
-        if (advice.isPresent() || !UnmatchedArgumentException.printSuggestions(error, System.err)) {
+        System.err.println("sunder: " + error.getMessage());
+        if (!UnmatchedArgumentException.printSuggestions(error, System.err)) {
             System.err.println("        try: " + line.getCommandSpec().qualifiedName() + " --help");
         }
         return ExitCode.USAGE;

@@ -12,7 +12,6 @@ import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.history.IoReason;
-import io.sunder.histories.history.LegacyNames;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -91,7 +90,7 @@ public record CommandFault(String command, String heal, String witness, Optional
     }
 
     private static Effect effect(YamlValue name) {
-        int index = effectNames().indexOf(LegacyNames.FAULT_EFFECT.current(name.text()));
+        int index = effectNames().indexOf(name.text());
         if (index < 0) {
             throw name.notOneOf(effectNames(), "is not an effect on a broker");
         }

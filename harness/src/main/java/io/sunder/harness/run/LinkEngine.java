@@ -4,7 +4,6 @@ import io.sunder.harness.docker.Images.EngineKind;
 import io.sunder.harness.link.LinkException;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.toxiproxy.EngineAddress;
-import io.sunder.histories.history.LegacyNames;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -42,7 +41,7 @@ public sealed interface LinkEngine {
             return new Running(new InetSocketAddress(host, Integer.parseInt(text.substring(colon + 1))));
         }
         return Stream.of(new Embedded(), new Container(), new Auto())
-                .filter(engine -> engine.text().equals(LegacyNames.SCENARIO.current(text)))
+                .filter(engine -> engine.text().equals(text))
                 .findFirst()
                 .orElseThrow(() -> new RunException("the run's schedule names an unknown engine '" + text + "'"));
     }

@@ -6,7 +6,6 @@ import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.shrink.ShrinkResult.Decision;
 import io.sunder.harness.yaml.DurationText;
-import io.sunder.histories.history.LegacyNames;
 import io.sunder.workloads.workload.TxnWorkload;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -132,7 +131,7 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
         if (!runtime.equals("process")) {
             command.append(" --runtime ").append(HtmlTemplates.shellQuote(runtime));
         }
-        String engine = LegacyNames.SCENARIO.current(settings.getOrDefault("toxiproxy", "auto"));
+        String engine = settings.getOrDefault("toxiproxy", "auto");
         if (!engine.equals("auto") && !runtime.equals("simulation")) {
             command.append(" --toxiproxy ")
                     .append(HtmlTemplates.shellQuote(engine.replaceFirst("^(program|running) ", "")));

@@ -61,7 +61,7 @@ public record ReplayComparison(boolean exact, List<String> differences) {
         return new ReplayComparison(false, List.of("the replay cannot be compared: " + reason));
     }
 
-    /** A run of an older Sunder has no protocol trace, and a user may have deleted it. */
+    /** A user may have deleted the protocol trace of the original. */
     private static boolean haveSameMessages(Path original, Path replay) throws IOException {
         Path trace = original.resolve(TraceFile.NAME);
         return !Files.isRegularFile(trace) || Files.mismatch(trace, replay.resolve(TraceFile.NAME)) < 0;

@@ -6,7 +6,6 @@ import io.sunder.harness.run.RunException;
 import io.sunder.harness.target.StateFile;
 import io.sunder.harness.trial.TrialResult.Liveness;
 import io.sunder.harness.trial.TrialResult.Status;
-import io.sunder.histories.history.LegacyNames;
 import io.sunder.histories.history.ProvenanceJson;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -117,12 +116,10 @@ public final class ResultFile {
             JsonNode node = JSON.readTree(line);
             Map<String, Long> violations = new LinkedHashMap<>();
             node.path("violations").forEachEntry((anomaly, count) -> violations.put(anomaly, count.asLong()));
-            Status status = Status.of(LegacyNames.RESULT.field(node, "status").asString(""));
+            Status status = Status.of(node.path("status").asString(""));
             if (status == Status.VALID && !violations.isEmpty()) {
                 throw new IllegalArgumentException("it is valid, but has violations");
             }
-            // In older files, "tested" was this flag.
-            JsonNode exercised = node.path(node.path("tested").isBoolean() ? "tested" : "exercised");
             return new TrialResult(
                     new TrialKey(
                             node.required("scenario").asString(),
@@ -133,7 +130,7 @@ public final class ResultFile {
                     new Liveness(
                             node.path("unavailable-ms").asLong(0),
                             node.path("recovered").asBoolean(true),
-                            exercised.asBoolean(true)),
+                            node.path("exercised").asBoolean(true)),
                     node.path("message").asString(""),
                     node.path("seconds").asDouble(0),
                     node.path("folder").asString(""),

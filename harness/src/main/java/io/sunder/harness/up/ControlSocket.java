@@ -27,10 +27,6 @@ import org.slf4j.LoggerFactory;
 public final class ControlSocket implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlSocket.class);
     private static final String NAME = "control.sock";
-
-    /** The socket's name in earlier versions, which the user's scripts may open. */
-    private static final String LEGACY_NAME = "orders.sock";
-
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
     private static final int RECEIVE_TIMEOUT_SECONDS = 30;
 
@@ -41,7 +37,6 @@ public final class ControlSocket implements AutoCloseable {
     ControlSocket(Path run, Function<String, ControlCommands.Reply> handler) throws IOException {
         server.bind(UnixDomainSocketAddress.of(home.resolve(NAME)));
         this.link = Files.createSymbolicLink(run.resolve(NAME), home.resolve(NAME));
-        Files.createSymbolicLink(run.resolve(LEGACY_NAME), home.resolve(NAME));
         start(() -> serve(handler));
     }
 
@@ -122,7 +117,7 @@ public final class ControlSocket implements AutoCloseable {
     public void close() {
         try {
             server.close();
-            for (Path path : List.of(link, link.resolveSibling(LEGACY_NAME), home.resolve(NAME), home)) {
+            for (Path path : List.of(link, home.resolve(NAME), home)) {
                 Files.deleteIfExists(path);
             }
         } catch (IOException e) {

@@ -1,7 +1,6 @@
 package io.sunder.harness.yaml;
 
 import io.sunder.harness.yaml.YamlValue.Entries;
-import io.sunder.histories.history.LegacyNames;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +55,7 @@ public record MappingSyntax(List<KeySyntax> keys, Optional<String> shorthand, Li
 
     /** Returns whether a key is one of this mapping, or was probably meant to be. */
     public boolean resembles(String name) {
-        return find(LegacyNames.SCENARIO.current(name)).isPresent()
+        return find(name).isPresent()
                 || !new UnknownKey(name, keys).intended().isEmpty();
     }
 
@@ -69,7 +68,7 @@ public record MappingSyntax(List<KeySyntax> keys, Optional<String> shorthand, Li
         if (shorthand.isPresent() && !value.isMap()) {
             return new Entries(value, this, Map.of(shorthand.get(), value));
         }
-        Map<String, YamlValue> written = value.mapWithCurrentKeys();
+        Map<String, YamlValue> written = value.map();
         Map<String, YamlValue> entries = new LinkedHashMap<>(written);
         written.forEach((name, entry) -> {
             if (find(name).isEmpty()) {
@@ -85,7 +84,7 @@ public record MappingSyntax(List<KeySyntax> keys, Optional<String> shorthand, Li
     public void check(YamlValue value, SyntaxCheck check) {
         Entries entries = entries(value);
         for (String name : value.isMap() ? value.map().keySet() : Set.<String>of()) {
-            if (find(LegacyNames.SCENARIO.current(name)).isEmpty()) {
+            if (find(name).isEmpty()) {
                 String advice = new UnknownKey(name, keys).advice(check.enclosingKeys());
                 check.report(value.key(name).error("unknown key '" + name + "'; " + advice));
             }

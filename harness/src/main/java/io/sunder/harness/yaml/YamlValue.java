@@ -1,6 +1,5 @@
 package io.sunder.harness.yaml;
 
-import io.sunder.histories.history.LegacyNames;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -120,18 +119,6 @@ public final class YamlValue {
                 throw key.error("the key '" + name + "' appears twice");
             }
         }
-        return entries;
-    }
-
-    /** Returns the entries of a mapping, with keys of earlier versions replaced by their current names. */
-    Map<String, YamlValue> mapWithCurrentKeys() {
-        Map<String, YamlValue> entries = new LinkedHashMap<>();
-        map().forEach((name, value) -> {
-            String current = LegacyNames.SCENARIO.current(name);
-            if (entries.put(current, value) != null) {
-                throw key(name).error("the key '" + current + "' appears twice, once under its old name");
-            }
-        });
         return entries;
     }
 

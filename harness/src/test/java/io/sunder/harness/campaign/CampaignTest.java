@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.scenario.Scenario;
@@ -16,7 +15,6 @@ import io.sunder.harness.trial.Trial;
 import io.sunder.harness.trial.TrialExecutor;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Category;
-import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
@@ -26,8 +24,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -153,24 +149,6 @@ class CampaignTest {
                     .contains(scenarios);
         }
         assertThat(executed).extracting(Trial::key).hasSize(12).doesNotHaveDuplicates();
-    }
-
-    @Test
-    void mergesAShardThatAnEarlierVersionWrote() throws IOException {
-        Files.writeString(directory.resolve("shard.json"), """
-                {"shard":{"number":1,"count":1},"plan":{"cases":[{"scenario":"a","text":"","seed":1,"source":"a.yaml"}],\
-                "seeds":"1","settings":{"a":"kafka, 3 brokers"},"options":[]},"hunted":null,"ended":false}
-                """);
-        Files.writeString(directory.resolve("results.jsonl"), """
-                {"scenario":"a","seed":1,"ending":"invalid","expected":"valid","violations":{"duplicate":2},"folder":""}
-                """);
-
-        CampaignReport report = new Merge(List.of(directory))
-                .into(directory.resolve("all"), Optional.empty(), Baseline.NONE, hunt -> {
-                    throw new AssertionError("not a hunt");
-                });
-
-        assertEquals(List.of(Results.of("a", 1, Status.INVALID, Map.of("duplicate", 2L))), report.results());
     }
 
     /** Users copy this script, and would otherwise discover the problem only during the night. */

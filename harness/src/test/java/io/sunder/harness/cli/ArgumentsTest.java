@@ -80,18 +80,18 @@ class ArgumentsTest {
             run --runtime docker --toxiproxy 127.0.0.1:8474 | which containers cannot reach
             run --runtime podman                  | Invalid value for option '--runtime'
             run --runtime docker --image zoo=x    | unknown image key 'zoo'; kafka=IMAGE, target-broker=IMAGE or toxiproxy=IMAGE was expected
-            images build --toxiproxy /nowhere     | is not an executable file
+            setup images --toxiproxy /nowhere     | is not an executable file
             check                                 | no history given
             check /nowhere.jsonl                  | /nowhere.jsonl: there is no such file
             explain /nowhere.jsonl --event 1      | /nowhere.jsonl: there is no such file
             explain x.jsonl --offset 3            | --offset needs --partition
             explain x.jsonl --event 1 --value 2   | give at most one of
             explain x.jsonl --event -1            | an event's index must not be negative
-            slice /nowhere.jsonl --around 1       | /nowhere.jsonl: there is no such file
-            slice x.jsonl                         | select the finding with exactly one of
-            slice x.jsonl --anomaly lost          | 'lost' is not an anomaly; known: premature-commit
-            slice ../histories/examples/lost-write.jsonl --anomaly lost-write -o /nowhere/x.jsonl | there is no directory /nowhere
-            slice x.jsonl --anomaly lost-write:0  | does not select a finding
+            explain slice /nowhere.jsonl --event 1 | /nowhere.jsonl: there is no such file
+            explain slice x.jsonl                 | select the finding with exactly one of
+            explain slice x.jsonl --anomaly lost  | 'lost' is not an anomaly; known: premature-commit
+            explain slice ../histories/examples/lost-write.jsonl --anomaly lost-write -o /nowhere/x.jsonl | there is no directory /nowhere
+            explain slice x.jsonl --anomaly lost-write:0 | does not select a finding
             replay nothing                        | nothing: no such run: neither a directory with a schedule.yaml nor the name of a run in store
             replay nothing --times 0              | --times must be at least 1, not 0
             shrink nothing                        | nothing: no such run: neither a directory with a schedule.yaml nor the name of a run in store
@@ -100,7 +100,7 @@ class ArgumentsTest {
             run --defect KIP-102                  | did you mean 'KIP-101'?
             run --target kafak:4.3.1              | did you mean 'kafka'?
             campaign quikstart                    | did you mean 'quickstart'?
-            slice x.jsonl --anomaly lost-writes   | did you mean 'lost-write'?
+            explain slice x.jsonl --anomaly lost-writes | did you mean 'lost-write'?
             list scenario                         | did you mean 'scenarios'?
             run --print --brokers 2               | replication factor 3 needs as many brokers
             run --target kafka:3.8.1              | Sunder needs Kafka 3.9 or later
@@ -124,8 +124,8 @@ class ArgumentsTest {
         "run --help",
         "check --help",
         "explain --help",
-        "slice --help",
-        "help dump",
+        "help explain dump",
+        "--debug help explain dump",
         "explain slice --help",
         "report open --help",
         "setup images --help",
@@ -134,9 +134,7 @@ class ArgumentsTest {
         "list --help",
         "doctor --help",
         "import --help",
-        "export --help",
-        "images --help",
-        "images build --help"
+        "export --help"
     })
     void printsHelp(String arguments) {
         Ended ended = sunder(arguments.split(" "));
@@ -173,18 +171,18 @@ class ArgumentsTest {
         Path slice = folder.resolve("slice.jsonl.gz");
 
         Ended explained = sunder("explain", lost, "--value", "317");
-        Ended sliced = sunder("slice", lost, "--around", "16", "-o", slice.toString());
+        Ended sliced = sunder("explain", "slice", lost, "--event", "16", "-o", slice.toString());
         Ended checked = sunder("check", slice.toString());
 
         assertEquals(ExitCode.VALID, explained.exitCode(), explained.output());
         assertTrue(explained.output().contains("orders-0 offset 1: value 317"), explained.output());
         assertEquals(explained, sunder("explain", lost));
-        assertEquals(explained, sunder("explain", lost, "orders-0", "--anomaly", "lost-write"));
+        assertEquals(explained, sunder("explain", lost, "--partition", "orders-0", "--anomaly", "lost-write"));
         assertEquals(ExitCode.VALID, sliced.exitCode(), sliced.output());
         assertTrue(sliced.output().contains("shows lost-write of orders-0 at offset 1"), sliced.output());
         assertEquals(ExitCode.INVALID, checked.exitCode(), checked.output());
         assertEquals(ExitCode.USAGE, sunder("explain", lost, "--value", "99").exitCode());
-        assertEquals(ExitCode.USAGE, sunder("slice", lost, "--around", "5").exitCode());
+        assertEquals(ExitCode.USAGE, sunder("explain", "slice", lost, "--event", "5").exitCode());
     }
 
     @Test
@@ -213,38 +211,15 @@ class ArgumentsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "run --print NAME 2, --producers, --concurrency",
-        "explain slice ../histories/examples/lost-write.jsonl NAME 3, --event, --around",
-        "check ../histories/examples/healed-partition.jsonl NAME, --multi-pass, --in-turns",
-        "NAME quickstart, check scenario, scenario check",
-        "NAME bash, setup completion, completion",
-        "NAME quickstart, check scenario, scenario --debug check",
-        "NAME, explain dump --help, help explain dump",
-        "NAME, explain dump --help, help dump",
-        "NAME ../histories/examples/lost-write.jsonl --anomaly lost-write, explain slice, slice",
-        "explain ../histories/examples/lost-write.jsonl --offset 1 NAME orders-0, --partition, --key",
-        "explain ../histories/examples/lost-write.jsonl NAME --offset 1, --partition orders-0, orders-0",
-        "explain ../histories/examples/lost-write.jsonl --offset 1 --json NAME, --partition orders-0, orders-0"
+        "check scenario quickstart, --debug check scenario quickstart",
+        "check scenario quickstart, check --debug scenario quickstart",
+        "explain dump --help, help explain dump"
     })
-    void anOldCommandOrOptionNameStillWorks(String line, String name, String old) {
-        Ended ended = sunder(line.replace("NAME", name).split(" "));
+    void debugAndHelpWorkWithNestedCommands(String plain, String other) {
+        Ended ended = sunder(plain.split(" "));
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
-        assertEquals(ended, sunder(line.replace("NAME", old).split(" ")));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "dump latest --node 3 orders-0, explain dump latest --node 3 --partition orders-0",
-        "explain dump latest --partition orders-0, explain dump latest --partition orders-0",
-        "explain slice latest --event 3, explain slice latest --event 3",
-        "serve --port=0 runs, report serve --port=0 --store runs",
-        "selftest --keep d --only=KIP-101, selftest --folder d --defect=KIP-101",
-        "bench check --keep --rounds 3 --folder d, bench check --keep --times 3 --scratch d",
-        "bench hunt --folder d, bench hunt --folder d"
-    })
-    void oldArgumentsAreTranslatedOnlyInTheirCommands(String old, String current) {
-        assertEquals(current, String.join(" ", LegacyArguments.translate(old.split(" "))));
+        assertEquals(ended, sunder(other.split(" ")));
     }
 
     @Test
@@ -252,13 +227,13 @@ class ArgumentsTest {
         Path node = Files.writeString(folder.resolve("node.yaml"), "{name: a, faults: [{at: 1s, kill: 7}]}");
         Path target = Files.writeString(folder.resolve("target.yaml"), "{name: b, target: kafak}");
 
-        Ended ended = sunder("scenario", "check", node.toString(), target.toString(), "quickstart");
+        Ended ended = sunder("check", "scenario", node.toString(), target.toString(), "quickstart");
 
         assertEquals(ExitCode.USAGE, ended.exitCode(), ended.output());
         for (String expected : List.of("node.yaml:1:", "there is no node 7", "unknown target", "quickstart: ok")) {
             assertTrue(ended.output().contains(expected), ended.output());
         }
-        assertEquals(ExitCode.VALID, sunder("scenario", "check", "quickstart").exitCode());
-        assertEquals(ExitCode.USAGE, sunder("scenario").exitCode());
+        assertEquals(ExitCode.VALID, sunder("check", "scenario", "quickstart").exitCode());
+        assertEquals(ExitCode.USAGE, sunder("check", "scenario").exitCode());
     }
 }

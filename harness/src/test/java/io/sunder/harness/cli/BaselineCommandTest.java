@@ -140,12 +140,6 @@ class BaselineCommandTest {
     }
 
     @Test
-    void theOptionThatBaselinesReplacedPointsToThem() {
-        sunder("hunt --known duplicate").expect(ExitCode.USAGE, "--known was removed; use --baseline");
-        sunder("hunt --known=duplicate").expect(ExitCode.USAGE, "--known was removed; use --baseline");
-    }
-
-    @Test
     void aKnownBugInAnotherVersionIsNew() {
         night(new SyntheticRun(SyntheticRun.KAFKA_15591).version("4.5.0"));
 

@@ -37,9 +37,9 @@ class CampaignIT {
     /** A scenario that expects an anomaly that does not occur. */
     private static final String EXPECTS_ANOMALY = CALM.replace("calm", "in-vain") + "expect: invalid\n";
 
-    /** A harness error in the last case, in the format of earlier versions. The case must be run again. */
+    /** A harness error in the last case. The case must be run again. */
     private static final String NO_RESULT = """
-            {"scenario":"calm","seed":2,"ending":"harness-error","expected":"valid","message":"no disk","seconds":1.0}
+            {"scenario":"calm","seed":2,"status":"harness-error","expected":"valid","message":"no disk","seconds":1.0}
             """;
 
     private static final String KILLED = "nightly/runs/calm/20261204T220000.001Z";

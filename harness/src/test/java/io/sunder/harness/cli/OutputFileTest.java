@@ -100,7 +100,7 @@ class OutputFileTest {
             strings = {
                 "check ../histories/examples/sends-overlap.jsonl",
                 "export ../histories/examples/duplicate.jsonl --format csv",
-                "slice ../histories/examples/duplicate.jsonl --anomaly duplicate",
+                "explain slice ../histories/examples/duplicate.jsonl --anomaly duplicate",
                 "run quickstart --print"
             })
     void aFullDiskUnderStandardOutputIsAHarnessError(String command) throws IOException, InterruptedException {

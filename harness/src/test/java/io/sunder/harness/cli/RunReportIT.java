@@ -109,7 +109,7 @@ class RunReportIT {
         assertThat(output.replaceAll("\\s+", " "))
                 .containsPattern(TRUNCATED.formatted(firstLost))
                 .contains("report.html");
-        assertThat(SunderProcess.run(folder, LIMIT, "dump", "latest", "--node", "3", "orders-0")
+        assertThat(SunderProcess.run(folder, LIMIT, "explain", "dump", "latest", "--node=3", "--partition=orders-0")
                         .output())
                 .containsPattern("(?s)epoch (\\d+) from " + firstLost + "\\b.*\n" + firstLost + "\\S* +\\1 ");
         try (Stream<Path> files = Files.walk(run)) {

@@ -44,8 +44,8 @@ class TargetFileClusterTest {
     }
 
     @Test
-    void legacyKeysAreStillRead() throws IOException {
-        Target target = spec("ports: {k: client}\ncommand: [x]\nwhole: leader\nmost-brokers: 4")
+    void readsTheRecoveryCriterionAndTheMaximumOfBrokers() throws IOException {
+        Target target = spec("ports: {k: client}\ncommand: [x]\nrecovered-when: leader\nmax-brokers: 4")
                 .target();
         assertThat(target.recoveryCriterion()).isEqualTo(Target.RecoveryCriterion.LEADER);
         assertThat(target.file().orElseThrow().maxBrokers()).isEqualTo(4);

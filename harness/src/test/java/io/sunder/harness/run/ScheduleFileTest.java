@@ -149,11 +149,6 @@ class ScheduleFileTest {
     }
 
     @Test
-    void theOldNameOfTheAutomaticEngineIsRead() {
-        assertEquals(new LinkEngine.Auto(), LinkEngine.of("fitting"));
-    }
-
-    @Test
     void everyEngineIsReadBack() {
         for (LinkEngine engine : List.of(
                 new LinkEngine.Auto(),

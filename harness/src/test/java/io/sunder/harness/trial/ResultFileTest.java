@@ -62,14 +62,6 @@ class ResultFileTest {
     }
 
     @Test
-    void readsTheOldNameOfTheStatus() throws IOException {
-        Files.writeString(
-                directory.resolve("results.jsonl"),
-                "{\"scenario\":\"a\",\"seed\":1,\"ending\":\"valid\",\"expected\":\"valid\",\"seconds\":60}\n");
-        assertEquals(List.of(Results.valid("a", 1)), new ResultFile(directory).read());
-    }
-
-    @Test
     void anIncompleteLastLineIsIgnoredAndReplaced() throws IOException {
         file.add(Results.valid("a", 1));
         Path path = directory.resolve("nightly/results.jsonl");

@@ -143,7 +143,7 @@ public final class FaultEffects {
 
     private static List<String> recordedTargets(Effect effect, JsonNode recorded) {
         List<String> affected = new ArrayList<>();
-        JsonNode targets = LegacyNames.FAULT_EFFECT.field(recorded, effect.json());
+        JsonNode targets = recorded.path(effect.json());
         if (targets.isArray()) {
             targets.forEach(target -> affected.add(target.asString("")));
         }

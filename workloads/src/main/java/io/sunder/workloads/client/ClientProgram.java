@@ -1,6 +1,5 @@
 package io.sunder.workloads.client;
 
-import io.sunder.histories.history.LegacyNames;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -219,7 +218,7 @@ final class ClientProgram {
         if (message.path("fatal").booleanValue(false)) {
             return new ProgramException.Fatal(text);
         }
-        return LegacyNames.CLIENT_PROTOCOL.field(message, "definite").booleanValue(false)
+        return message.path("definite").booleanValue(false)
                 ? new ProgramException.Refused(text)
                 : new ProgramException(text);
     }

@@ -41,7 +41,6 @@ class ProgramClientsTest {
             ok '"offset":7'; ok                 | ok   |
             ok '"offset":null'; ok              | ok   |
             ok '"error":"big","definite":true'; ok  | fail | no 'send' of the client program succeeded: big
-            ok '"error":"old","sure":true'; ok  | fail | succeeded: old
             ok '"error":"late"'; ok             | info | succeeded: late
             ok '"error":"late","definite":"no"'; ok | info | succeeded: late
             read r; echo boom >&2; exit 3       | info | exited with code 3; its log ends: boom

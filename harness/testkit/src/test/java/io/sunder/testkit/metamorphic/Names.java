@@ -2,7 +2,6 @@ package io.sunder.testkit.metamorphic;
 
 import static io.sunder.testkit.history.JsonHistory.has;
 
-import io.sunder.histories.history.LegacyNames;
 import io.sunder.testkit.history.JsonHistory;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +92,7 @@ final class Names {
             JsonHistory.mapFields(event, NODE_FIELDS, id -> id < 0 ? id : reversed(id));
         }
         for (JsonNode fault : faults(history)) {
-            JsonNode effects = LegacyNames.HISTORY.field(fault, "effects");
+            JsonNode effects = fault.path("effects");
             JsonHistory.mapFields(effects, Set.copyOf(effects.propertyNames()), Names::reversed);
             replaceNames(effects, renumber);
             replaceNames(fault.path("targets"), renumber);

@@ -3,7 +3,6 @@ package io.sunder.histories.check.timeline;
 import io.sunder.histories.history.ApplicationEvent;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryHeader;
-import io.sunder.histories.history.LegacyNames;
 import io.sunder.histories.history.QuorumEvent;
 import io.sunder.histories.history.RecoveryReport;
 import java.util.ArrayDeque;
@@ -122,7 +121,7 @@ public final class ClusterTimeline {
                         integer(entry.path("epoch")),
                         integers(entry.path("isr")),
                         integers(entry.path("elr"))),
-                Optional.of(LegacyNames.HISTORY.field(entry, "reported-by"))
+                Optional.of(entry.path("reported-by"))
                         .filter(JsonNode::isArray)
                         .map(ClusterTimeline::integers),
                 entry.path("topic-id").asString(""),

@@ -3,7 +3,6 @@ package io.sunder.histories.check.timeline;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
-import io.sunder.histories.history.LegacyNames;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -171,7 +170,7 @@ public final class Faults {
                 FaultEffects.of(
                         event.f(),
                         RunNotes.strings(value.path("targets")),
-                        LegacyNames.HISTORY.field(value, "effects")),
+                        value.path("effects")),
                 optionalText(value.path("error")),
                 OptionalLong.empty(),
                 OptionalLong.empty());
