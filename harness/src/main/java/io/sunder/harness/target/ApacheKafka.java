@@ -38,12 +38,6 @@ public sealed interface ApacheKafka extends JvmTarget {
         return Optional.empty();
     }
 
-    /** Returns the jars of the default version's tools, or throws {@link ClusterException} if a download fails. */
-    static List<Path> tools(Path cacheDirectory, ClusterProgress progress) {
-        return new ClassPathCache(cacheDirectory)
-                .get("tools-" + DEFAULT_VERSION, () -> new MavenClassPath(DEFAULT_VERSION, progress).resolveTools());
-    }
-
     /** Returns the jars of a kafka-clients release, or throws {@link ClusterException} if a download fails. */
     static List<Path> clients(String version, Path cacheDirectory, ClusterProgress progress) {
         String name = FetchedKafka.clientsName(version);
