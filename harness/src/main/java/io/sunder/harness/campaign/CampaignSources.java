@@ -114,7 +114,7 @@ final class CampaignSources {
             throw new ScenarioException(
                     source,
                     "no such file or directory, and no scenario of that name in the library; "
-                            + Suggestion.of(source, ScenarioLibrary.names()) + "'sunder list scenarios' shows all");
+                            + Suggestion.of(source, ScenarioLibrary.names()) + "'sunder list scenarios --all' shows all");
         }
     }
 

@@ -20,8 +20,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code sunder list}: lists the available scenarios, faults, workloads and so on, one per line. */
@@ -42,10 +44,27 @@ public final class ListCommand implements Runnable {
         }
     }
 
+    /** The scenarios that are listed without {@code --all}: at least one of each group, and each main workload. */
+    static final Set<String> FIRST_SCENARIOS = Set.of(
+            "quickstart",
+            "network-partition",
+            "rolling-upgrade",
+            "transactions-coordinator-killed",
+            "groups-under-rebalance",
+            "acks-1-leader-lost",
+            "unclean-election",
+            "produce-response-lost",
+            "clients-commit-ahead",
+            "kafka-missed-epoch",
+            "defect-kip-101");
+
+    @Option(names = "--all", description = "List every scenario, instead of a few to start with.")
+    private boolean all;
+
     @Parameters(
             paramLabel = "SUBJECT",
             arity = "0..*",
-            description = "scenarios, faults, nemeses, workloads, anomalies, targets or defects (default: all).")
+            description = "scenarios, faults, nemeses, workloads, anomalies, targets or defects (default: every subject).")
     private List<String> subjectNames = new ArrayList<>();
 
     @Override
@@ -55,15 +74,23 @@ public final class ListCommand implements Runnable {
                 : subjectNames.stream().map(ListCommand::subject).toList();
         for (Subject subject : subjects) {
             System.out.println(subject);
-            Map<String, String> lines = lines(subject);
             if (subject == Subject.SCENARIOS) {
-                ScenarioLibrary.groups().forEach((heading, names) -> {
-                    System.out.println("\n" + heading);
-                    print(lines, names);
-                });
+                printScenarios();
             } else {
+                Map<String, String> lines = lines(subject);
                 print(lines, lines.keySet());
             }
+        }
+    }
+
+    private void printScenarios() {
+        Map<String, String> lines = lines(Subject.SCENARIOS);
+        ScenarioLibrary.groups().forEach((heading, names) -> {
+            System.out.println("\n" + heading);
+            print(lines, names.stream().filter(lines::containsKey).toList());
+        });
+        if (!all) {
+            System.out.println("\n'sunder list scenarios --all' shows all " + ScenarioLibrary.names().size() + ".");
         }
     }
 
@@ -87,10 +114,10 @@ public final class ListCommand implements Runnable {
     }
 
     /** Returns the description of each entry by its name. */
-    private static Map<String, String> lines(Subject subject) {
+    private Map<String, String> lines(Subject subject) {
         Map<String, String> lines = new LinkedHashMap<>();
         switch (subject) {
-            case SCENARIOS -> ScenarioLibrary.names().forEach(name -> lines.put(name, describeScenario(name)));
+            case SCENARIOS -> ScenarioLibrary.names().stream().filter(name -> all || FIRST_SCENARIOS.contains(name)).forEach(name -> lines.put(name, describeScenario(name)));
             case FAULTS -> {
                 FaultKinds.ALL.forEach(kind -> lines.put(kind.name(), kind.description()));
                 lines.put("(targets)", Selector.FORMS);

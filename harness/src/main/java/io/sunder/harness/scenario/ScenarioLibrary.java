@@ -61,7 +61,7 @@ public final class ScenarioLibrary {
         if (bundled.isPresent()) {
             return bundled.get();
         }
-        String advice = Suggestion.of(fileOrName, names()) + "'sunder list scenarios' shows all";
+        String advice = Suggestion.of(fileOrName, names()) + "'sunder list scenarios --all' shows all";
         throw new ScenarioException(fileOrName, "no such file, and no scenario of that name; " + advice);
     }
 

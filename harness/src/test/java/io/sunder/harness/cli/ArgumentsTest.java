@@ -44,8 +44,8 @@ class ArgumentsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            run nope                              | no such file, and no scenario of that name; 'sunder list scenarios' shows all
-            run quikstart                         | no such file, and no scenario of that name; did you mean 'quickstart'? 'sunder list scenarios' shows all
+            run nope                              | no such file, and no scenario of that name; 'sunder list scenarios --all' shows all
+            run quikstart                         | no such file, and no scenario of that name; did you mean 'quickstart'? 'sunder list scenarios --all' shows all
             run --brokers 2                       | replication factor 3 needs as many brokers; there are 2
             run --log-level debug                 | --log-level needs --runtime simulation
             run --debugger 5005                   | --debugger needs --runtime simulation

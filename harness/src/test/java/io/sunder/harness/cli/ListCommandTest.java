@@ -3,7 +3,9 @@ package io.sunder.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.sunder.harness.scenario.ScenarioLibrary;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
@@ -19,9 +21,27 @@ class ListCommandTest {
 
     @Test
     void aScenarioThatShowsABugIsNotSaidToBeValid() {
-        assertThat(Invocation.of(Path.of(""), "list scenarios").output())
+        assertThat(Invocation.of(Path.of(""), "list scenarios --all").output())
                 .containsSubsequence("correct broker", "  quickstart ", "Bugs of released Kafka", "  kafka-9199 ")
                 .containsPattern("  vacuous .* Expected: unknown")
                 .doesNotContain("Expected: valid");
+    }
+
+    @Test
+    void aFewScenariosOfEveryGroupAreListedUnlessAllAreRequested() {
+        assertThat(listed("list scenarios")).containsExactlyInAnyOrderElementsOf(ListCommand.FIRST_SCENARIOS);
+        assertThat(ScenarioLibrary.groups().values())
+                .allSatisfy(group -> assertThat(group).containsAnyElementsOf(ListCommand.FIRST_SCENARIOS));
+        assertThat(Invocation.of(Path.of(""), "list scenarios").output()).contains("'sunder list scenarios --all'");
+        assertEquals(ScenarioLibrary.names(), listed("list scenarios --all"));
+    }
+
+    private static List<String> listed(String command) {
+        return Invocation.of(Path.of(""), command)
+                .output()
+                .lines()
+                .filter(line -> line.startsWith("  "))
+                .map(line -> line.strip().split(" ", 2)[0])
+                .toList();
     }
 }
