@@ -1,0 +1,69 @@
+# The third test tier: one job for each part of .ci/nightly. The last job commits the passes to .ci/nightly.tsv.
+name: nightly
+on:
+  schedule:
+    - cron: "17 1 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+concurrency: nightly
+defaults:
+  run:
+    shell: bash # with pipefail
+jobs:
+  parts:
+    runs-on: ubuntu-latest
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v5
+      - id: list
+        run: .ci/nightly --list | jq -R -n -r '"names=\([inputs | split(" ")[0]])"' >>"$GITHUB_OUTPUT"
+
+  part:
+    needs: parts
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 300
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tier
+        with:
+          command: .ci/nightly ${{ matrix.part }}
+      - name: Extract the new row
+        env:
+          PART: ${{ matrix.part }}
+        # This fails if the pass was not recorded.
+        run: git diff .ci/nightly.tsv | sed -n 's/^+\([a-z]\)/\1/p' | grep . >"$RUNNER_TEMP/$PART.tsv"
+      - uses: actions/upload-artifact@v6
+        with:
+          name: pass-${{ matrix.part }}
+          path: ${{ runner.temp }}/${{ matrix.part }}.tsv
+
+  record:
+    needs: part
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          ref: ${{ github.ref }} # the branch may have advanced during the tests
+      - uses: actions/download-artifact@v7
+        with:
+          pattern: pass-*
+          merge-multiple: true
+          path: passes
+      - name: Commit the new rows
+        run: |
+          shopt -s nullglob
+          LC_ALL=C sort -u -k 1,1 -o .ci/nightly.tsv passes/*.tsv .ci/nightly.tsv
+          git diff --quiet && exit
+          git -c user.name=nightly -c user.email=nightly@users.noreply.github.com commit -m "Record the nightly passes" .ci/nightly.tsv
+          git push
