@@ -31,7 +31,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Builds the example applications, and runs their scenarios on Kafka as a user would. {@code SUNDER_REPETITIONS} sets
  * the number of seeds.
  */
-@Tag("applications")
 class ExampleApplicationsIT {
     private static final Duration RUN_TIMEOUT = Duration.ofMinutes(10);
     private static final Set<String> BUILT = new HashSet<>();
@@ -43,12 +42,14 @@ class ExampleApplicationsIT {
         return IntStream.rangeClosed(1, Integer.parseInt(System.getenv().getOrDefault("SUNDER_REPETITIONS", "1")));
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @MethodSource("seeds")
     void streamsWithExactlyOnceIsValid(int seed) throws IOException, InterruptedException {
         assertValid(run(built("streams").resolve("correct.yaml"), seed, Map.of()));
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @MethodSource("seeds")
     void streamsWithAtLeastOnceDuplicatesResults(int seed) throws IOException, InterruptedException {
@@ -57,12 +58,14 @@ class ExampleApplicationsIT {
         assertViolates(verdict, AnomalyKind.DUPLICATE_RESULT, Mechanism.RESULT_BEFORE_COMMIT);
     }
 
+    @Tag("applications")
     @ParameterizedTest
     @MethodSource("seeds")
     void aSinkThatCommitsAfterItsWriteIsValid(int seed) throws IOException, InterruptedException {
         assertValid(run(ClientsIT.EXAMPLES.resolve("sqlite/correct.yaml"), seed, python()));
     }
 
+    @Tag("applications")
     @ParameterizedTest
     @MethodSource("seeds")
     void aSinkThatCommitsBeforeItsWriteLosesResults(int seed) throws IOException, InterruptedException {
@@ -71,6 +74,7 @@ class ExampleApplicationsIT {
         assertViolates(verdict, AnomalyKind.LOST_RESULT, Mechanism.COMMIT_BEFORE_RESULT);
     }
 
+    @Tag("applications")
     @ParameterizedTest
     @MethodSource("seeds")
     void theFileSinkOfKafkaConnectIsValidWithAllowedDuplicates(int seed) throws IOException, InterruptedException {
