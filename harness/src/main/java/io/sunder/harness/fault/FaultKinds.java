@@ -31,7 +31,7 @@ public final class FaultKinds {
                     List.of(RemoteStoreFault.ERROR, RemoteStoreFault.SLOW),
                     List.of(PauseFault.KIND, CommandFault.KIND),
                     List.of(PowerLossFault.KIND, SlowDiskFault.KIND, DiskErrorFault.KIND),
-                    List.of(PreemptFault.KIND, StallThreadsFault.KIND, BranchFault.KIND))
+                    List.of(PreemptFault.KIND, StallThreadsFault.KIND))
             .flatMap(List::stream)
             .toList();
 

@@ -2,7 +2,6 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.fault.AddPartitionsFault;
-import io.sunder.harness.fault.BranchFault;
 import io.sunder.harness.fault.BridgeFault;
 import io.sunder.harness.fault.CleanFault;
 import io.sunder.harness.fault.ClockSkewFault;
@@ -62,7 +61,6 @@ public final class Privileges {
     /** Faults that affect only the run's own nodes, links and topics. */
     private static final Set<Class<? extends Fault>> CONFINED_FAULTS = Set.of(
             AddPartitionsFault.class,
-            BranchFault.class,
             BridgeFault.class,
             ClockSkewFault.class,
             CorruptFault.class,

@@ -1,6 +1,5 @@
 package io.sunder.harness.run;
 
-import io.sunder.harness.fault.BranchFault;
 import io.sunder.harness.nemesis.Anchor;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.workloads.client.Clock;
@@ -46,7 +45,6 @@ final class ScheduleClock {
     /**
      * Waits until {@code ready} holds, and delays the schedule by the time that its first fault is then overdue. Does
      * not wait if no fault has a fixed time, or if one is due at time zero: that fault targets the first requests.
-     * Faults from a branch on are ignored, because they must not change what happens before it.
      */
     void awaitFirstAcknowledgement(List<FaultSpec> faults, BooleanSupplier ready) throws InterruptedException {
         await(faults, ready, FIRST_ACK_TIMEOUT);
@@ -70,15 +68,9 @@ final class ScheduleClock {
     }
 
     private static Duration firstFixedTime(List<FaultSpec> faults) {
-        Duration branch = faults.stream()
-                .filter(fault -> fault.fault() instanceof BranchFault)
-                .map(fault -> fault.anchor().earliestTime())
-                .min(Comparator.naturalOrder())
-                .orElse(FOREVER);
         return faults.stream()
                 .flatMap(fault ->
                         fault.anchor() instanceof Anchor.At at ? Stream.of(at.time()) : Stream.<Duration>empty())
-                .filter(time -> time.compareTo(branch) < 0)
                 .min(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
     }

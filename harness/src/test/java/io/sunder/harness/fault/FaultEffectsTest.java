@@ -71,7 +71,6 @@ class FaultEffectsTest {
             slow-remote-store: {nodes: 2, operations: [read]}         | {"slowdown":[2]}
             preempt: {nodes: 2}                                       | {"slowdown":[2]}
             stall-threads: {nodes: 2}                                 | {"slowdown":[2]}
-            branch: 7                                                 | {}
             clock-skew: {nodes: 2, by: 5s}                            | {"clock-skew":[2]}
             elect: {partition: orders-0, leader: 2}                   | {"election":["orders-0"]}
             remove-voter: 102                                         | {}

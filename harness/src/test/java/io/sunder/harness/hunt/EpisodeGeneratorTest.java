@@ -70,7 +70,7 @@ class EpisodeGeneratorTest {
     void everyPlanIsASafeAndValidScenarioAndEveryFaultKindIsDrawn(RuntimeKind runtime) {
         EpisodeGenerator generator = generator(runtime);
         // These are drawn only if the user gives them.
-        Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew", "run", "branch"));
+        Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew", "run"));
         if (runtime == RuntimeKind.PROCESS) {
             kinds.add("raise-metadata-version"); // the next episode would use the same cluster
         }

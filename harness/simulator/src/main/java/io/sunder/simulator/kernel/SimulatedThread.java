@@ -37,8 +37,8 @@ public final class SimulatedThread extends Fiber {
     private final Isolation isolation = new Isolation();
     private final BusyLoop busyLoop = new BusyLoop();
     private final List<SimulatedThread> joiners = new ArrayList<>();
-    private SplittableRandom scheduling;
-    private SplittableRandom random;
+    private final SplittableRandom scheduling;
+    private final SplittableRandom random;
     private Thread.State state = Thread.State.RUNNABLE;
     private boolean wakeable;
     private boolean permit;
@@ -156,11 +156,6 @@ public final class SimulatedThread extends Fiber {
             deferred = false;
             simulation.events().schedule(nextStep, wakeUpDelayNanos());
         }
-    }
-
-    void reseed(long seed) {
-        scheduling = new SplittableRandom(scheduling.nextLong() ^ seed);
-        random = scheduling.split();
     }
 
     private long wakeUpDelayNanos() {

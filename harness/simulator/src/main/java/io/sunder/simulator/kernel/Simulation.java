@@ -25,7 +25,7 @@ public final class Simulation {
     private final StepTrace trace;
     private final List<SimulatedProcess> processes = new ArrayList<>();
     private final Map<Class<?>, Object> services = new HashMap<>();
-    private long siteSalt;
+    private final long siteSalt;
     private int threadCount;
     private boolean finished;
     private @Nullable SimulationFailure failure;
@@ -101,15 +101,6 @@ public final class Simulation {
     /** Runs an action after a delay, outside any thread. The action must not block. */
     public void schedule(long delayNanos, Runnable action) {
         events.schedule(new EventQueue.Entry(action), delayNanos);
-    }
-
-    /**
-     * Makes other choices from now on: in the order of the live threads, in their random numbers, and in the sites of
-     * preemption. The same seeds at the same steps still give the same simulation.
-     */
-    public void branch(long seed) {
-        siteSalt = RandomStreams.mix(siteSalt + RandomStreams.mix(seed));
-        threads().forEach(thread -> thread.reseed(siteSalt));
     }
 
     public RandomStreams streams() {

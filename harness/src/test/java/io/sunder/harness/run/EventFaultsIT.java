@@ -22,13 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Simulates faults that wait for protocol events, and branches of a run. */
+/** Simulates faults that wait for protocol events. */
 @Tag("features")
 @Execution(ExecutionMode.SAME_THREAD)
-class EventsAndBranchesIT {
+class EventFaultsIT {
     /** The fault has a witness only if it meets the very request that triggers it: no other comes within 1 ms. */
-    private static final String PARENT = """
-            name: parent
+    private static final String CLOSED_REQUEST = """
+            name: closed-request
             target: %s
             topics: [{name: orders, partitions: 2, replication-factor: 3}]
             workload: {name: log, producers: 1, consumers: 1, rate: 20}
@@ -50,34 +50,9 @@ class EventsAndBranchesIT {
         return run;
     }
 
-    /** Returns the events of a valid run, without the header. */
-    private List<String> events(String scenario) throws IOException {
-        ReplayPass.Run run = simulate(scenario);
-        assertThat(run.verdict().map(Verdict::outcome)).contains(Outcome.VALID);
-        try (InputStream in =
-                Compression.decompress(Files.newInputStream(run.directory().history()))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .skip(1)
-                    .toList();
-        }
-    }
-
     @Test
-    void aBranchRepeatsTheHistoryUpToItsTimeAndThenDiffers() throws IOException {
-        List<String> parent = events(PARENT);
-        List<String> first = events(PARENT + "  - {id: fork, at: 2s, branch: 1}\n");
-        List<String> second = events(PARENT + "  - {id: fork, at: 2s, branch: 2}\n");
-
-        int branch = IntStream.range(0, first.size())
-                .filter(i -> first.get(i).contains("\"fork\""))
-                .findFirst()
-                .orElseThrow();
-        assertThat(first.subList(0, branch)).hasSizeGreaterThan(50).isEqualTo(parent.subList(0, branch));
-        assertThat(first.stream().filter(event -> !event.contains("\"fork\"")).toList())
-                .isNotEqualTo(second.stream()
-                        .filter(event -> !event.contains("\"fork\""))
-                        .toList());
+    void aFaultMeetsTheRequestThatTriggersIt() {
+        assertThat(simulate(CLOSED_REQUEST).verdict().map(Verdict::outcome)).contains(Outcome.VALID);
     }
 
     @Test
