@@ -114,7 +114,8 @@ final class CampaignSources {
             throw new ScenarioException(
                     source,
                     "no such file or directory, and no scenario of that name in the library; "
-                            + Suggestion.of(source, ScenarioLibrary.names()) + "'sunder list scenarios --all' shows all");
+                            + Suggestion.of(source, ScenarioLibrary.names())
+                            + "'sunder list scenarios --all' shows all");
         }
     }
 

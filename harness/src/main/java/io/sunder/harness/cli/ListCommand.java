@@ -64,7 +64,8 @@ public final class ListCommand implements Runnable {
     @Parameters(
             paramLabel = "SUBJECT",
             arity = "0..*",
-            description = "scenarios, faults, nemeses, workloads, anomalies, targets or defects (default: every subject).")
+            description =
+                    "scenarios, faults, nemeses, workloads, anomalies, targets or defects (default: every subject).")
     private List<String> subjectNames = new ArrayList<>();
 
     @Override
@@ -90,7 +91,8 @@ public final class ListCommand implements Runnable {
             print(lines, names.stream().filter(lines::containsKey).toList());
         });
         if (!all) {
-            System.out.println("\n'sunder list scenarios --all' shows all " + ScenarioLibrary.names().size() + ".");
+            System.out.println("\n'sunder list scenarios --all' shows all "
+                    + ScenarioLibrary.names().size() + ".");
         }
     }
 
@@ -117,7 +119,10 @@ public final class ListCommand implements Runnable {
     private Map<String, String> lines(Subject subject) {
         Map<String, String> lines = new LinkedHashMap<>();
         switch (subject) {
-            case SCENARIOS -> ScenarioLibrary.names().stream().filter(name -> all || FIRST_SCENARIOS.contains(name)).forEach(name -> lines.put(name, describeScenario(name)));
+            case SCENARIOS ->
+                ScenarioLibrary.names().stream()
+                        .filter(name -> all || FIRST_SCENARIOS.contains(name))
+                        .forEach(name -> lines.put(name, describeScenario(name)));
             case FAULTS -> {
                 FaultKinds.ALL.forEach(kind -> lines.put(kind.name(), kind.description()));
                 lines.put("(targets)", Selector.FORMS);

@@ -55,8 +55,7 @@ public record MappingSyntax(List<KeySyntax> keys, Optional<String> shorthand, Li
 
     /** Returns whether a key is one of this mapping, or was probably meant to be. */
     public boolean resembles(String name) {
-        return find(name).isPresent()
-                || !new UnknownKey(name, keys).intended().isEmpty();
+        return find(name).isPresent() || !new UnknownKey(name, keys).intended().isEmpty();
     }
 
     /**

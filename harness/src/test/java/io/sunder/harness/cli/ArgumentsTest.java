@@ -182,7 +182,8 @@ class ArgumentsTest {
         assertTrue(sliced.output().contains("shows lost-write of orders-0 at offset 1"), sliced.output());
         assertEquals(ExitCode.INVALID, checked.exitCode(), checked.output());
         assertEquals(ExitCode.USAGE, sunder("explain", lost, "--value", "99").exitCode());
-        assertEquals(ExitCode.USAGE, sunder("explain", "slice", lost, "--event", "5").exitCode());
+        assertEquals(
+                ExitCode.USAGE, sunder("explain", "slice", lost, "--event", "5").exitCode());
     }
 
     @Test

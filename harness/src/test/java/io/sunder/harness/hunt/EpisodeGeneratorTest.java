@@ -134,7 +134,10 @@ class EpisodeGeneratorTest {
         EpisodePlan wiped = new EpisodePlan(features, wipe);
 
         assertThat(simulated.scenario(wiped, "t", 1).cluster().properties()).containsKey(interval);
-        assertThat(simulated.scenario(new EpisodePlan(features, stop), "t", 1).cluster().properties())
+        assertThat(simulated
+                        .scenario(new EpisodePlan(features, stop), "t", 1)
+                        .cluster()
+                        .properties())
                 .doesNotContainKey(interval);
         assertThat(GENERATOR.scenario(wiped, "t", 1).cluster().properties()).doesNotContainKey(interval);
     }

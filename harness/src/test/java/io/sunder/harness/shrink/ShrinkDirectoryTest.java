@@ -99,8 +99,7 @@ class ShrinkDirectoryTest {
         assertEquals(
                 "sunder run s.yaml",
                 ShrinkReport.command(
-                        Path.of("s.yaml"),
-                        Map.of("runtime", "process", "toxiproxy", "auto", "ready-timeout", "60s")));
+                        Path.of("s.yaml"), Map.of("runtime", "process", "toxiproxy", "auto", "ready-timeout", "60s")));
         assertEquals(
                 "sunder run s.yaml --runtime docker --toxiproxy container --image kafka=my/kafka:7",
                 ShrinkReport.command(

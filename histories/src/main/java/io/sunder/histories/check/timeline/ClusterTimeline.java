@@ -121,9 +121,7 @@ public final class ClusterTimeline {
                         integer(entry.path("epoch")),
                         integers(entry.path("isr")),
                         integers(entry.path("elr"))),
-                Optional.of(entry.path("reported-by"))
-                        .filter(JsonNode::isArray)
-                        .map(ClusterTimeline::integers),
+                Optional.of(entry.path("reported-by")).filter(JsonNode::isArray).map(ClusterTimeline::integers),
                 entry.path("topic-id").asString(""),
                 event.index(),
                 event.time(),

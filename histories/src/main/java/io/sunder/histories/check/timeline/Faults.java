@@ -167,10 +167,7 @@ public final class Faults {
                 value.path("optional").asBoolean(false),
                 optionalText(value.path("witness")),
                 OptionalLong.empty(),
-                FaultEffects.of(
-                        event.f(),
-                        RunNotes.strings(value.path("targets")),
-                        value.path("effects")),
+                FaultEffects.of(event.f(), RunNotes.strings(value.path("targets")), value.path("effects")),
                 optionalText(value.path("error")),
                 OptionalLong.empty(),
                 OptionalLong.empty());
