@@ -244,12 +244,14 @@ final class Hunter implements TrialSource {
         String summary;
         try {
             anomaly.ifPresent(kind -> ShrinkDirectory.writeSlice(directory, kind, directory.resolve(Hunt.SLICE)));
-            ShrinkResult shrunk = shrinker(candidate -> rerun(plan, candidate, finding), symptom, directory, TimeBudget.UNLIMITED)
+            ShrinkResult shrunk = shrinker(
+                            candidate -> rerun(plan, candidate, finding), symptom, directory, TimeBudget.UNLIMITED)
                     .shrinkFaults(original);
             smallest = generator.reduced(shrunk.smallest().orElse(original));
             if (shrunk.unfinished().isEmpty()) {
                 Duration share = settings.budget().dividedBy(SETUP_BUDGET_DIVISOR);
-                shrunk = shrunk.followedBy(shrinker(this::rerunAlone, symptom, directory, share).shrinkSetup(smallest));
+                shrunk = shrunk.followedBy(
+                        shrinker(this::rerunAlone, symptom, directory, share).shrinkSetup(smallest));
                 smallest = generator.reduced(shrunk.smallest().orElseThrow());
             }
             remaining = shrunk.describeSettings();
@@ -284,9 +286,7 @@ final class Hunter implements TrialSource {
                     : "shrunk to " + size + "; reproduced with --runtime simulation and seed " + smallest.seed();
         }
         return "reproduced on a fresh cluster in " + shrunk.originalRate()
-                + (!smallest.equals(original)
-                        ? "; shrunk to " + size + ", reproduced in " + shrunk.rate()
-                        : "");
+                + (!smallest.equals(original) ? "; shrunk to " + size + ", reproduced in " + shrunk.rate() : "");
     }
 
     /** Runs the faults that are left in a candidate, on a new topic. Returns empty if the hunt is over. */

@@ -28,7 +28,9 @@ final class PartitionReductions {
     private static List<Scenario> topics(Scenario scenario) {
         List<Scenario> candidates = new ArrayList<>();
         for (TopicSpec topic : scenario.topics()) {
-            if (scenario.instances() == 0 && scenario.topics().size() > 1 && !isReferenced(scenario, topic, "(-\\d+)?")) {
+            if (scenario.instances() == 0
+                    && scenario.topics().size() > 1
+                    && !isReferenced(scenario, topic, "(-\\d+)?")) {
                 candidates.add(scenario.withTopics(scenario.topics().stream()
                         .filter(other -> !other.equals(topic))
                         .toList()));

@@ -32,7 +32,9 @@ final class RemovableSettings {
         Target target = Target.parse(scenario.target());
         Map<String, String> fixed = new HashMap<>(cluster.properties());
         // The properties of an existing cluster give access to it.
-        fixed.keySet().removeIf(name -> target.existingCluster().isEmpty() && !name.startsWith(BuiltInBroker.DEFECT_PROPERTY));
+        fixed.keySet()
+                .removeIf(
+                        name -> target.existingCluster().isEmpty() && !name.startsWith(BuiltInBroker.DEFECT_PROPERTY));
         bare = scenario.withCluster(new ClusterSettings(
                         cluster.brokers(), cluster.controllers(), fixed, cluster.images(), Map.of(), Defaults.KAFKA))
                 .withTopics(scenario.topics().stream()
@@ -67,13 +69,15 @@ final class RemovableSettings {
     private void addNodes(ClusterSettings cluster, Target target) {
         Map<String, String> properties = new TreeMap<>();
         if (cluster.defaults() == Defaults.SUNDER && target.jvm().isPresent()) {
-            properties.putAll(implied(KafkaConfiguration.tuning(cluster.brokers()), KafkaConfiguration.kafkaDefaults()));
+            properties.putAll(
+                    implied(KafkaConfiguration.tuning(cluster.brokers()), KafkaConfiguration.kafkaDefaults()));
         }
         properties.putAll(cluster.properties());
         properties.keySet().removeAll(bare.cluster().properties().keySet());
         properties.forEach((name, value) -> settings.add(to -> to.withProperties(Map.of(name, value))));
         new TreeMap<>(cluster.features())
-                .forEach((name, level) -> settings.add(to -> to.withCluster(to.cluster().withFeature(name, level))));
+                .forEach((name, level) ->
+                        settings.add(to -> to.withCluster(to.cluster().withFeature(name, level))));
     }
 
     private void addTopic(TopicSpec topic) {
@@ -94,7 +98,8 @@ final class RemovableSettings {
         addClient(Workload.CONSUMER, workload, implied(workload.consumerProperties(), kafka.get(Workload.CONSUMER)));
     }
 
-    private void addClient(Setting<Map<String, String>> client, WorkloadSettings workload, Map<String, String> implied) {
+    private void addClient(
+            Setting<Map<String, String>> client, WorkloadSettings workload, Map<String, String> implied) {
         Map<String, String> properties = new TreeMap<>(implied);
         properties.putAll(workload.get(client));
         properties.forEach((name, value) -> settings.add(to ->

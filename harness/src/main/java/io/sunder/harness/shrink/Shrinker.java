@@ -136,11 +136,14 @@ public final class Shrinker {
         reductions.addAll(new TimeReductions(faultTimes).all());
         reductions.addAll(PartitionReductions.all());
         reductions.addAll(LoadReductions.all());
-        return minimize(original, () -> {
-            reduce(new TimeReductions(faultTimes).endAfter(anomalyTimes));
-            reduceFaults(smallest(), faultTimes);
-            reduceGreedily(reductions);
-        }, this::reduceSettings);
+        return minimize(
+                original,
+                () -> {
+                    reduce(new TimeReductions(faultTimes).endAfter(anomalyTimes));
+                    reduceFaults(smallest(), faultTimes);
+                    reduceGreedily(reductions);
+                },
+                this::reduceSettings);
     }
 
     /** Like {@link #shrink(Scenario, Scenario)}, but only removes faults, which takes far fewer trials. */

@@ -197,10 +197,13 @@ class HuntTest {
         assertThat(shrunk.faults()).map(FaultSpec::id).containsExactly("f2");
         assertThat(finding.resolve("slice.jsonl")).exists();
         assertThat(results.get(0).details().get(0)).contains("reproduced on a fresh cluster", "shrunk to 1 of");
-        assertThat(onSharedCluster()).map(scenario -> scenario.topics().get(0).name()).doesNotHaveDuplicates();
+        assertThat(onSharedCluster())
+                .map(scenario -> scenario.topics().get(0).name())
+                .doesNotHaveDuplicates();
         assertThat(shrunk.cluster().defaults()).isEqualTo(Defaults.KAFKA);
         assertThat(shrunk.cluster().properties()).isEmpty();
-        assertThat(shrunk.partitions()).hasSizeLessThan(executed.get(0).partitions().size());
+        assertThat(shrunk.partitions())
+                .hasSizeLessThan(executed.get(0).partitions().size());
     }
 
     /** Omits the runs that shrink partitions and settings. Each has its own cluster, and therefore needs no new topic. */
