@@ -45,7 +45,11 @@ public final class SimulationWorker implements AutoCloseable {
     private static final Set<SimulationWorker> RUNNING = ConcurrentHashMap.newKeySet();
 
     static {
-        Runtime.getRuntime().addShutdownHook(new Thread(SimulationWorker::stopAll, "sunder-workers-end"));
+        try {
+            Runtime.getRuntime().addShutdownHook(new Thread(SimulationWorker::stopAll, "sunder-workers-end"));
+        } catch (IllegalStateException shuttingDown) {
+            // A signal has preceded the first worker. A later one exits when its standard input is closed.
+        }
     }
 
     private final List<String> command;

@@ -58,6 +58,20 @@ class WatchIT {
     }
 
     @Test
+    void endsCleanlyIfNothingHasRun() throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("s.yaml"), "no-such-key: 1\n");
+        try (SunderProcess sunder = SunderProcess.start(folder, "run", "s.yaml", "--watch")) {
+            awaitLines(sunder, "watching ", 1);
+
+            sunder.signal("INT");
+            Ended ended = sunder.await(Duration.ofMinutes(1));
+
+            assertThat(ended.output().strip()).endsWith("press Ctrl-C");
+            assertThat(ended.exitCode()).isEqualTo(ExitCode.USAGE);
+        }
+    }
+
+    @Test
     void saysHowToCopyAScenarioOfTheLibrary() throws IOException, InterruptedException {
         Ended ended = SunderProcess.run(folder, Duration.ofMinutes(1), "run", "quickstart", "--watch");
 
