@@ -5,6 +5,7 @@ import io.sunder.simulator.kernel.SimulatedThread;
 import io.sunder.simulator.kernel.StaticFields;
 import java.io.File;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -96,6 +97,18 @@ public final class LibraryHooks {
             in = "com/github/benmanes/caffeine/")
     public static ForkJoinPool poolOfProcess() {
         return (ForkJoinPool) new CompletableFuture<>().defaultExecutor();
+    }
+
+    /**
+     * The log cleaner clears a map of megabytes at each cleaning. The JDK's loop does that byte by byte, because workers
+     * turn off the compiler's loop optimizations.
+     */
+    @Hook(value = "java/util/Arrays.fill([BIIB)V", in = "org/apache/kafka/storage/internals/log/SkimpyOffsetMap")
+    public static void fill(byte[] array, int from, int to, byte value) {
+        Arrays.fill(array, from, Math.min(to, from + 1), value);
+        for (int filled = 1; filled < to - from; filled += Math.min(filled, to - from - filled)) {
+            System.arraycopy(array, from, array, from + filled, Math.min(filled, to - from - filled));
+        }
     }
 
     /** Signal handlers would belong to the whole JVM, and a simulated process has no JMX clients to report to. */

@@ -109,9 +109,12 @@ public record EngineMetrics(List<Sample> samples) {
     }
 
     private long sum(String name, String proxy, String label, String value) {
-        return samples.stream()
-                .filter(sample -> sample.name().equals(name) && sample.has("proxy", proxy) && sample.has(label, value))
-                .mapToLong(Sample::value)
-                .sum();
+        long sum = 0;
+        for (Sample sample : samples) {
+            if (sample.name().equals(name) && sample.has("proxy", proxy) && sample.has(label, value)) {
+                sum += sample.value();
+            }
+        }
+        return sum;
     }
 }

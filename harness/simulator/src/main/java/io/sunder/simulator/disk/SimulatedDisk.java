@@ -214,9 +214,9 @@ public final class SimulatedDisk implements MountedFiles {
     }
 
     @Override
-    public void opening(String path) {
+    public void opening(String path, boolean mayCreate) {
         if (contains(path)) {
-            creating = !new File(path).exists();
+            creating = mayCreate && !new File(path).exists();
         }
     }
 

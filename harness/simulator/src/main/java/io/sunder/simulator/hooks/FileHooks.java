@@ -13,6 +13,8 @@ import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,17 +44,25 @@ public final class FileHooks {
     }
 
     @Hook(
-            value = {
-                STREAM + "open(Ljava/lang/String;Z)V",
-                FILE + "open(Ljava/lang/String;I)V",
-                "sun/nio/fs/UnixFileSystemProvider.newFileChannel(Ljava/nio/file/Path;Ljava/util/Set;"
-                        + "[Ljava/nio/file/attribute/FileAttribute;)Ljava/nio/channels/FileChannel;"
-            },
+            value = {STREAM + "open(Ljava/lang/String;Z)V", FILE + "open(Ljava/lang/String;I)V"},
             at = Point.ENTRY)
     public static void opening(Object receiver, Object path) {
         MountedFiles files = mounted();
         if (files != null && path != null) {
-            files.opening(path.toString());
+            files.opening(path.toString(), true);
+        }
+    }
+
+    @Hook(
+            value = "sun/nio/fs/UnixFileSystemProvider.newFileChannel(Ljava/nio/file/Path;Ljava/util/Set;"
+                    + "[Ljava/nio/file/attribute/FileAttribute;)Ljava/nio/channels/FileChannel;",
+            at = Point.ENTRY)
+    public static void openingChannel(Object provider, Object path, Set<?> options) {
+        MountedFiles files = mounted();
+        if (files != null && path != null) {
+            boolean mayCreate =
+                    options.contains(StandardOpenOption.CREATE) || options.contains(StandardOpenOption.CREATE_NEW);
+            files.opening(path.toString(), mayCreate);
         }
     }
 

@@ -55,7 +55,7 @@ public interface MountedFiles {
     }
 
     /** Precedes {@link #opened}, or the failure to open the file. No other thread runs in between. */
-    void opening(String path);
+    void opening(String path, boolean mayCreate);
 
     /** Follows the opening of a file, and returns null if the file is not observed. */
     @Nullable

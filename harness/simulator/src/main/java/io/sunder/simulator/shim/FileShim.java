@@ -75,11 +75,11 @@ public final class FileShim {
     @Hook(
             "java/nio/file/Files.getLastModifiedTime(Ljava/nio/file/Path;[Ljava/nio/file/LinkOption;)Ljava/nio/file/attribute/FileTime;")
     public static FileTime lastModifiedTime(Path file, LinkOption... options) throws IOException {
-        FileTime real = Files.getLastModifiedTime(file, options);
         Optional<SimulatedDisk> disk = SimulatedDisk.containing(file);
         if (disk.isPresent()) {
             return FileTime.fromMillis(disk.get().modifiedMillis(file));
         }
+        FileTime real = Files.getLastModifiedTime(file, options);
         return ValueHooks.isSimulating() ? FileTime.from(Simulation.START) : real;
     }
 
