@@ -251,7 +251,8 @@ final class Hunter implements TrialSource {
             if (shrunk.unfinished().isEmpty()) {
                 Duration share = settings.budget().dividedBy(SETUP_BUDGET_DIVISOR);
                 shrunk = shrunk.followedBy(
-                        shrinker(this::rerunAlone, symptom, directory, share).shrinkSetup(smallest));
+                        shrinker(candidate -> rerunAlone(candidate, finding), symptom, directory, share)
+                                .shrinkSetup(smallest));
                 smallest = generator.reduced(shrunk.smallest().orElseThrow());
             }
             remaining = shrunk.describeSettings();
@@ -302,7 +303,12 @@ final class Hunter implements TrialSource {
                         .filter(fault -> fault.id().equals(kept.id()))
                         .map(fault -> fault.withAnchor(withEventOf(fault, kept.anchor()))))
                 .toList();
-        Optional<TrialResult> result = sample(generator.reduced(full.withFaults(faults)));
+        return sampleCandidate(generator.reduced(full.withFaults(faults)), finding);
+    }
+
+    /** Runs a candidate and deletes its run, unless it has another new finding, which becomes an episode. */
+    private Optional<TrialResult> sampleCandidate(Scenario candidate, TrialResult finding) throws InterruptedException {
+        Optional<TrialResult> result = sample(candidate);
         Optional<TrialResult> other = result.filter(rerun -> rerun.newFindings().stream()
                 .anyMatch(group -> !Symptom.of(group.signature()).isShownBy(finding)));
         other.ifPresent(rerun -> recordAsEpisode(rerun, finding));
@@ -313,13 +319,13 @@ final class Hunter implements TrialSource {
     }
 
     /** Runs a candidate on a cluster of its own. The time after the hunt's budget is left to the confirmation. */
-    private Optional<TrialResult> rerunAlone(Scenario candidate) throws InterruptedException {
+    private Optional<TrialResult> rerunAlone(Scenario candidate, TrialResult finding) throws InterruptedException {
         if (hunt.isOver()) {
             return Optional.empty();
         }
         cluster.close();
         try {
-            return sample(candidate).map(TrialResult::deleteRun);
+            return sampleCandidate(candidate, finding);
         } finally {
             cluster.close();
         }
