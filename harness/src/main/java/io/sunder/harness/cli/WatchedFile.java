@@ -40,6 +40,11 @@ final class WatchedFile {
         return false;
     }
 
+    /** Returns whether the file has changed since the last save that was reported. */
+    boolean hasUnreportedSave() {
+        return !version().equals(reported);
+    }
+
     /** Returns true once for each new version that two consecutive polls see. Editors save in several steps. */
     boolean poll() {
         Optional<FileVersion> previous = polled;

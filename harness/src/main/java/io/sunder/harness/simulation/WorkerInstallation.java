@@ -164,7 +164,9 @@ public final class WorkerInstallation {
     }
 
     private synchronized void retainReleases() {
-        targets.keySet().removeIf(target -> !Target.isReleased(target.toString()));
+        targets.keySet()
+                .removeIf(target -> !Target.isReleased(target.toString())
+                        || target.toString().endsWith("-SNAPSHOT"));
     }
 
     /** Patches the JDK and rewrites the jars into another directory, so that the first use can be measured again. */
