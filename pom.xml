@@ -44,6 +44,8 @@
     <archunit.version>1.5.1</archunit.version>
     <errorprone.version>2.42.0</errorprone.version>
     <errorprone.checks>-Xep:ReferenceEquality:ERROR -Xep:MissingCasesInEnumSwitch:ERROR</errorprone.checks>
+    <!-- Error Prone takes most of the compile time, so it checks the tests only in .ci/run. -->
+    <errorprone.excluded>.*/src/test/.*</errorprone.excluded>
     <palantir.version>2.103.0</palantir.version>
     <!-- -Dspotless.goal=apply formats the sources instead of checking them. -->
     <spotless.goal>check</spotless.goal>
@@ -53,8 +55,8 @@
     <!-- Failsafe no longer honours -DskipTests by itself. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
-    <!-- Test JVMs are too short-lived to benefit from the optimizing JIT compiler. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseParallelGC</argLine>
+    <!-- Test JVMs are too short-lived to benefit from the optimizing JIT compiler. Huge pages, which only Linux has, save page faults. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
     <!-- Cluster tests mostly wait, so two classes run concurrently; three would starve each other on two CPUs.
          A test that cannot share the machine is marked @Isolated or @ResourceLock. -->
     <it.parallelism>2</it.parallelism>
@@ -320,7 +322,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${errorprone.checks}</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:${errorprone.excluded} ${errorprone.checks}</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

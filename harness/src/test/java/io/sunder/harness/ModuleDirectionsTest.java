@@ -1,5 +1,6 @@
 package io.sunder.harness;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,9 +23,7 @@ class ModuleDirectionsTest {
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.sunder");
 
-    private static final JavaClasses HARNESS = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("io.sunder.harness");
+    private static final JavaClasses HARNESS = OURS.that(resideInAPackage("io.sunder.harness.."));
 
     /** Also fails if a package is missing from this list, or is empty. */
     @Test

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
@@ -24,7 +23,6 @@ import tools.jackson.databind.json.JsonMapper;
 class ControlRunsIT {
     private static final Duration LIMIT = Duration.ofMinutes(6);
     private static final String SLOW_START = "--ready-timeout=3m";
-    private static final String CPU = "CPU";
 
     @TempDir
     private Path folder;
@@ -48,7 +46,6 @@ class ControlRunsIT {
     }
 
     @Tag("verify")
-    @ResourceLock(CPU)
     @Test
     void aPlantedDefectIsFound() throws IOException, InterruptedException {
         // With this defect, every read passes the last stable offset, so finding it needs no particular timing.
@@ -58,7 +55,6 @@ class ControlRunsIT {
     }
 
     @Tag("verify")
-    @ResourceLock(CPU)
     @ParameterizedTest
     @CsvSource("quickstart")
     void theQuickstartIsValidWithEveryFaultWitnessed(String scenario) throws IOException, InterruptedException {

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A randomly mutated scenario either survives a write and read unchanged, or is rejected with a position. */
+@Tag("ci")
 class FuzzedScenarioTest {
     private static final int TRIALS = Integer.getInteger("sunder.fuzz.trials", 3_000);
     private static final String[] TOKENS = {

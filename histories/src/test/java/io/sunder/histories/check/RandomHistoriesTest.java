@@ -16,12 +16,14 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Seeded histories of a correct system are valid, and become invalid after one mutation. */
+@Tag("ci")
 class RandomHistoriesTest {
     private static final int SEEDS = 40;
     private static final Pattern ACKED = Pattern.compile("(\\d+): ok (\\d+)");

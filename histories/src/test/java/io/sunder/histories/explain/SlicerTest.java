@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A slice reproduces its finding, and consists of events of the original history. */
+@Tag("ci")
 class SlicerTest {
     private static final Path EXAMPLES = Path.of("examples");
     private static final Path STALL = EXAMPLES.resolve("no-progress.jsonl");

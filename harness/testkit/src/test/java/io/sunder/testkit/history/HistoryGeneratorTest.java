@@ -14,10 +14,12 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Generated histories are valid, varied and deterministic. */
+@Tag("ci")
 class HistoryGeneratorTest {
     private static final int SEEDS = Integer.getInteger("sunder.generator.seeds", 150);
     private static final int STEPS = 400;

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A check with one pass per partition gives the same verdict as a single pass. {@code HistoryCases} verifies this for
  * every hand-written history.
  */
+@Tag("ci")
 class MultiPassCheckTest {
     private static final int HISTORIES = Integer.getInteger("sunder.multipass.histories", 100);
 

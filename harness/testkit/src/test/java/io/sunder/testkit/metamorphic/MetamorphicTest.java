@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Applies each transformation to the example histories and to {@link FaultHistories}.
  * {@code -Dsunder.metamorphic.histories=DIRECTORY} adds the histories in a directory.
  */
+@Tag("ci")
 class MetamorphicTest {
     private static final Path HISTORIES = Path.of(System.getProperty("sunder.home", "../.."), "histories");
 

@@ -22,10 +22,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real checkers agree exactly with the reference checker on small histories with any number of anomalies. */
+@Tag("ci")
 class AgreementTest {
     private static final int HISTORIES = Integer.getInteger("sunder.agreement.histories", 2_000);
     private static final int FIRST = Integer.getInteger("sunder.agreement.first", 0);
