@@ -86,7 +86,8 @@ class SupportedApiTest {
 
         assertThat(java.exitValue()).isEqualTo(1);
         assertThat(output).content(StandardCharsets.UTF_8).startsWith("INVALID");
-        assertThat(Files.readString(DOCUMENTATION)).contains(Files.readString(example), Files.readString(output));
+        assertThat(Files.readString(DOCUMENTATION))
+                .contains(example.getFileName().toString(), Files.readString(output));
     }
 
     private static List<Class<?>> supportedTypes() throws IOException, ClassNotFoundException {

@@ -26,7 +26,7 @@ final class Names {
     private static final Pattern NODE_NAME = Pattern.compile("(broker|controller|node)-");
     private static final Pattern NODE_OR_LINK = Pattern.compile("((broker-|controller-|node-)?\\d+|client|>)+");
     private static final Set<String> NODE_FIELDS =
-            Set.of("leader", "isr", "elr", "reported-by", "said-by", "replica", "replicas", "node");
+            Set.of("leader", "isr", "elr", "reported-by", "replica", "replicas", "node");
 
     private Names() {}
 
