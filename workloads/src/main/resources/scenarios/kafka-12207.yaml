@@ -19,4 +19,11 @@ min-acknowledged: 20
 faults:
   - {id: responses-lost, when: {acked: 20}, drop: {from: client, to: 1, api: Produce, message: response, count: all}, for: 3s}
   - {id: restart, when: {witnessed: responses-lost, delay: 1s}, stop: 1, restart-after: 1s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-12207
+  releases: [4.4.0]
+  unaffected: target-broker
+  anomalies: [duplicate]
+  step: is at two offsets
+  error: 'Loading producer state from snapshot(?s).*Out of order sequence number'

@@ -13,4 +13,11 @@ faults:
   - {id: slow, at: 0s, delay: {from: client, to: 1, direction: response, latency: 300ms}, for: 9s}
   - {id: first-refused, at: 0s, error: {from: client, to: 1, api: Produce, code: NOT_ENOUGH_REPLICAS}, for: 9s}
   - {id: second-response-lost, at: 0s, close: {from: client, to: 1, api: Produce, message: response, nth: 2}, for: 9s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-15591
+  releases: [4.4.0]
+  unaffected: target-broker
+  anomalies: [duplicate]
+  step: is at two offsets
+  error: 'Out of order sequence number.* 0 \(incoming'

@@ -6,7 +6,6 @@ about: >
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}]
 workload: {name: log, producers: 1, consumers: 1, rate: 20}
-seed: 1
 time-limit: 30s
 after-last-heal: 500ms
 recovery-limit: 45s
@@ -14,4 +13,10 @@ min-acknowledged: 10
 faults:
   - {id: lag, when: {acked: 10}, cut: {from: 3, to: 1}, for: 3s}
   - {when: {injected: lag, delay: 2500ms}, config: {topic: orders, set: {internal.segment.bytes: 500}}, for: 2s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-17375
+  releases: [4.4.0]
+  anomalies: [no-progress]
+  step: neither advanced nor joined the ISR
+  error: RecordBatchTooLargeException

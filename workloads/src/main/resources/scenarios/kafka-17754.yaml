@@ -18,4 +18,10 @@ faults:
   - {id: late-3, at: 12s, hold: {links: client, api: EndTxn, message: request, count: 5}, for: 2500ms, optional: true}
   - {id: late-4, at: 15s, hold: {links: client, api: EndTxn, message: request, count: 5}, for: 2500ms, optional: true}
   - {id: late-5, at: 18s, hold: {links: client, api: EndTxn, message: request, count: 5}, for: 2500ms, optional: true}
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-17754
+  releases: [3.9.1]
+  unaffected: kafka:4.4.0
+  anomalies: [G1a, precommitted-read, lost-processing]
+  step: before event .*, when the commit of its transaction was requested

@@ -13,4 +13,10 @@ topics:
 workload: {name: txn, producers: 1, consumers: 1, rate: 30, sends: 1, abort-percent: 50, consumer: {max.partition.fetch.bytes: 400}}
 time-limit: 5s
 min-acknowledged: 20
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-17801
+  releases: [3.9.0]
+  unaffected: kafka:3.9.1
+  anomalies: [G1a]
+  step: although its transaction aborted

@@ -27,4 +27,10 @@ faults:
   - {id: second-leads-again, when: {acked: 200, delay: 18s}, elect: {partition: orders-0, leader: 2}}
   - {id: third-cannot-fetch, when: {acked: 200, delay: 27s}, drop: {from: 3, to: 2, api: Fetch, message: request, count: all}, for: 14s}
   - {id: second-dies, when: {acked: 200, delay: 32s}, kill: 2, restart-after: 10s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-18991
+  releases: [3.9.0]
+  unaffected: kafka:3.9.1
+  anomalies: [unsafe-truncation, vanished-read, committed-truncation]
+  step: it applied a Fetch response of leader epoch \d+ in epoch

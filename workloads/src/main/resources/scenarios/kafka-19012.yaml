@@ -16,4 +16,9 @@ time-limit: 70s
 min-acknowledged: 50
 faults:
   - {id: slow, at: 0s, throttle: {from: client, to: 1, direction: request, kilobytes-per-second: 130}}
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-19012
+  releases: [4.1.1]
+  anomalies: [phantom]
+  step: so it is in the wrong partition

@@ -9,4 +9,9 @@ time-limit: 9s
 faults:
   - {id: coordinator-down, at: 3s, kill: coordinator(sunder), restart-after: 4s}
   - {id: recreated, at: 3500ms, recreate-topic: orders, for: 2s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-19154
+  releases: [4.4.0]
+  anomalies: [group-skip]
+  step: started orders~2-. at offset .*, which the group had not committed

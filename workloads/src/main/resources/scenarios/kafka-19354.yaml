@@ -13,11 +13,16 @@ properties:
   controller.quorum.bootstrap.servers@2: 102
 topics: [{name: orders, partitions: 1, replication-factor: 1, replicas: [[1]]}]
 workload: {name: log, producers: 1, consumers: 1, rate: 10, metadata-rate: 2}
-seed: 1
 time-limit: 30s
 after-last-heal: 1s
 recovery-limit: 45s
 min-acknowledged: 10
 faults:
   - {when: {acked: 5}, cut: {from: 2, to: controller}, for: 2s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-19354
+  releases: [3.9.1]
+  unaffected: kafka:4.4.0
+  anomalies: [stalled-metadata]
+  step: had not received a metadata write

@@ -11,4 +11,10 @@ recovery-limit: 45s
 faults:
   - {id: lag, at: 1s, hold: {from: 2, to: 101, api: Fetch, message: request, count: all}, for: 2s}
   - {id: recreated, at: 1600ms, recreate-topic: orders, for: 100ms}
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-19383
+  releases: [4.0.0]
+  unaffected: kafka:4.4.0
+  anomalies: [metadata-divergence]
+  step: as present, but the metadata log has it as deleted

@@ -18,4 +18,10 @@ faults:
     when: {acked: 30}
     delay: {links: fetch, api: WriteTxnMarkers, message: request, count: all, percent: 40, latency: 1700ms}
     for: 14s
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-19446
+  releases: [4.1.1]
+  unaffected: kafka:4.4.0
+  anomalies: [G1a]
+  step: although its transaction aborted

@@ -10,4 +10,11 @@ time-limit: 4s
 faults:
   - {id: late-flushes, at: 1s, stall-threads: {nodes: 2, threads: 'kafka-scheduler-*'}, for: 2s}
   - {id: moves, at: 1300ms, move-replicas: {nodes: 2, partition: orders-0, every: 5s}, for: 1200ms}
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-19571
+  releases: [3.9.1]
+  unaffected: kafka:4.4.0
+  anomalies: [offline-log-dir]
+  step: as offline, although no fault had made its disk fail
+  error: Error while flushing log

@@ -34,4 +34,10 @@ faults:
     when: {event: {is: election, partition: __consumer_offsets-0}}
     preempt: {nodes: event(broker), threads: '*metadata-loader*', classes: '*.coordinator.*', percent: 100, max-hold: 300ms}
     for: 1500ms
-expect: valid
+seed: 3
+reproduces:
+  ticket: KAFKA-20634
+  releases: [4.3.0]
+  unaffected: kafka:4.3.1
+  anomalies: [premature-commit]
+  step: acknowledged OffsetCommit.* it had become a follower in between

@@ -1,7 +1,8 @@
 name: kafka-20716
 about: >
   KAFKA-20716: an unclean election removes the marker of a transaction, but not its records. The transactional id is not
-  used again, so read_committed consumers stop there for ever. The topic allows the loss, so the verdict is unknown.
+  used again, so read_committed consumers stop there for ever. The topic allows the loss, so the verdict is valid,
+  with an allowed hanging transaction.
 target: kafka:4.4.0
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}
@@ -13,4 +14,9 @@ recovery-limit: 15s
 faults:
   - {id: follower-cut, at: 4s, cut: {from: 2, to: 3}, for: 5s}
   - {id: leader-killed, at: 8s, kill: 3, restart-after: 4s}
-expect: unknown
+seed: 1
+reproduces:
+  ticket: KAFKA-20716
+  releases: [4.3.1, 4.4.0]
+  anomalies: []
+  step: is open in invoices-0 .*, although its coordinator will write no marker there

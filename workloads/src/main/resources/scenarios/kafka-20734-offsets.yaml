@@ -10,4 +10,10 @@ workload: {name: txn, producers: 1, consumers: 1, transactors: 1, processing-tim
 time-limit: 11s
 faults:
   - {id: no-leader, at: 4s, stop: leader(__consumer_offsets-0), restart-after: 4s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-20734
+  releases: [4.3.1, 4.4.0]
+  anomalies: [no-progress, hanging-transaction]
+  step: is open in __consumer_offsets-0 .*, although its coordinator will write no marker there
+  error: 'Couldn''t find leader endpoint .* likely deleted already'

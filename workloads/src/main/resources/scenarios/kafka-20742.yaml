@@ -8,4 +8,10 @@ topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insyn
 workload: {name: share, producers: 1, consumers: 1, stay: 0s, rate: 40, producer: {metadata.max.age.ms: 300}}
 time-limit: 12s
 faults: [{id: grown, when: {acked: 200}, add-partitions: {topic: orders, to: 4}, for: 1s}]
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-20742
+  releases: [4.3.1]
+  unaffected: kafka:4.4.0
+  anomalies: [group-skip]
+  step: returned the committed offset .* for orders-1 .*, although no member had received

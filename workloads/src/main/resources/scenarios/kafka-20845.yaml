@@ -21,4 +21,10 @@ workload:
 time-limit: 14s
 faults:
   - {id: coordinator-moved, at: 11s, elect: {partition: __consumer_offsets-0, leader: isr-follower(__consumer_offsets-0)}}
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-20845
+  releases: [4.3.1]
+  anomalies: [no-progress]
+  step: received none of the records
+  error: Replaying record CoordinatorRecord

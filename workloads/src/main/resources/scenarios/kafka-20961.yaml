@@ -8,7 +8,6 @@ brokers: 2
 properties: {log.dirs: 'disk-a,disk-b', replica.lag.time.max.ms: 30000, replica.socket.timeout.ms: 30000}
 topics: [{name: orders, partitions: 1, replication-factor: 2, replicas: [[1, 2]]}]
 workload: {name: log, producers: 1, in-flight: 100, consumers: 1, rate: 20}
-seed: 1
 time-limit: 10s
 min-acknowledged: 10
 faults:
@@ -19,4 +18,9 @@ faults:
   - {id: late, when: {injected: idle}, hold: {from: 2, to: 1, api: Fetch, message: request, count: all}, for: 3s}
   - {id: first-leads, when: {injected: idle, delay: 200ms}, elect: {partition: orders-0, leader: 1}}
   - {id: move, when: {injected: first-leads, delay: 1s}, move-replicas: {nodes: 1, partition: orders-0, every: 1m}, for: 1s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-20961
+  releases: [4.4.0]
+  anomalies: [wrong-epoch-end]
+  step: does not know where leader epoch .* ends

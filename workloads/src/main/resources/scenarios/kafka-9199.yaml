@@ -17,6 +17,14 @@ workload:
 time-limit: 14s
 min-acknowledged: 20
 faults:
-  - {id: responses-lost, when: {acked: 20}, drop: {from: client, to: [1, 2], api: Produce, message: response, count: all}, for: 5s}
+  # Not at a full second, when the producer requests metadata: that response must not be lost.
+  - {id: responses-lost, when: {acked: 30}, drop: {from: client, to: [1, 2], api: Produce, message: response, count: all}, for: 5s}
   - {id: elected, when: {witnessed: responses-lost, delay: 1s}, elect: {partition: orders-0, leader: 2}, for: 1s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: KAFKA-9199
+  releases: [4.4.0]
+  unaffected: target-broker
+  anomalies: [duplicate]
+  step: is at two offsets
+  error: 'broker=2\] Error processing append.*\n.*Out of order sequence number'

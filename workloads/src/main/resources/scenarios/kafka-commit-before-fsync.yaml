@@ -10,4 +10,9 @@ recovery-limit: 10s
 faults:
   - {id: slow-fsync, at: 2s, slow-disk: {nodes: 101, write: 0ms, fsync: 1s}, for: 2s}
   - {id: power-fails, at: 2700ms, power-loss: 101, restart-after: 1s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-commit-before-fsync
+  releases: [3.9.1, 4.3.1, 4.4.0]
+  anomalies: [node-exit]
+  step: The leader requested truncation to offset \d+, which is below the current high watermark

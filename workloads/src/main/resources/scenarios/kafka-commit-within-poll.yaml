@@ -9,4 +9,9 @@ properties: {group.consumer.min.heartbeat.interval.ms: 100, group.consumer.heart
 workload: {name: group, producers: 1, consumers: 2, end-offset-readers: 0, rate: 40, stay: 0s, group-protocols: [consumer], poll-pause: 300ms,
            consumer: {enable.auto.commit: true, auto.commit.interval.ms: 50, max.poll.records: 1}}
 time-limit: 8s
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-commit-within-poll
+  releases: [4.4.0]
+  anomalies: [group-skip]
+  step: returned the committed offset .*, although no member had received

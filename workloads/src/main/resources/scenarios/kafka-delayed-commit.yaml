@@ -8,4 +8,9 @@ workload: {name: group, producers: 1, consumers: 1, stay: 0s, rate: 20, consumer
 time-limit: 9s
 faults:
   - {id: commit-held, at: 4s, hold: {links: client, api: OffsetCommit, message: request, count: 1}, for: 3s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-delayed-commit
+  releases: [4.4.0]
+  anomalies: [lost-commit]
+  step: returned the committed offset .*, although the group had committed

@@ -18,4 +18,9 @@ faults:
   - {id: cleaner, when: {acked: 100}, clean: {topic: orders, segment: 500ms}, for: 7s}
   - {id: away, when: {acked: 100}, cut: 2-to-1, for: 7s}
   - {id: back, after: {fault: away, delay: 2s}, elect: {partition: orders-0, leader: 2}}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-deleted-key-returns
+  releases: [4.4.0]
+  anomalies: [vanished-read, replica-divergence]
+  step: lacks the tombstone .*, but still has the older value

@@ -6,7 +6,6 @@ target: kafka:4.4.0
 properties: {log.dirs: 'disk-a,disk-b'}
 topics: [{name: orders, partitions: 2, replication-factor: 3, replicas: [[1, 2, 3], [1, 2, 3]]}]
 workload: {name: log, producers: 1, consumers: 1, rate: 20}
-seed: 1
 time-limit: 10s
 after-last-heal: 1s
 recovery-limit: 30s
@@ -17,4 +16,9 @@ faults:
   - {id: crash, at: 1200ms, kill: 2, restart-after: 100ms}
   # The broker exits before it can report the directory as offline.
   - {id: disk-fails, at: 2500ms, fail-log-dir: {nodes: 2, log-dir: disk-b}, for: 5s, optional: true}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-dir-fails-at-startup
+  releases: [4.4.0]
+  anomalies: [node-exit]
+  step: Error starting LogManager.*cleaner-offset-checkpoint

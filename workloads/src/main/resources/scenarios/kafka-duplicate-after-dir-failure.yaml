@@ -13,4 +13,9 @@ faults:
   - {id: move, at: 2s, move-replicas: {nodes: 1, partition: orders-0, every: 1m}, for: 1s}
   - {id: source-fails, at: 3500ms, fail-log-dir: {nodes: 1, log-dir: disk-a}, for: 16s}
   - {id: crash, at: 4500ms, kill: 1, restart-after: 1s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-duplicate-log-dirs
+  releases: [4.4.0]
+  anomalies: [node-exit]
+  step: Duplicate log directories

@@ -12,4 +12,9 @@ recovery-limit: 10s
 faults:
   - {id: error, at: 2s, disk-error: {nodes: 1, operation: fsync, files: disk-b}, for: 2s}
   - {id: move, at: 3s, move-replicas: {nodes: 1, every: 1m}, for: 1s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-duplicate-log-dirs
+  releases: [4.4.0]
+  anomalies: [node-exit]
+  step: Duplicate log directories

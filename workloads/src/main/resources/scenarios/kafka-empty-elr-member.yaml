@@ -5,7 +5,6 @@ about: >
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 2, replicas: [[1, 2]], config: {min.insync.replicas: 2}}]
 workload: {name: log, producers: 1, consumers: 1, rate: 10}
-seed: 1
 time-limit: 12s
 recovery-limit: 45s
 min-acknowledged: 5
@@ -15,4 +14,9 @@ faults:
   - {id: move-and-back, at: 3s, reassign: {partition: orders-0, to: [3, 2]}, for: 2s}
   - {id: slow-copy, at: 4500ms, hold: {from: 1, to: 3, message: request, api: Fetch, nth: 1, count: all}, for: 3s}
   - {id: leader-stops, at: 6s, stop: 3, restart-after: 3s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-removed-elr-member
+  releases: [4.4.0]
+  anomalies: [incomplete-leader, vanished-read, committed-truncation]
+  step: the controller elected .*, although it lacked the committed offsets

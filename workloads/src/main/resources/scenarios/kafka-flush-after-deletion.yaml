@@ -6,7 +6,6 @@ target: kafka:4.4.0
 properties: {log.dirs: 'disk-a,disk-b', log.initial.task.delay.ms: 200, log.segment.delete.delay.ms: 1000, background.threads: 10}
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2, segment.ms: 200}}]
 workload: {name: log, producers: 1, consumers: 1, rate: 40}
-seed: 1
 time-limit: 6s
 recovery-limit: 15s
 faults:
@@ -14,4 +13,10 @@ faults:
   - {id: late-flushes, at: 1300ms, stall-threads: {nodes: 2, threads: 'kafka-scheduler-*'}, for: 3200ms}
   - {id: move, at: 2s, move-replicas: {nodes: 2, partition: orders-0, every: 5s}, for: 1200ms}
   - {id: slow-flushes, at: 4300ms, slow-disk: {nodes: 2, write: 0ms, fsync: 50ms}, for: 1s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-flush-after-deletion
+  releases: [4.4.0]
+  anomalies: [offline-log-dir]
+  step: as offline, although no fault had made its disk fail
+  error: Error while flushing log

@@ -6,20 +6,20 @@ about: >
   broker 3 is elected when broker 1 is killed.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, replicas: [[1, 3, 2]], config: {min.insync.replicas: 2}}]
-properties: {replica.lag.time.max.ms: 2000, controller.socket.timeout.ms: 30000}
-# No consumers: a lost record that had been read would be reported as vanished-read instead.
+properties: {replica.lag.time.max.ms: 3000, controller.socket.timeout.ms: 30000}
 workload: {name: log, producers: 2, consumers: 0, rate: 20}
-time-limit: 40s
+time-limit: 50s
 after-last-heal: 1s
 min-acknowledged: 20
-seed: 1
 faults:
-  - {id: metadata-held, when: {acked: 20}, hold: {from: 1, to: controller, api: Fetch, message: response, count: all}, for: 6s}
-  - {id: third-leaves, when: {acked: 20}, stall: {from: 3, to: 1}, for: 4s}
-  - id: expansion-held
-    when: {event: {is: isr-expand-request, partition: orders-0}}
-    hold: {from: 1, to: controller, api: AlterPartition, message: request}
-    for: 4s
-  - {id: third-lags, when: {injected: expansion-held}, stall: {from: 3, to: 1}, for: 6s}
+  - {id: expansion-held, when: {acked: 40}, hold: {from: 1, to: controller, api: AlterPartition, message: request, nth: 2}, for: 17s}
+  - {id: metadata-held, when: {acked: 40}, hold: {from: 1, to: controller, api: Fetch, message: response, count: all}, for: 11s}
+  - {id: third-leaves, when: {acked: 40}, stall: {from: 3, to: 1}, for: 6s}
+  - {id: third-lags, when: {witnessed: expansion-held}, stall: {from: 3, to: 1}, for: 14s}
   - {id: leader-dies, when: {event: {is: isr-expand, partition: orders-0}}, kill: 1, restart-after: 5s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-forgotten-expansion
+  releases: [3.9.0, 4.4.0]
+  anomalies: [premature-isr-join, lost-write, committed-truncation]
+  step: added broker 3 to the ISR .*, although it lacked the committed offsets

@@ -12,4 +12,9 @@ faults:
   - {id: others-leave, when: {acked: 3}, pause: [1, 3], for: 8s}
   - {id: last-loses-disk, when: {acked: 3, delay: 5s}, wipe: 2, restart-after: 6s}
   - {id: directory-reported-late, when: {acked: 3, delay: 10s}, drop: {from: 2, to: controller, api: AssignReplicasToDirs, message: request, count: all}, for: 22s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-last-leader-wiped
+  releases: [4.4.0]
+  anomalies: []
+  step: 'not recovered.*leader none, ISR \[\]'

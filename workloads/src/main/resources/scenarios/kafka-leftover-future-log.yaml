@@ -6,7 +6,6 @@ target: kafka:4.4.0
 properties: {log.dirs: 'disk-a,disk-b', replica.high.watermark.checkpoint.interval.ms: 200}
 topics: [{name: orders, partitions: 3, replication-factor: 3, replicas: [[2, 1, 3], [2, 1, 3], [2, 1, 3]]}]
 workload: {name: log, producers: 1, consumers: 1, rate: 20}
-seed: 1
 time-limit: 30s
 after-last-heal: 1s
 recovery-limit: 10s
@@ -18,4 +17,9 @@ faults:
   - {id: move, when: {injected: throttle, delay: 500ms}, move-replicas: {nodes: 1, partition: orders-2, every: 1m}, for: 500ms}
   - {id: new-disk, after: move, fail-log-dir: {nodes: 1, log-dir: disk-a, replace: true}, for: 1s}
   - {id: restart, after: {fault: new-disk, delay: 4s}, stop: 1, restart-after: 1s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-leftover-future-log
+  releases: [4.4.0]
+  anomalies: [node-exit]
+  step: DirectoryNotEmptyException

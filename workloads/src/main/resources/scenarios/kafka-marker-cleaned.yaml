@@ -21,4 +21,9 @@ faults:
   - {id: slow-ends, when: {acked: 30}, delay: {links: client, api: EndTxn, message: request, count: all, latency: 700ms}, for: 4s}
   - {id: away, when: {acked: 30, delay: 2s}, close: {link: 2-to-1, api: Fetch, message: request, count: all}, for: 8s}
   - {id: back, after: {fault: away, delay: 3s}, elect: {partition: ledger-0, leader: 2}}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-marker-cleaned
+  releases: [4.4.0]
+  anomalies: [G1a, replica-divergence]
+  step: the transaction aborted, but the former commits it

@@ -23,4 +23,10 @@ faults:
   - {id: third-leads, when: {acked: 20, delay: 2500ms}, elect: {partition: orders-0, leader: 3}}
   - {id: first-leads-again, when: {acked: 20, delay: 8s}, elect: {partition: orders-0, leader: 1}}
   - {id: second-leads, when: {acked: 20, delay: 19s}, elect: {partition: orders-0, leader: 2}}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-missed-epoch
+  releases: [3.9.1, 4.3.1, 4.4.0]
+  unaffected: target-broker
+  anomalies: [premature-commit, vanished-read, committed-truncation]
+  step: the leader had missed epoch \d+ and relied on a fetch

@@ -9,4 +9,9 @@ time-limit: 8s
 recovery-limit: 10s
 faults:
   - {id: power-fails, at: 2s, power-loss: 2, restart-after: 1s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-observer-crash-loop
+  releases: [3.9.1, 4.3.1, 4.4.0]
+  anomalies: [node-exit]
+  step: Expected to be Follower, but the current state is Unattached

@@ -15,4 +15,9 @@ faults:
   - {id: third-lags, at: 5s, cut: {from: 3, to: 1}, for: 7s}
   - {id: move, at: 6s, move-replicas: {nodes: 1, partition: orders-0, every: 1m}, for: 1s}
   - {id: third-leads, at: 10s, elect: {partition: orders-0, leader: 3}}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-read-after-move
+  releases: [3.9.1, 4.4.0]
+  anomalies: [premature-commit, vanished-read, stale-end-offset, incomplete-isr-member]
+  step: to a consumer, although ISR member . lacked

@@ -7,7 +7,7 @@ about: >
   since 4.0.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}]
-workload: {name: log, client: "java:4.4.0", producers: 1, in-flight: 4, consumers: 0, rate: 100}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 0, rate: 100}
 time-limit: 24s
 faults:
   - {id: first-deposed, when: {acked: 50}, isolate: {node: 1, effect: stall}}
@@ -16,4 +16,10 @@ faults:
   - {id: others-unreachable, when: {witnessed: responses-lost, delay: 500ms}, cut: {from: client, to: [2, 3]}, for: 5s}
   # The producer may still know broker 1, from its own old metadata.
   - {id: first-unreachable, when: {witnessed: responses-lost, delay: 500ms}, cut: {from: client, to: 1}, for: 2s}
-expect: valid
+seed: 2
+reproduces:
+  ticket: kafka-rebootstrap
+  releases: [4.4.0]
+  anomalies: [duplicate]
+  step: is at two offsets
+  error: 'broker=1\] Error processing append.*\n.*Out of order sequence number'

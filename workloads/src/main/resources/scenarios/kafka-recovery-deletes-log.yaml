@@ -9,4 +9,10 @@ time-limit: 10s
 faults:
   - {id: crash, at: 2s, kill: [1, 2, 3], restart-after: 1s}
   - {id: full, at: 2500ms, disk-error: {nodes: [1, 2, 3], files: 'orders-0/*.snapshot', error: no-space}, for: 3s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-recovery-deletes-log
+  releases: [4.4.0]
+  anomalies: [vanished-read]
+  step: is now missing
+  error: Found invalid offset during recovery. Deleting the corrupt segment

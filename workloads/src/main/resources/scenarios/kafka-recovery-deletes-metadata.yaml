@@ -12,4 +12,10 @@ recovery-limit: 10s
 faults:
   - {id: crash, at: 2s, kill: [101, 102, 103], restart-after: 1s}
   - {id: full, at: 2500ms, disk-error: {nodes: [101, 102, 103], files: '*.snapshot', error: no-space}, for: 2s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-recovery-deletes-log
+  releases: [4.4.0]
+  anomalies: [lost-write, lost-metadata, node-exit]
+  step: lacks the keys
+  error: Found invalid offset during recovery. Deleting the corrupt segment

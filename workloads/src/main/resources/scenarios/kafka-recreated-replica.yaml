@@ -7,7 +7,6 @@ properties: {log.dirs: 'disk-a,disk-b'}
 # Broker 1 has orders-0 and orders-2 in disk-a.
 topics: [{name: orders, partitions: 3, replication-factor: 3, replicas: [[1, 2, 3], [2, 1, 3], [2, 1, 3]]}]
 workload: {name: log, producers: 1, consumers: 1, rate: 20}
-seed: 1
 time-limit: 30s
 after-last-heal: 1s
 recovery-limit: 10s
@@ -15,4 +14,9 @@ min-acknowledged: 10
 faults:
   - {id: disk-fails, when: {acked: 20}, fail-log-dir: {nodes: 1, log-dir: disk-a}, for: 5s}
   - {id: crash, when: {injected: disk-fails, delay: 50ms}, kill: 1, restart-after: 100ms}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-recreated-replica
+  releases: [4.4.0]
+  anomalies: [unsafe-truncation, node-exit]
+  step: Duplicate log directories

@@ -5,7 +5,9 @@ about: >
   Here the follower stops replicating, and the consumer in its rack falls behind at the same time.
 target: kafka:4.4.0
 racks: [a, b, c]
-properties: {remote.log.storage.system.enable: true}
+# The leader keeps its local segments longer. If the follower had to catch up from the remote tier, kafka-tiered-producer-state
+# would show too.
+properties: {remote.log.storage.system.enable: true, log.local.retention.ms: 6000, log.local.retention.ms@3: 2000}
 topics:
   # The transactors read this topic. It has no replica on broker 3, so the faults do not stop them.
   - {name: orders, partitions: 2, replication-factor: 2, replicas: [[1, 2], [2, 1]]}
@@ -13,7 +15,7 @@ topics:
     partitions: 3
     replication-factor: 3
     replicas: [[1, 2, 3], [1, 2, 3], [1, 2, 3]]
-    config: {min.insync.replicas: 2, remote.storage.enable: true, segment.ms: 5000, local.retention.ms: 2000}
+    config: {min.insync.replicas: 2, remote.storage.enable: true, segment.ms: 5000}
 workload:
   name: txn
   producers: 1
@@ -29,4 +31,10 @@ min-acknowledged: 20
 faults:
   - {id: slow-consumer, at: 3s, hold: {from: client, to: 3, api: Fetch, message: request, count: all}, for: 6s}
   - {id: lagging-follower, at: 3500ms, hold: {from: 3, to: 1, api: Fetch, client-id: broker-3-fetcher-0, message: request, count: all}, for: 6500ms}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-remote-read-aborted
+  releases: [4.4.0]
+  anomalies: [G1a]
+  step: although its transaction aborted
+  error: '(?s)\A(?!.*epoch cache from remote tier).*partition=invoices-0, dir=[^]]*broker-3[^\n]*due to local log retention'

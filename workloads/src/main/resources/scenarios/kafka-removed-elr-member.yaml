@@ -6,7 +6,6 @@ target: kafka:4.4.0
 properties: {broker.heartbeat.interval.ms: 100, broker.session.timeout.ms: 900}
 topics: [{name: orders, partitions: 2, replication-factor: 2, replicas: [[1, 2], [3, 1]], config: {min.insync.replicas: 2}}]
 workload: {name: log, producers: 1, consumers: 1, rate: 10}
-seed: 1
 time-limit: 10s
 recovery-limit: 45s
 min-acknowledged: 5
@@ -15,4 +14,9 @@ faults:
   - {id: move-and-back, at: 1s, reassign: {partition: orders-0, to: [3, 2]}, for: 3s}
   - {id: follower-crashes, at: 2500ms, kill: 2, restart-after: 5s}
   - {id: leader-crashes, at: 6s, kill: 1, restart-after: 1500ms}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-removed-elr-member
+  releases: [4.4.0]
+  anomalies: [no-progress]
+  step: 'ISR \[\] .* had no leader'

@@ -14,7 +14,6 @@ properties:
   controller.quorum.fetch.timeout.ms: 2000
 topics: [{name: orders, partitions: 1, replication-factor: 1}]
 workload: {name: log, producers: 1, consumers: 1, rate: 10, metadata-rate: 5}
-seed: 1
 time-limit: 30s
 after-last-heal: 1s
 recovery-limit: 10s
@@ -25,4 +24,9 @@ faults:
   - {id: removed, when: {injected: slow}, remove-voter: 101, for: 6s}
   # Without an election, the heal could not add controller 101 again.
   - {id: deposed, when: {witnessed: removed, delay: 3s}, kill: 101, restart-after: 1s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-removed-leader
+  releases: [4.4.0]
+  anomalies: [removed-leader]
+  step: although its removal is committed

@@ -15,7 +15,6 @@ properties:
   controller.quorum.request.timeout.ms: 2000
 topics: [{name: orders, partitions: 1, replication-factor: 1}]
 workload: {name: log, producers: 1, consumers: 1, rate: 20}
-seed: 1
 time-limit: 30s
 after-last-heal: 1s
 min-acknowledged: 10
@@ -25,4 +24,9 @@ faults:
   - {id: silent, when: {acked: 5}, hold: {from: 103, to: 101, api: Fetch, message: request, count: all}, for: 2900ms}
   - {id: late, when: {injected: silent}, hold: {from: 101, to: 103, api: BeginQuorumEpoch, message: response}, for: 2900ms}
   - {id: removed, when: {injected: late, delay: 2600ms}, remove-voter: 103, for: 1s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-removed-voter-ack
+  releases: [4.4.0]
+  anomalies: [node-exit]
+  step: Unexpected acknowledgement from non-voter

@@ -24,7 +24,6 @@ workload:
   processing-time: 400ms
   rate: 30
   consumer: {heartbeat.interval.ms: 100}
-seed: 1
 time-limit: 25s
 after-last-heal: 2s
 min-acknowledged: 10
@@ -37,4 +36,9 @@ faults:
   - {id: late, when: {injected: tail}, hold: {link: 1-to-2, api: Fetch, message: request, count: all}, for: 2s}
   - {id: away, when: {injected: tail, delay: 400ms}, elect: {partition: orders-0, leader: 2}, for: 2s}
   - {id: back, after: {fault: away, delay: 1s}, elect: {partition: orders-0, leader: 1}}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-reopened-transaction
+  releases: [4.1.1, 4.4.0]
+  anomalies: [end-offset-regression, stale-end-offset]
+  step: and later the smaller end offset

@@ -17,7 +17,13 @@ workload:
 time-limit: 16s
 min-acknowledged: 20
 faults:
-  - {id: held, when: {acked: 20}, hold: {from: client, to: 1, api: Produce, message: request}, for: 9s}
+  # Not at a full second, when the producer requests metadata: that request must not be held.
+  - {id: held, when: {acked: 30}, hold: {from: client, to: 1, api: Produce, message: request}, for: 9s}
   - {id: second-leads, when: {witnessed: held}, elect: {partition: orders-0, leader: 2}, for: 1s}
-  - {id: first-leads, when: {acked: 50}, elect: {partition: orders-0, leader: 1}, for: 1s}
-expect: valid
+  - {id: first-leads, when: {acked: 60}, elect: {partition: orders-0, leader: 1}, for: 1s}
+seed: 1
+reproduces:
+  ticket: kafka-reorder-without-retries
+  releases: [4.4.0]
+  anomalies: [nonmonotonic-send]
+  step: they received the decreasing offsets

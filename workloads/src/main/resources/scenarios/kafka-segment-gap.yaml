@@ -11,4 +11,10 @@ faults:
   - {id: slow-fsync, at: 1s, slow-disk: {nodes: 3, write: 0ms, fsync: 300ms}, for: 2s}
   - {id: power-loss, at: 2500ms, power-loss: 3, restart-after: 1s}
   - {id: third-leads, at: 7s, elect: {partition: orders-0, leader: 3}}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-segment-gap
+  releases: [4.4.0]
+  anomalies: [vanished-read, replica-divergence]
+  step: and nothing on replica .*, below both high watermarks
+  error: Corruption found in segment

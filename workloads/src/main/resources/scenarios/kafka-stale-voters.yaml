@@ -24,4 +24,9 @@ faults:
   - {id: three-voters, when: {acked: 5}, remove-voter: [104, 105], for: 1500ms}
   - {id: deposed, when: {witnessed: three-voters, delay: 300ms}, isolate: {node: 101, effect: cut}, for: 6s}
   - {id: split, after: {fault: deposed, delay: 2s}, halves: {side: [1, 101, 102], effect: cut}, for: 8s}
-expect: valid
+seed: 3
+reproduces:
+  ticket: kafka-voters-lost
+  releases: [4.4.0]
+  anomalies: [vanished-read, committed-truncation, lost-metadata, stale-voters, node-exit]
+  step: leads epoch .* with the voters .*, although its log has the voters

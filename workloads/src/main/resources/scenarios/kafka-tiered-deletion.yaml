@@ -21,7 +21,6 @@ topics:
     config: {min.insync.replicas: 2}
 # Sends to the deleted topic must not delay those to the other.
 workload: {name: log, producers: 2, consumers: 1, rate: 30, in-flight: 500, producer: {max.block.ms: 100, delivery.timeout.ms: 3000}}
-seed: 1
 time-limit: 19s
 recovery-limit: 15s
 max-unavailable: 6s
@@ -29,4 +28,9 @@ faults:
   - {id: leader-killed, at: 4s, kill: leader(__remote_log_metadata-0), restart-after: 10s}
   # The deletion precedes the fencing of the killed broker.
   - {id: deleted, when: {injected: leader-killed, delay: 300ms}, recreate-topic: archive, for: 10s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-tiered-deletion
+  releases: [4.4.0]
+  anomalies: [unavailable]
+  step: acknowledged no send from

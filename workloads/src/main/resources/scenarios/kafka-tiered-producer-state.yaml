@@ -28,4 +28,10 @@ faults:
   - {id: move-0, at: 8s, reassign: {partition: invoices-0, to: [3, 2]}}
   - {id: move-1, at: 8s, reassign: {partition: invoices-1, to: [3, 2]}}
   - {id: move-2, at: 8s, reassign: {partition: invoices-2, to: [3, 2]}}
-expect: valid
+seed: 2
+reproduces:
+  ticket: kafka-tiered-producer-state
+  releases: [4.4.0]
+  anomalies: [G1a]
+  step: although its transaction aborted
+  error: 'Updated the epoch cache from remote tier'

@@ -11,4 +11,9 @@ recovery-limit: 60s
 faults:
   # The heal adds broker 2 again.
   - {id: remove-and-add, at: 1s, reassign: {partition: orders-0, to: [1, 3]}, for: 1s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-unassigned-directory
+  releases: [4.4.0]
+  anomalies: [misplaced-replica]
+  step: the metadata log has it in no directory

@@ -20,4 +20,9 @@ recovery-limit: 15s
 faults:
   # Both members join, the first joins the rebalance, and then requests the second round.
   - {id: second-round-lost, at: 0s, drop: {from: client, to: 1, api: JoinGroup, message: request, nth: 4}, for: 3s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-unassigned-partitions
+  releases: [4.4.0]
+  anomalies: [no-progress]
+  step: received none of the records of orders-2

@@ -9,7 +9,6 @@ topics:
   - {name: invoices, partitions: 2, replication-factor: 2, replicas: [[2, 1], [3, 1]], config: {min.insync.replicas: 2}}
 workload: {name: txn, producers: 1, in-flight: 2, consumers: 1, transactors: 2, sends: 4, abort-percent: 0, rate: 20,
            producer: {request.timeout.ms: 3000, delivery.timeout.ms: 4000, transaction.timeout.ms: 4000}}
-seed: 1
 time-limit: 14s
 min-acknowledged: 20
 faults:
@@ -22,4 +21,10 @@ faults:
   - {id: retries-late, after: {fault: ends-wait, delay: 200ms}, hold: {links: client, api: EndTxn, message: request, count: all}, for: 4s}
   - {id: second-leads, when: {injected: retries-late}, elect: {partition: __transaction_state-0, leader: 2}}
   - {id: third-leads, when: {injected: second-leads, delay: 700ms}, elect: {partition: __transaction_state-0, leader: 3}}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-uncommitted-outcome
+  releases: [4.4.0]
+  anomalies: [torn-txn]
+  step: must have committed, because one of its records was read
+  error: state is COMPLETE_ABORT, but received transaction marker result to send. COMMIT

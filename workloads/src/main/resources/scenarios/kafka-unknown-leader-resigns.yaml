@@ -13,7 +13,6 @@ properties:
   controller.quorum.fetch.timeout.ms: 2000
 topics: [{name: orders, partitions: 1, replication-factor: 1}]
 workload: {name: log, producers: 1, consumers: 1, rate: 20}
-seed: 1
 time-limit: 30s
 after-last-heal: 1s
 min-acknowledged: 10
@@ -24,4 +23,9 @@ faults:
   # 102 is elected with the vote of 103, and resigns because no voter fetches from it.
   - {id: unannounced, after: {fault: removed}, close: {link: 102-to-103, api: BeginQuorumEpoch, message: request, count: all}, for: 10s}
   - {id: deposed, after: {fault: removed, delay: 500ms}, isolate: {node: 101, effect: cut}, for: 9s}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-unknown-leader-resigns
+  releases: [4.4.0]
+  anomalies: [node-exit]
+  step: Unknown leader endpoints

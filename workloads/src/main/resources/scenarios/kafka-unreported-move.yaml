@@ -6,7 +6,6 @@ target: kafka:4.4.0
 properties: {log.dirs: 'disk-a,disk-b'}
 topics: [{name: orders, partitions: 6, replication-factor: 3}]
 workload: {name: log, producers: 1, consumers: 1, rate: 60}
-seed: 1
 time-limit: 9s
 after-last-heal: 3s
 recovery-limit: 60s
@@ -17,4 +16,9 @@ faults:
   # The second future log must not catch up before the second response.
   - {id: throttle, at: 3400ms, config: {brokers: 2, set: {replica.alter.log.dirs.io.max.bytes.per.second: 1}}, for: 2s}
   - {id: move-back, at: 3700ms, move-replicas: {nodes: 2, partition: orders-0, every: 1m}, for: 500ms}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-unreported-move
+  releases: [4.4.0]
+  anomalies: [misplaced-replica]
+  step: reported its replicas in .*, but the metadata log has them in

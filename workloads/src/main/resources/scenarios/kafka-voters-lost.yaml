@@ -25,4 +25,10 @@ faults:
   - {id: nothing-commits, at: start, blackhole: {from: [102, 103], to: 101, direction: request}, for: 25s}
   # A broker that finds the new leader just before it truncates can join, and fails only at its next controller lookup.
   - {id: forces-lookup, at: start, close: {links: controller, api: BrokerRegistration, message: request, count: all}, for: 30s, optional: true}
-expect: valid
+seed: 1
+reproduces:
+  ticket: kafka-voters-lost
+  releases: [4.3.1, 4.4.0]
+  anomalies: []
+  step: the cluster is not ready
+  error: 'id=[12]\] Truncated to offset 0 from Fetch response(?s)(?!.*Latest set of voters)'

@@ -48,9 +48,9 @@ public final class ListCommand implements Runnable {
     static final Set<String> FIRST_SCENARIOS = Set.of(
             "quickstart",
             "network-partition",
-            "rolling-upgrade",
             "transactions-coordinator-killed",
             "groups-under-rebalance",
+            "power-loss",
             "acks-1-leader-lost",
             "unclean-election",
             "produce-response-lost",

@@ -10,6 +10,7 @@ import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.harness.scenario.ReproducedBug;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
@@ -171,7 +172,8 @@ final class RunCommand implements Callable<Integer> {
                 }
             } while (watched.awaitSave(stop));
             SimulationWorker.stopIdle(); // the shutdown hook halts the JVM as soon as the command has ended
-            return shutdown.exitCode();
+            int last = shutdown.exitCode();
+            return shutdown.exitWith(watched.hasUnreportedSave() ? ExitCode.worse(last, ExitCode.UNKNOWN) : last);
         }
     }
 
@@ -227,7 +229,7 @@ final class RunCommand implements Callable<Integer> {
         try {
             ScenarioRun.Result result = new ScenarioRun(settings, console, stop, Clock.system())
                     .keepingData(keepData)
-                    .announcingVerdictTo(checked -> shutdown.exitWith(printVerdict(settings, checked, known, console)))
+                    .announcingVerdictTo(checked -> shutdown.exitWith(printVerdict(resolved, checked, known, console)))
                     .execute(Instant.now());
             RunOutput.printSequel(console, result.directory(), result.verdict().outcome());
             return shutdown.exitCode();
@@ -244,12 +246,14 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /** Prints the verdict, and returns its exit code. */
-    private static int printVerdict(RunSettings settings, ScenarioRun.Result result, Baseline known, Console console) {
+    private int printVerdict(ResolvedScenario resolved, ScenarioRun.Result result, Baseline known, Console console) {
+        RunSettings settings = resolved.settings;
         TrialKey key = Trial.of(settings).key();
         TrialResult classified =
                 TrialResult.of(key, ExpectedVerdict.VALID, result).against(known);
-        new RunOutput(console, result.verdict())
-                .expecting(TrialResult.of(key, settings.scenario().expected(), result)
+        RunOutput output = new RunOutput(console, result.verdict());
+        ReproducedBug.of(scenario, resolved.text).ifPresent(bug -> output.reproducing(bug, result.directory()));
+        output.expecting(TrialResult.of(key, settings.scenario().expected(), result)
                         .against(known))
                 .comparing(classified, known)
                 .printVerdict(result.directory());

@@ -7,6 +7,7 @@ import io.sunder.harness.report.TerminalSummary;
 import io.sunder.harness.report.TerminalSummary.Rank;
 import io.sunder.harness.report.TerminalVerdict;
 import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.scenario.ReproducedBug;
 import io.sunder.harness.summary.FindingSummary;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Category;
@@ -60,6 +61,17 @@ final class RunOutput {
         return result.findings().expectedAnomalies().stream()
                 .map(AnomalyKind::json)
                 .collect(Collectors.joining(" or ", "only ", ", but the violations are " + result.anomalies()));
+    }
+
+    /** Says whether the run shows the bug that its scenario describes. */
+    void reproducing(ReproducedBug bug, RunDirectory run) {
+        List<String> differences = bug.differences(verdict, run.logs());
+        summary.add(
+                Rank.IMPORTANT,
+                "bug",
+                differences.isEmpty()
+                        ? "reproduces " + bug.ticket()
+                        : "differs from " + bug.ticket() + ": " + String.join(", ", differences));
     }
 
     /** Adds what the user's own programs have appended to the history. */

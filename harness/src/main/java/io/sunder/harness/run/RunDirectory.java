@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.FileAppender;
 import io.sunder.harness.cluster.DirectoryTree;
+import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.evidence.NodeData;
 import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.StateFile;
@@ -15,6 +16,7 @@ import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Verdict;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -321,6 +323,20 @@ public final class RunDirectory {
     /** Returns the path of the harness's log. */
     public Path log() {
         return path.resolve("sunder.log");
+    }
+
+    /** Returns the existing log files of the harness, of the client programs and of the nodes. */
+    public List<Path> logs() {
+        return Stream.of(Stream.of(log()), entries(clients()), entries(nodes()).map(node -> new NodeFiles(node).log()))
+                .flatMap(logs -> logs)
+                .filter(Files::isRegularFile)
+                .toList();
+    }
+
+    private static Stream<Path> entries(Path directory) {
+        return Stream.ofNullable(directory.toFile().listFiles())
+                .flatMap(Stream::of)
+                .map(File::toPath);
     }
 
     /** Returns the path of the file that lists the API addresses of the link engines during the run. */

@@ -50,12 +50,12 @@ public record ExpectedVerdict(String verdict, Set<AnomalyKind> anomalies) {
                 INVALID, names.stream().map(ExpectedVerdict::anomaly).collect(Collectors.toSet()));
     }
 
-    private static Syntax anomalySyntax() {
+    static Syntax anomalySyntax() {
         return ScalarSyntax.oneOf(
                 () -> Stream.of(AnomalyKind.values()).map(AnomalyKind::json).toList(), ExpectedVerdict::anomaly);
     }
 
-    private static AnomalyKind anomaly(YamlValue name) {
+    static AnomalyKind anomaly(YamlValue name) {
         return AnomalyKind.named(name.text())
                 .orElseThrow(() -> name.error("unknown anomaly '" + name.text() + "'; "
                         + Suggestion.orAll(

@@ -132,6 +132,7 @@ public final class ScenarioSyntax {
             key("claim", CLAIM, "Checks against a stricter contract than the settings give, as in {acks: all}."),
             key("expect", ExpectedVerdict.SYNTAX, "The verdict that a campaign accepts.")
                     .orElse("valid"),
+            key(ReproducedBug.KEY, ReproducedBug.SYNTAX, "The bug that the scenario shows with its target and seed."),
             // These occur only in a run's schedule.yaml.
             KeySyntax.internal("run", DictionarySyntax.of(ScalarSyntax.TEXT)),
             KeySyntax.internal("not-injected", Syntax.ANY));

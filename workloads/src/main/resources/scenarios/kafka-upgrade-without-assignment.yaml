@@ -1,9 +1,8 @@
-# A group assigns no partition after its conversion to the consumer protocol; see docs/findings/kafka-upgrade-without-assignment.md.
-# This episode of a hunt is not shrunk. It depends on its seed, and needs --runtime simulation.
-name: hunt
-about: An episode with the features small-replica-fetches, short-broker-timeout, short-broker-sessions, compressed-offsets, group, small-isr,
-  second-topic, unreplicated-topic, deleted-records, short-delivery-timeout, consumer-protocol, classic-assignor, static-members, short-poll-interval,
-  long-group-id.
+name: kafka-upgrade-without-assignment
+about: >
+  A group consumes nothing after a static member converts it to the consumer protocol during a rebalance. A lost
+  SyncGroup request restarts the rebalance, which clears the assignments. The conversion then keeps the empty
+  assignments as current. Only some seeds restart a member with the new protocol at that moment.
 target: kafka:4.4.0
 brokers: 3
 controllers: 1
@@ -57,7 +56,6 @@ after-last-heal: 150ms
 recovery-limit: 15s
 min-acknowledged: 10
 unavailable-limit: 1s
-seed: 485
 faults:
 - id: f1
   when: {acked: 12}
@@ -137,4 +135,9 @@ faults:
   stop: 1
   restart-after: 600ms
   optional: true
-expect: valid
+seed: 485
+reproduces:
+  ticket: kafka-upgrade-without-assignment
+  releases: [4.4.0]
+  anomalies: [no-progress]
+  step: received none of the records
