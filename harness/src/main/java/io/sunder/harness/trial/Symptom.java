@@ -1,6 +1,5 @@
 package io.sunder.harness.trial;
 
-import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.signature.Signature;
 import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.harness.trial.TrialResult.Status;
@@ -45,14 +44,6 @@ public final class Symptom {
                 signature.anomaly().json(),
                 result -> result.newFindings().stream()
                         .anyMatch(group -> group.signature().hasCauseOf(signature)));
-    }
-
-    /** Returns the symptom of a bug of the shipped baseline: a violation matches its ticket, and none is new. */
-    public static Symptom ofKafkaBug(String ticket) {
-        return new Symptom(ticket, result -> {
-            TrialResult classified = result.against(Baseline.kafka());
-            return classified.hasOnlyKnownFindings() && classified.tickets().contains(ticket);
-        });
     }
 
     /** Returns the symptom of a verdict, whatever its reason. */

@@ -2,8 +2,6 @@ package io.sunder.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.campaign.Merge;
@@ -15,7 +13,6 @@ import io.sunder.harness.signature.SyntheticRun;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.summary.GitHubNotes;
 import io.sunder.harness.trial.ResultFile;
-import io.sunder.harness.trial.Symptom;
 import io.sunder.harness.trial.TrialFindings;
 import io.sunder.harness.trial.TrialKey;
 import io.sunder.harness.trial.TrialResult;
@@ -127,16 +124,6 @@ class BaselineCommandTest {
         assertThat(Files.readString(folder.resolve("step.md")))
                 .containsSubsequence(
                         "### New findings", "### Known findings", "matches KAFKA-15591", "### No longer seen");
-    }
-
-    @Test
-    void theSelfTestAcceptsOnlyTheCauseOfItsBug() {
-        TrialResult known = result(1, new SyntheticRun(SyntheticRun.KAFKA_15591), ExpectedVerdict.VALID);
-        TrialResult mixed = result(2, new SyntheticRun(SyntheticRun.KNOWN_AND_NEW), ExpectedVerdict.VALID);
-
-        assertTrue(Symptom.ofKafkaBug("KAFKA-15591").isShownBy(known));
-        assertFalse(Symptom.ofKafkaBug("KAFKA-9199").isShownBy(known));
-        assertFalse(Symptom.ofKafkaBug("KAFKA-15591").isShownBy(mixed));
     }
 
     @Test

@@ -60,13 +60,6 @@ class CleanupIT {
                 .containsExactly(UnknownReason.Kind.FAULT_WITHOUT_EFFECT);
     }
 
-    @Test
-    void aFollowerKeepsUncommittedRecordsIfItsLeaderHasMissedTheStartOfAnEpoch() {
-        assertThat(simulate(library("kafka-compacted-epoch-start")).violations())
-                .extracting(Findings::kind)
-                .contains(AnomalyKind.VANISHED_READ);
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"kafka-marker-cleaned", "kafka-deleted-key-returns"})
     void aReplicaDivergesOnlyIfItIsAwayForLongerThanTheDeleteRetention(String name) {

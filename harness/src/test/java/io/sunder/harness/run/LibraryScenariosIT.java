@@ -142,15 +142,12 @@ class LibraryScenariosIT {
         simulateValid(scenario, "kafka", LIGHT_RATE);
     }
 
-    /** The seed decides how much of the metadata log is lost, and most seeds lose enough. */
     @ParameterizedTest
     @ValueSource(strings = {"kafka-observer-crash-loop", "kafka-commit-before-fsync"})
     void aPowerFailureShowsAKnownBugOfKafka(String name) throws InterruptedException {
         Scenario scenario = library(name);
-        ScenarioRun.Result run = simulate(scenario.withSeed(1));
-        for (int seed = 2; seed <= 12 && run.violations().isEmpty(); seed++) {
-            run = simulate(scenario.withSeed(seed));
-        }
+
+        ScenarioRun.Result run = simulate(scenario);
 
         assertThat(Baseline.kafka()
                         .classify(

@@ -3,13 +3,11 @@ package io.sunder.harness.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.simulator.SimulatorJdk;
 import io.sunder.workloads.client.Clock;
@@ -17,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,39 +42,6 @@ class LogDirectoriesIT {
         assertThat(verdict.outcome()).as(verdict::toJson).isEqualTo(Verdict.Outcome.VALID);
         assertThat(verdict.faults())
                 .anyMatch(fault -> fault.witness().orElse("").contains(witness));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "kafka-stale-future-log, kafka-stale-future-log",
-        "kafka-duplicate-log-dirs, kafka-duplicate-log-dirs",
-        "kafka-duplicate-after-dir-failure, kafka-duplicate-log-dirs",
-        "kafka-leftover-future-log, kafka-leftover-future-log",
-        "kafka-recreated-replica, kafka-recreated-replica",
-        "kafka-unreported-move, kafka-unreported-move",
-        "kafka-dir-fails-at-startup, kafka-dir-fails-at-startup",
-        "kafka-flush-after-deletion, kafka-flush-after-deletion",
-        "kafka-20961, KAFKA-20961",
-        "kafka-read-after-move, kafka-read-after-move",
-        "kafka-recovery-deletes-log, kafka-recovery-deletes-log",
-        "kafka-recovery-deletes-metadata, kafka-recovery-deletes-log",
-    })
-    void aScenarioShowsAKnownBugOfKafka(String name, String ticket) throws InterruptedException {
-        ScenarioRun.Result run = simulate(name);
-
-        assertThat(Baseline.kafka()
-                        .classify(run.violations(), name, run.verdict().provenance()))
-                .extracting(group -> group.ticket().orElse("new"))
-                .containsOnly(ticket);
-    }
-
-    @Test
-    void aFlushAfterAMoveTakesADirectoryOfflineInAnOldRelease() throws InterruptedException {
-        Verdict verdict = simulate("kafka-19571").verdict();
-
-        assertThat(verdict.count(AnomalyKind.OFFLINE_LOG_DIR, AnomalyKind.AnomalyClass.VIOLATION))
-                .as(verdict::toJson)
-                .isPositive();
     }
 
     private ScenarioRun.Result simulate(String name) throws InterruptedException {

@@ -3,7 +3,6 @@ package io.sunder.harness.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.simulator.shim.ProcessLog.LogLevel;
@@ -15,10 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Simulates faults that stay active, and stalls that no heal ends. */
+/** Simulates faults that stay active. */
 @Tag("features")
 @Execution(ExecutionMode.SAME_THREAD)
 class OutagesIT {
@@ -37,12 +35,5 @@ class OutagesIT {
         Verdict verdict = simulate(ScenarioLibrary.text(name).orElseThrow());
 
         assertThat(verdict.outcome()).as(verdict::toPrettyJson).isEqualTo(Outcome.VALID);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"kafka-17375, NO_PROGRESS", "kafka-19354, STALLED_METADATA"})
-    void aKnownBugStalls(String name, AnomalyKind anomaly) {
-        assertThat(simulate(ScenarioLibrary.text(name).orElseThrow()).count(anomaly))
-                .isPositive();
     }
 }

@@ -3,7 +3,6 @@ package io.sunder.harness.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -12,7 +11,6 @@ import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.QuorumEvent.MetadataWrite;
-import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.simulator.SimulatorJdk;
 import io.sunder.workloads.client.Clock;
@@ -21,7 +19,6 @@ import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the library's scenarios of the controller quorum on Apache Kafka, in simulation. */
 @Tag("features")
 class QuorumScenariosIT {
-    private static final int MAX_SEEDS = 4;
 
     @TempDir
     private Path store;
@@ -42,7 +38,7 @@ class QuorumScenariosIT {
     @ParameterizedTest
     @ValueSource(strings = {"voter-changes", "combined-nodes"})
     void theMetadataSurvivesAChangeOfTheActiveController(String name) throws InterruptedException {
-        ScenarioRun.Result run = simulate(name, 1);
+        ScenarioRun.Result run = simulate(name);
 
         assertThat(run.verdict().outcome()).as(run.verdict()::toJson).isEqualTo(Verdict.Outcome.VALID);
         assertThat(HistoryIndex.of(run.directory().history()).cluster().quorum().values().stream()
@@ -54,38 +50,8 @@ class QuorumScenariosIT {
                 .hasSizeGreaterThan(1);
     }
 
-    @Test
-    void aControllerThatMissesTwoVotersLosesAcknowledgedMetadata() throws InterruptedException {
-        ScenarioRun.Result run = simulate("kafka-stale-voters", 1);
-        for (int seed = 2; seed <= MAX_SEEDS && run.verdict().count(AnomalyKind.LOST_METADATA) == 0; seed++) {
-            run = simulate("kafka-stale-voters", seed);
-        }
-
-        assertThat(run.verdict().count(AnomalyKind.LOST_METADATA)).isPositive();
-        assertThat(Baseline.kafka()
-                        .classify(
-                                run.violations(),
-                                "kafka-stale-voters",
-                                run.verdict().provenance()))
-                .filteredOn(group -> group.signature().anomaly().concernsNode())
-                .extracting(group -> group.ticket().orElse("new"))
-                .containsOnly("kafka-voters-lost");
-    }
-
-    @Test
-    void aLeaderWhoseRemovalTimesOutKeepsLeading() throws InterruptedException {
-        String name = "kafka-removed-leader";
-        ScenarioRun.Result run = simulate(name, 1);
-
-        assertThat(Baseline.kafka()
-                        .classify(run.violations(), name, run.verdict().provenance()))
-                .extracting(group -> group.ticket().orElse("new"))
-                .containsOnly(name);
-    }
-
-    private ScenarioRun.Result simulate(String name, long seed) throws InterruptedException {
-        Scenario scenario = ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow())
-                .withSeed(seed);
+    private ScenarioRun.Result simulate(String name) throws InterruptedException {
+        Scenario scenario = ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow());
         RunSettings settings = new RunSettings(
                 scenario,
                 ScenarioWriter.text(scenario),

@@ -3,13 +3,11 @@ package io.sunder.harness.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -17,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates the faults that change topics. A valid verdict implies that each of them had its witness and was healed. */
@@ -61,33 +58,5 @@ class TopicChangesIT {
         Verdict verdict = simulate(ScenarioLibrary.text(name).orElseThrow());
 
         assertThat(verdict.outcome()).as(verdict::toPrettyJson).isEqualTo(Outcome.VALID);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"kafka-removed-elr-member, NO_PROGRESS", "kafka-empty-elr-member, INCOMPLETE_LEADER"})
-    void aRemovedReplicaStaysEligible(String name, AnomalyKind expected) {
-        Verdict verdict = simulate(ScenarioLibrary.text(name).orElseThrow());
-
-        assertThat(verdict.violations()).extracting(found -> found.kind()).contains(expected);
-    }
-
-    @Test
-    void aRestartAfterADeletionOfRecordsDuplicatesARetry() {
-        Verdict verdict =
-                simulate(ScenarioLibrary.text("kafka-deleted-producer-state").orElseThrow());
-
-        assertThat(verdict.violations()).extracting(found -> found.kind()).containsExactly(AnomalyKind.DUPLICATE);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"kafka-19154", "kafka-20742"})
-    void aGroupSkipsTheFirstRecordsOfANewPartition(String name) {
-        String scenario = ScenarioLibrary.text(name).orElseThrow();
-
-        assertThat(IntStream.rangeClosed(1, 3)
-                        .mapToObj(seed -> simulate(scenario + "seed: " + seed + "\n"))
-                        .anyMatch(verdict -> verdict.violations().stream()
-                                .anyMatch(found -> found.kind() == AnomalyKind.GROUP_SKIP)))
-                .isTrue();
     }
 }

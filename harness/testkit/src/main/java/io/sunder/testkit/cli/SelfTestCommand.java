@@ -12,7 +12,6 @@ import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.testkit.defect.DefectResult;
 import io.sunder.testkit.defect.DefectTrials;
-import io.sunder.testkit.defect.RealBug;
 import io.sunder.testkit.history.ConfusionMatrix;
 import io.sunder.testkit.history.SelfTest;
 import java.io.IOException;
@@ -20,11 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,6 +28,7 @@ import picocli.CommandLine.Option;
 /** {@code sunder selftest}: tests whether Sunder's verdicts are correct. */
 @Command(
         name = "selftest",
+        subcommands = {CorpusCommands.Save.class, CorpusCommands.Recheck.class},
         description = {
             "Tests that Sunder finds planted bugs and reports no false alarms.",
             "Runs the scenario of every defect of the built-in broker twice: the defect must be found, and the run without it",
@@ -44,7 +41,6 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  sunder selftest --jobs 2",
             "  sunder selftest --defect KIP-101,KIP-207 --json | tail -n 1 | jq .",
-            "  sunder selftest --real --times 10 --defect KAFKA-20734",
             "  sunder selftest --histories",
             "  sunder selftest --histories --count 10000 --seed 7 --json | jq .diagonal",
             "",
@@ -57,21 +53,10 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
     private boolean histories;
 
     @Option(
-            names = "--real",
-            description = "Run the known bugs of Kafka releases, each on a version with the bug and on one without.")
-    private boolean real;
-
-    @Option(
-            names = "--times",
-            paramLabel = "N",
-            description = "With --real: number of runs on each version, with seeds starting at --seed (default: 1).")
-    private Optional<Integer> times = Optional.empty();
-
-    @Option(
             names = "--defect",
             paramLabel = "DEFECT",
             split = ",",
-            description = "Test only these defects or real bugs (comma-separated).")
+            description = "Test only these defects (comma-separated).")
     private List<String> only = new ArrayList<>();
 
     @Mixin
@@ -89,7 +74,7 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "The seed for --histories, or the first seed for --real (default: ${DEFAULT-VALUE}).")
+            description = "The seed for --histories (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Option(
@@ -104,12 +89,6 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (real) {
-            return realBugs();
-        }
-        if (times.isPresent()) {
-            throw new UsageException("--times requires --real");
-        }
         if (!histories) {
             return defects();
         }
@@ -127,32 +106,19 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
         }
     }
 
-    private int realBugs() throws InterruptedException {
-        if (histories || jobs.count() != 1) {
-            throw new UsageException("--real cannot be combined with --histories or --jobs");
-        }
-        int runs = UsageException.requireAtLeast(1, "--times", times.orElse(1));
-        List<RealBug> bugs = select(RealBug.ALL, RealBug::find);
-        try (Console console = StandardOutput.console().ticking();
-                GracefulShutdown shutdown = new GracefulShutdown()) {
-            DefectTrials trials = new DefectTrials(new TrialRunner(shutdown.runs()), directory);
-            List<RealBug.Rates> rates = new ArrayList<>();
-            for (RealBug bug : bugs) {
-                rates.add(trials.run(bug, seed, runs, console));
-            }
-            String summary = rates.stream().map(RealBug.Rates::row).collect(Collectors.joining("\n"));
-            boolean passed = rates.stream().allMatch(RealBug.Rates::passed);
-            return finish(shutdown, console, summary, RealBug.Rates.json(rates), passed);
-        }
-    }
-
     private int defects() throws InterruptedException {
         int jobCount = jobs.count();
         DefectCatalogue catalogue = DefectCatalogue.ofBuiltInBroker();
         List<PlantedDefect> withScenario = catalogue.defects().stream()
                 .filter(defect -> defect.scenarioText().isPresent())
                 .toList();
-        List<PlantedDefect> defects = select(withScenario, catalogue::find);
+        List<PlantedDefect> defects = only.isEmpty()
+                ? withScenario
+                : UsageException.wrapInvalid(() -> only.stream()
+                        .map(String::trim)
+                        .map(catalogue::find)
+                        .distinct()
+                        .toList());
         try (Console console = StandardOutput.console().ticking();
                 GracefulShutdown shutdown = new GracefulShutdown()) {
             console.print(DefectResult.heading());
@@ -162,14 +128,6 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
             boolean passed = results.stream().allMatch(DefectResult::passed);
             return finish(shutdown, console, DefectResult.summary(results), DefectResult.json(results), passed);
         }
-    }
-
-    /** Returns the bugs that {@code --defect} names, or else all. */
-    private <T> List<T> select(List<T> all, Function<String, T> find) {
-        return only.isEmpty()
-                ? all
-                : UsageException.wrapInvalid(() ->
-                        only.stream().map(String::trim).map(find).distinct().toList());
     }
 
     private int finish(GracefulShutdown shutdown, Console console, String summary, String jsonLine, boolean passed) {

@@ -1,6 +1,5 @@
 package io.sunder.testkit.defect;
 
-import io.sunder.harness.report.Console;
 import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.scenario.Scenario;
@@ -18,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -68,34 +66,6 @@ public final class DefectTrials {
             reportCompleted.run();
         });
         return results;
-    }
-
-    /**
-     * Tests a bug of a Kafka release with the seeds from {@code firstSeed} on. Runs one cluster at a time, because these
-     * bugs depend on timing.
-     *
-     * @param times the number of runs on each version
-     */
-    public RealBug.Rates run(RealBug bug, long firstSeed, int times, Console console) throws InterruptedException {
-        return new RealBug.Rates(
-                bug, grades(bug, true, firstSeed, times, console), grades(bug, false, firstSeed, times, console));
-    }
-
-    private List<Grade> grades(RealBug bug, boolean affected, long firstSeed, int times, Console console)
-            throws InterruptedException {
-        List<Grade> grades = new ArrayList<>();
-        for (int i = 0; i < times && !runner.isStopped(); i++) {
-            String name = bug.id() + "  " + bug.version(affected) + "  seed " + (firstSeed + i);
-            console.progress(name);
-            Trial trial =
-                    Trial.of(settings(bug.scenario(affected).withSeed(firstSeed + i), bug.scenarioText(), affected));
-            runner.sample(trial, runner.executor()).ifPresent(result -> {
-                GradedTrial graded = grade(result, Symptom.ofKafkaBug(bug.id()), affected);
-                console.print(String.format(Locale.ROOT, "%s %4.0f s  %s", name, graded.seconds(), graded.text()));
-                grades.add(graded.grade());
-            });
-        }
-        return grades;
     }
 
     /** Returns the result of a defect, or empty if one of its two trials has not ended. */

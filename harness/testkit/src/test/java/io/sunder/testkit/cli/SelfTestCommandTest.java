@@ -23,10 +23,7 @@ class SelfTestCommandTest {
             selftest --defect nope                  | no defect 'nope'; 'sunder list defects' shows all
             selftest --jobs 0                     | --jobs must be at least 1, not 0
             selftest --histories --defect KIP-101   | --defect cannot be combined with --histories
-            selftest --real --defect KIP-101        | no real bug 'KIP-101'; known: KAFKA-20734
-            selftest --real --times 0             | --times must be at least 1, not 0
-            selftest --real --histories           | --real cannot be combined with --histories or --jobs
-            selftest --times 2                    | --times requires --real
+            selftest save nope                    | no run's name starts with 'nope'
             selftest --histories --count 0        | --count
             """)
     void rejectsInvalidArguments(String arguments, String expected) {

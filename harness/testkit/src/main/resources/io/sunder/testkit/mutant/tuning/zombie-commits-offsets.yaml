@@ -10,6 +10,6 @@ workload: {name: txn, producers: 1, consumers: 1, rate: 30, transactors: 2, abor
            consumer: {max.poll.interval.ms: 1000, heartbeat.interval.ms: 100}}
 time-limit: 8s
 min-acknowledged: 20
-seed: 1
+seed: 2
 faults:
   - {at: 3s, hold: {links: client, api: TxnOffsetCommit, message: request, transactional-id: sunder-transactor-1}, for: 3s}

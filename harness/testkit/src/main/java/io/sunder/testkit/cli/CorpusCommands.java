@@ -1,0 +1,146 @@
+package io.sunder.testkit.cli;
+
+import io.sunder.harness.cli.ExitCode;
+import io.sunder.harness.cli.GracefulShutdown;
+import io.sunder.harness.cli.SharedOptions;
+import io.sunder.harness.cli.StandardOutput;
+import io.sunder.harness.report.Console;
+import io.sunder.harness.run.SimulatedRun;
+import io.sunder.harness.target.CacheDirectory;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.UsageException;
+import io.sunder.testkit.corpus.Corpus;
+import io.sunder.testkit.corpus.CorpusCase;
+import io.sunder.testkit.corpus.CorpusRow;
+import io.sunder.testkit.corpus.CorpusTable;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code sunder selftest save} and {@code recheck}, which work on the {@link Corpus}. */
+final class CorpusCommands {
+    private CorpusCommands() {}
+
+    static final class Selection {
+        @Parameters(
+                paramLabel = "PREFIX",
+                arity = "0..*",
+                description = "Only the runs whose names start like this, such as kafka-, planted- or mutant-.")
+        private List<String> prefixes = new ArrayList<>();
+
+        @Option(
+                names = "--folder",
+                paramLabel = "DIR",
+                description = "The directory of the runs (default: saved-runs in Sunder's cache).")
+        private Optional<Path> directory = Optional.empty();
+
+        Corpus corpus() {
+            return new Corpus(directory.orElseGet(() -> CacheDirectory.find().resolve("saved-runs")));
+        }
+
+        List<CorpusCase> cases() {
+            List<CorpusCase> all = CorpusCase.all();
+            for (String prefix : prefixes) {
+                if (all.stream().noneMatch(one -> one.name().startsWith(prefix))) {
+                    throw new UsageException("no run's name starts with '" + prefix + "'");
+                }
+            }
+            return all.stream()
+                    .filter(one -> prefixes.isEmpty() || prefixes.stream().anyMatch(one.name()::startsWith))
+                    .toList();
+        }
+    }
+
+    @Command(
+            name = "save",
+            description = {
+                "Saves a run of each library scenario, planted defect and mutant.",
+                "Runs are simulated where possible. A saved run is repeated only if its scenario has changed."
+            })
+    static final class Save implements Callable<Integer> {
+        @Mixin
+        private Selection selection = new Selection();
+
+        @Mixin
+        private SharedOptions.Jobs jobs = new SharedOptions.Jobs(SimulatedRun.parallelism());
+
+        @Option(names = "--fresh", description = "Repeat the saved runs too, after a change of what a run records.")
+        private boolean fresh;
+
+        @Override
+        public Integer call() throws InterruptedException {
+            List<CorpusCase> cases = selection.cases();
+            List<TrialResult> results = new ArrayList<>();
+            try (Console console = StandardOutput.console();
+                    GracefulShutdown shutdown = new GracefulShutdown()) {
+                SimulatedRun.prepare(console);
+                selection.corpus().save(cases, fresh, jobs.count(), shutdown.runs(), (trial, result) -> {
+                    results.add(result);
+                    console.print(describe(result));
+                });
+                long saved = results.stream().filter(TrialResult::hasVerdict).count();
+                boolean stopped = shutdown.runs().isStopped();
+                console.print(saved + " runs saved, " + (results.size() - saved) + " failed"
+                        + (stopped ? "; stopped" : "; 'sunder selftest recheck' compares all with the table"));
+                return shutdown.exitWith(
+                        saved < results.size() ? ExitCode.HARNESS : stopped ? ExitCode.UNKNOWN : ExitCode.VALID);
+            }
+        }
+
+        private static String describe(TrialResult result) {
+            return String.format(
+                            Locale.ROOT,
+                            "%-44s %3.0f s  %s %s",
+                            result.key().scenario(),
+                            result.seconds(),
+                            result.status().json(),
+                            result.violations().isEmpty() ? result.message() : result.anomalies())
+                    .strip();
+        }
+    }
+
+    @Command(
+            name = "recheck",
+            description = {
+                "Checks the saved runs again, and prints each changed verdict, count or ticket.",
+                "It fails if a result differs from the table, or a run is not saved."
+            })
+    static final class Recheck implements Callable<Integer> {
+        @Mixin
+        private Selection selection = new Selection();
+
+        @Option(
+                names = "--table",
+                paramLabel = "FILE",
+                description = "The accepted results (default: harness/testkit/saved-runs.tsv in the checkout).")
+        private Path file = Path.of(System.getProperty("sunder.home", "."), "harness/testkit/saved-runs.tsv");
+
+        @Option(names = "--accept", description = "Write the new results to the table.")
+        private boolean accept;
+
+        @Override
+        public Integer call() {
+            CorpusTable table = new CorpusTable(file);
+            List<CorpusRow> rows = selection.corpus().check(selection.cases());
+            List<String> changes =
+                    rows.stream().flatMap(row -> table.change(row).stream()).toList();
+            changes.forEach(System.out::println);
+            long unchecked = rows.stream().filter(row -> !row.hasVerdict()).count();
+            System.out.println((rows.size() - unchecked) + " runs checked, " + (changes.size() - unchecked) + " changed"
+                    + (unchecked == 0 ? "" : "; " + unchecked + " not checked, see 'sunder selftest save'"));
+            if (accept) {
+                table.accept(
+                        rows, CorpusCase.all().stream().map(CorpusCase::name).toList());
+                System.out.println("written to " + file);
+            }
+            return (accept ? unchecked == 0 : changes.isEmpty()) ? ExitCode.VALID : ExitCode.HARNESS;
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.sunder.testkit.corpus;
+
+import io.sunder.harness.cluster.DirectoryTree;
+import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunException;
+import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.run.ScenarioRun;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.trial.Trial;
+import io.sunder.harness.trial.TrialListener;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.trial.TrialRunner;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** A directory with one saved run for each {@link CorpusCase}. It is a cache, and can be deleted. */
+public final class Corpus {
+    /** Marks a run that was neither aborted nor stopped. */
+    static final String COMPLETE = "complete";
+
+    private final Path directory;
+
+    public Corpus(Path directory) {
+        this.directory = directory.toAbsolutePath();
+    }
+
+    /**
+     * Runs the cases that have no complete run of their current scenario.
+     *
+     * @param fresh whether to run the other cases too
+     * @param jobs the number of simulations at a time; a run on processes depends on timing, so it runs alone
+     */
+    public void save(List<CorpusCase> cases, boolean fresh, int jobs, OngoingRuns runs, TrialListener listener)
+            throws InterruptedException {
+        Map<Boolean, List<Trial>> bySimulated = cases.stream()
+                .map(one -> one.trial(directory))
+                .filter(trial -> fresh || !isSaved(trial))
+                .collect(Collectors.partitioningBy(trial -> trial.settings().isSimulated()));
+        TrialRunner runner = new TrialRunner(runs, (trial, created) -> execute(trial, runs), System::nanoTime);
+        runner.runAll(bySimulated.get(true), jobs, listener);
+        runner.runAll(bySimulated.get(false), 1, listener);
+    }
+
+    private boolean isSaved(Trial trial) {
+        RunDirectory run = run(trial.key().scenario());
+        return Files.exists(run.path().resolve(COMPLETE))
+                && ScenarioFile.text(run.scenario()).contains(trial.settings().text());
+    }
+
+    private TrialResult execute(Trial trial, OngoingRuns runs) throws InterruptedException {
+        RunDirectory run = run(trial.key().scenario());
+        RunException.wrapIo(run.path() + " cannot be replaced", () -> {
+            if (Files.exists(run.scenario())) {
+                DirectoryTree.delete(run.path());
+            }
+            Files.createDirectories(run.path());
+        });
+        RunSettings settings = trial.settings();
+        ScenarioRun.Result result = runs.conclude(settings, run, runs.record(settings, run));
+        if (!runs.isStopped()) {
+            RunDirectory.write(run.path().resolve(COMPLETE), "");
+        }
+        return TrialResult.of(trial.key(), settings.scenario().expected(), result);
+    }
+
+    /** Checks the saved runs with the current code, in parallel. Returns a row for each case, in the same order. */
+    public List<CorpusRow> check(List<CorpusCase> cases) {
+        return cases.parallelStream()
+                .map(one -> isSaved(one.trial(directory))
+                        ? CorpusRow.of(one.name(), run(one.name()))
+                        : CorpusRow.without(one.name(), "not saved"))
+                .toList();
+    }
+
+    private RunDirectory run(String name) {
+        return RunDirectory.of(directory.resolve(name));
+    }
+}

@@ -1,0 +1,69 @@
+package io.sunder.testkit.corpus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.workloads.workload.Workload;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Checks that {@link BugScenariosIT} runs every scenario of a bug, and runs it as documented. */
+class BugScenariosTest {
+    private static final String ALL = "io.sunder.testkit.corpus.BugScenario#all";
+
+    @Test
+    void everyScenarioOfABugSaysWhatItReproduces() {
+        List<String> listed = ScenarioLibrary.groups().entrySet().stream()
+                .filter(group -> group.getKey().startsWith("Bugs of released Kafka"))
+                .flatMap(group -> group.getValue().stream())
+                .toList();
+
+        assertThat(BugScenario.all().map(BugScenario::toString)).isNotEmpty().containsAll(listed);
+    }
+
+    @Test
+    void noTwoBugsOfOneReleaseHaveTheSameDescription() {
+        Map<List<?>, Set<String>> tickets = BugScenario.all()
+                .collect(Collectors.groupingBy(
+                        one -> List.of(
+                                one.scenario().target(),
+                                Set.copyOf(one.bug().anomalies()),
+                                one.bug().step().pattern(),
+                                one.bug().error().map(Pattern::pattern)),
+                        Collectors.mapping(one -> one.bug().ticket(), Collectors.toSet())));
+
+        assertThat(tickets.values()).allSatisfy(same -> assertThat(same).hasSize(1));
+    }
+
+    @ParameterizedTest
+    @MethodSource(ALL)
+    void theTestedReleaseIsAmongTheAffectedOnes(BugScenario one) {
+        String tested = one.isSimulated()
+                ? one.scenario().target()
+                : one.scenario().workload().get(Workload.CLIENT);
+
+        assertThat(one.bug().releases()).contains(tested.substring(tested.indexOf(':') + 1));
+    }
+
+    @ParameterizedTest
+    @MethodSource(ALL)
+    void oneIdNamesTheScenarioAndThePageWithItsCommand(BugScenario one) throws IOException {
+        String id = one.bug().ticket().toLowerCase(Locale.ROOT);
+        Path page = Path.of("../../docs/findings", id + ".md");
+
+        assertThat(ScenarioLibrary.names()).contains(id);
+        if (Files.exists(page) || !one.bug().ticket().matches("KAFKA-\\d+")) {
+            assertThat(Files.readString(page)).containsPattern("\\./sunder " + one.command() + "(?! +--)");
+        }
+    }
+}
