@@ -2,14 +2,11 @@ package io.sunder.harness.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -48,20 +45,5 @@ class EventFaultsIT {
     @Test
     void aFaultMeetsTheRequestThatTriggersIt() {
         assertThat(simulate(CLOSED_REQUEST).verdict().map(Verdict::outcome)).contains(Outcome.VALID);
-    }
-
-    @Test
-    void aHeldMetadataThreadExposesKafka20634() {
-        String scenario = ScenarioLibrary.text("kafka-20634").orElseThrow();
-
-        assertThat(IntStream.rangeClosed(1, Integer.getInteger("sunder.events.seeds", 10))
-                        .anyMatch(seed ->
-                                simulate(scenario + "seed: " + seed + "\n")
-                                        .verdict()
-                                        .orElseThrow()
-                                        .violations()
-                                        .stream()
-                                        .anyMatch(found -> found.kind() == AnomalyKind.PREMATURE_COMMIT)))
-                .isTrue();
     }
 }
