@@ -45,10 +45,10 @@ class RecordTrace {
   ownSteps({value, sent, completed, firstRead, lastRead, outcome, error, reads}) {
     const where = step => step.offset < 0 ? '' : ' at offset ' + step.offset;
     return [
-      sent && [sent.at, `client ${sent.process} sends value ${value}`],
+      sent && [sent.at, `producer ${sent.process} sends value ${value}`],
       completed && [completed.at, OUTCOMES[outcome] + where(completed) + (error && ': ' + error)],
-      firstRead && [firstRead.at, `client ${firstRead.process} reads it${where(firstRead)}`],
-      lastRead && [lastRead.at, `client ${lastRead.process} reads it${where(lastRead)}, the last of ${reads} reads`],
+      firstRead && [firstRead.at, `consumer ${firstRead.process} reads it${where(firstRead)}`],
+      lastRead && [lastRead.at, `consumer ${lastRead.process} reads it${where(lastRead)}, the last of ${reads} reads`],
     ].filter(Boolean).map(step => [...step, 'strong']);
   }
 
@@ -57,7 +57,7 @@ class RecordTrace {
     return report.data.records.filter(other => other !== record && other.key === record.key && other.offset === record.offset && other.offset >= 0)
       .flatMap(({value, offset, outcome, completed, firstRead}) => [
         outcome.startsWith('ok') && [completed.at, `another record, value ${value}, is acknowledged at offset ${offset}`],
-        firstRead && [firstRead.at, `client ${firstRead.process} reads another record, value ${value}, at offset ${firstRead.offset}`],
+        firstRead && [firstRead.at, `consumer ${firstRead.process} reads another record, value ${value}, at offset ${firstRead.offset}`],
       ]).filter(Boolean);
   }
 

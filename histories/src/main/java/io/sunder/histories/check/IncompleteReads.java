@@ -1,5 +1,7 @@
 package io.sunder.histories.check;
 
+import static io.sunder.histories.history.ClientRole.CONSUMER;
+
 import io.sunder.histories.check.index.FinalReads;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -45,7 +47,7 @@ final class IncompleteReads {
                 missed = before && records.offset(row) > highestOffset ? row : Records.NONE;
             }
             if (missed != Records.NONE) {
-                return Optional.of("process " + reread.process() + " read "
+                return Optional.of(CONSUMER.named(reread.process()) + " read "
                         + history.partition(partition).name()
                         + " again from the beginning and received nothing after offset " + highestOffset + " (event "
                         + reread.emptySince() + "), although offset " + records.offset(missed)

@@ -197,7 +197,7 @@ final class UnknownReasons {
         if (!history.finalReads().attempted()) {
             add(
                     Kind.NO_FINAL_READ,
-                    "there is no final read: no process requested end offsets after the last fault was healed and"
+                    "there is no final read: no consumer requested end offsets after the last fault was healed and"
                             + " then read from the beginning");
             return;
         }

@@ -1,5 +1,6 @@
 package io.sunder.histories.explain;
 
+import io.sunder.histories.history.ClientRole;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
@@ -99,12 +100,13 @@ final class EventLookup implements HistoryVisitor {
             }
         }
         String many = records == 0 ? "no record" : records == 1 ? "one record" : records + " records";
-        describe(event, "the " + part + " of a " + operation.f() + " by process " + event.process() + ", with " + many);
+        String client = ClientRole.of(operation.kind()).named(event.process());
+        describe(event, "the " + part + " of a " + operation.f() + " by " + client + ", with " + many);
     }
 
     @Override
     public void crashed(Event event) {
-        visit(event, "the crash of process " + event.process());
+        visit(event, "the crash of " + ClientRole.CLIENT.named(event.process()));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.sunder.histories.explain;
 
+import static io.sunder.histories.history.ClientRole.CONSUMER;
+
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
@@ -118,7 +120,7 @@ final class PollTrace {
 
     private void read(Sample sample, Event event, long offset, long value) {
         String aborted = event.type() == EventType.FAIL ? ", in a transaction that aborted" : "";
-        sample.add(event, Kind.READ, "read " + describeValue.apply(value) + " at offset " + offset + aborted);
+        sample.add(CONSUMER, event, Kind.READ, "read " + describeValue.apply(value) + " at offset " + offset + aborted);
     }
 
     /** Records a skip if the step from a reader's position to its next offset passes one of the subject's offsets. */
@@ -127,7 +129,7 @@ final class PollTrace {
             if (offset > position.last && offset < next) {
                 String evidence = describeSkip(position, next, withinPoll);
                 if (!evidence.isEmpty()) {
-                    skips.add(event, Kind.PASSED, "skipped offset " + offset + ": " + evidence);
+                    skips.add(CONSUMER, event, Kind.PASSED, "skipped offset " + offset + ": " + evidence);
                 }
             }
         }

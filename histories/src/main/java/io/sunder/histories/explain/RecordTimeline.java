@@ -1,5 +1,7 @@
 package io.sunder.histories.explain;
 
+import static io.sunder.histories.history.ClientRole.CONSUMER;
+
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.ApplicationTimeline;
@@ -69,7 +71,7 @@ final class RecordTimeline {
                 read.responseEvent(),
                 trace.finalReadTime(),
                 Kind.FINAL_READ,
-                "the final read, by process " + read.process() + ", starts, and the log end offset is "
+                "the final read, by " + CONSUMER.named(read.process()) + ", starts, and the log end offset is "
                         + read.targetOffset() + "; " + reach + trace.finalReadValues()));
     }
 

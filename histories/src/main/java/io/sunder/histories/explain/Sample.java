@@ -2,6 +2,7 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
+import io.sunder.histories.history.ClientRole;
 import io.sunder.histories.history.Event;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.ArrayDeque;
@@ -33,9 +34,9 @@ final class Sample {
         this.noun = noun;
     }
 
-    /** Adds an entry for a client's event. {@code action} follows the name of the process. */
-    void add(Event event, Kind kind, String action) {
-        add(event.process(), event.index(), event.time(), kind, "process " + event.process() + " " + action);
+    /** Adds an entry for a client's event. {@code action} follows the name of the client. */
+    void add(ClientRole role, Event event, Kind kind, String action) {
+        add(event.process(), event.index(), event.time(), kind, role.named(event.process()) + " " + action);
     }
 
     void add(long process, long event, long time, Kind kind, String text) {
@@ -59,7 +60,7 @@ final class Sample {
     List<TimelineEntry> entries() {
         List<TimelineEntry> all = new ArrayList<>(first);
         if (firstOmitted != null) {
-            String sources = processes.size() == 1 ? "one process" : processes.size() + " processes";
+            String sources = processes.size() == 1 ? "one client" : processes.size() + " clients";
             String text = String.format(Locale.ROOT, "... %,d %s omitted", omitted, noun) + " (up to event "
                     + lastOmittedEvent + "; these and the following are from " + sources + ")";
             all.add(new TimelineEntry(firstOmitted.event(), firstOmitted.time(), firstOmitted.kind(), text));

@@ -1,5 +1,8 @@
 package io.sunder.histories.explain;
 
+import static io.sunder.histories.history.ClientRole.CONSUMER;
+import static io.sunder.histories.history.ClientRole.PRODUCER;
+
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
@@ -82,7 +85,7 @@ final class Trace implements HistoryVisitor {
                 String txn = event.kind() == OperationKind.TXN
                         ? " in a transaction" + (event.sends() == 1 ? "" : " with " + (event.sends() - 1) + " more")
                         : "";
-                sends.add(event, Kind.INVOKED, "sends " + describeValue(event.sendValue(i)) + txn);
+                sends.add(PRODUCER, event, Kind.INVOKED, "sends " + describeValue(event.sendValue(i)) + txn);
             }
         }
     }
@@ -92,7 +95,7 @@ final class Trace implements HistoryVisitor {
         lastTime = event.time();
         for (int note = 0; note < operation.notes(); note++) {
             boolean txn = operation.kind() == OperationKind.TXN;
-            sends.add(event, Kind.COMPLETED, describeOutcome(event, txn, operation.mark(note)));
+            sends.add(PRODUCER, event, Kind.COMPLETED, describeOutcome(event, txn, operation.mark(note)));
         }
         if (event.kind() == OperationKind.END_OFFSETS && event.type() == EventType.OK) {
             completedEndOffsets(event);
@@ -133,10 +136,10 @@ final class Trace implements HistoryVisitor {
             }
             String action = "received end offset " + end;
             if (end > highestOffset) {
-                endOffsets.add(event, Kind.END_OFFSET, action);
+                endOffsets.add(CONSUMER, event, Kind.END_OFFSET, action);
             } else {
                 shortEndOffsets.add(
-                        event, Kind.END_OFFSET, action + ", which does not include offset " + highestOffset);
+                        CONSUMER, event, Kind.END_OFFSET, action + ", which does not include offset " + highestOffset);
             }
         }
     }

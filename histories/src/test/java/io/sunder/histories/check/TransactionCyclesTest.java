@@ -288,8 +288,8 @@ class TransactionCyclesTest extends HistoryCases {
         assertEquals("10", example.value().orElseThrow().text());
         String sentence = example.explanation();
         assertTrue(
-                sentence.contains("the transaction of process 1 (event 0) wrote value 10 at offset 0 of a, which the"
-                        + " transaction of process 2 (event 1) read"),
+                sentence.contains("the transaction of producer 1 (event 0) wrote value 10 at offset 0 of a, which the"
+                        + " transaction of producer 2 (event 1) read"),
                 sentence);
         assertTrue(sentence.contains("value 20 at offset 0 of b"), sentence);
     }

@@ -75,18 +75,18 @@ class ExplainerTest {
         assertEquals(
                 List.of(
                         "0 cluster: cluster: leader 1, epoch 0, ISR 1,2",
-                        "3 invoked: process 1 sends value 11",
-                        "4 completed: process 1 received the acknowledgement of value 11 at offset 1",
+                        "3 invoked: producer 1 sends value 11",
+                        "4 completed: producer 1 received the acknowledgement of value 11 at offset 1",
                         "9 fault: fault f1 (kill 1) is injected; witness: gone",
                         "11 cluster: cluster: leader 2, epoch 1, ISR 2",
-                        "12 invoked: process 3 sends value 12",
-                        "13 completed: process 3 received the acknowledgement of value 12 at offset 1",
-                        "15 read: process 2 read value 12 at offset 1",
-                        "21 passed: process 4 skipped offset 1: it read offset 0 and then 2",
+                        "12 invoked: producer 3 sends value 12",
+                        "13 completed: producer 3 received the acknowledgement of value 12 at offset 1",
+                        "15 read: consumer 2 read value 12 at offset 1",
+                        "21 passed: consumer 4 skipped offset 1: it read offset 0 and then 2",
                         "22 fault: fault f1 (kill 1) is healed",
-                        "24 final-read: the final read, by process 5, starts, and the log end offset is 3; it reaches 3, so it is"
+                        "24 final-read: the final read, by consumer 5, starts, and the log end offset is 3; it reaches 3, so it is"
                                 + " complete, and returns value 12",
-                        "28 read: process 5 read value 12 at offset 1"),
+                        "28 read: consumer 5 read value 12 at offset 1"),
                 timeline(explanation));
         assertEquals(List.of(1L), explanation.offsets());
         assertEquals(
@@ -118,8 +118,8 @@ class ExplainerTest {
 
         assertEquals(
                 List.of(
-                        "0 invoked: process 1 sends value 10",
-                        "3 completed: process 1 received no definite result for value 10: it may have been written, or be"
+                        "0 invoked: producer 1 sends value 10",
+                        "3 completed: producer 1 received no definite result for value 10: it may have been written, or be"
                                 + " written later"),
                 timeline(Explainer.explain(file, new Query.OfValue("10", Optional.of("a")))));
         assertTrue(
@@ -196,7 +196,7 @@ class ExplainerTest {
         assertRefused(new Query.OfValue("20", Optional.empty()), "value 20 is in a, b; select one with --partition");
         assertRefused(new Query.OfValue("99", Optional.empty()), "value 99 was neither sent nor read");
         assertRefused(new Query.OfEvent(50), "the history has no event 50; the last one is event 7");
-        assertRefused(new Query.OfEvent(7), "event 7 is the completion (ok) of a poll by process 2, with 3 records");
+        assertRefused(new Query.OfEvent(7), "event 7 is the completion (ok) of a poll by consumer 2, with 3 records");
     }
 
     private void assertRefused(Query question, String expectedText) {

@@ -63,7 +63,7 @@ final class CommittedContent {
             String content = entry == null
                     ? (hasRecord(offset) ? "a record outside any transaction" : "nothing")
                     : (entry.isMarker() ? "the " + entry.type().json() + " marker" : "a transactional record")
-                            + " of producer " + entry.producerId();
+                            + " of producer id " + entry.producerId();
             return content + " on replica " + observed.replica();
         }
     }

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.anomaly;
 
+import static io.sunder.histories.history.ClientRole.CONSUMER;
+
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.GroupProgress.HighFetch;
@@ -101,7 +103,7 @@ final class CoordinatorState {
                 () -> found.evidence(
                         record.offset(),
                         partition.records().at(record.offset()),
-                        "process " + record.process() + " of the share group received offset " + record.offset()
+                        CONSUMER.named(record.process()) + " of the share group received offset " + record.offset()
                                 + " of " + partition.name() + " (" + partition.at(record.event())
                                 + "), although a member had acknowledged it ("
                                 + partition.at(record.acknowledged()) + ")",

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.anomaly;
 
+import static io.sunder.histories.history.ClientRole.CONSUMER;
+
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
@@ -197,7 +199,7 @@ public final class DirtyReads {
                     check.precommitted(
                             row,
                             transactions.completed(reader),
-                            "the transaction of process " + transactions.process(reader));
+                            "the transaction of " + CONSUMER.named(transactions.process(reader)));
                 }
             }
         }

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.anomaly;
 
+import static io.sunder.histories.history.ClientRole.CONSUMER;
+
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.index.Commits;
 import io.sunder.histories.check.index.Gaps;
@@ -310,7 +312,7 @@ public final class GroupOrder {
                     () -> found.evidence(
                             records.offset(row),
                             row,
-                            "process " + ahead.process() + " committed offset " + ahead.committed() + " of "
+                            CONSUMER.named(ahead.process()) + " committed offset " + ahead.committed() + " of "
                                     + partition.name() + " (" + partition.at(ahead.event())
                                     + "), although it had received no records from offset "
                                     + ahead.from() + " on; value " + partition.value(row) + " at offset "
@@ -321,6 +323,6 @@ public final class GroupOrder {
     }
 
     private String describeMember(Move move) {
-        return "process " + move.process() + " of " + progress.group().describe();
+        return CONSUMER.named(move.process()) + " of " + progress.group().describe();
     }
 }

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.anomaly;
 
+import static io.sunder.histories.history.ClientRole.CONSUMER;
+
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
@@ -222,8 +224,9 @@ public final class LostWrites {
     }
 
     static String notFound(PartitionCheck partition, PartitionFinalRead read) {
-        return ", but the final read of process " + read.process() + " did not find it in the log, which ended at "
-                + read.targetOffset() + " (" + partition.at(read.responseEvent()) + ")";
+        return ", but the final read of " + CONSUMER.named(read.process())
+                + " did not find it in the log, which ended at " + read.targetOffset() + " ("
+                + partition.at(read.responseEvent()) + ")";
     }
 
     /** Rules on an acks=1 record that was never committed, and that nothing can have removed: it may still be replicated. */

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.anomaly;
 
+import static io.sunder.histories.history.ClientRole.CONSUMER;
+
 import io.sunder.histories.check.finding.FindingContext;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.ReportedRecords;
@@ -247,7 +249,7 @@ public final class PartitionCheck {
     /** Describes how a reader skipped the offsets of a gap. */
     String describeGap(int gap) {
         Gaps gaps = index().gaps();
-        String reader = "process " + gaps.process(gap);
+        String reader = CONSUMER.named(gaps.process(gap));
         return switch (gaps.kind(gap)) {
             case WITHIN_POLL ->
                 reader + " read offset " + gaps.from(gap) + " and then " + gaps.to(gap) + " within one poll ("

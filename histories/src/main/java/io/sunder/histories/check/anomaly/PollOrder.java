@@ -1,5 +1,7 @@
 package io.sunder.histories.check.anomaly;
 
+import static io.sunder.histories.history.ClientRole.CONSUMER;
+
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.PartitionIndex;
@@ -148,8 +150,9 @@ public final class PollOrder {
     }
 
     private AnomalyEvidence regression(PartitionIndex.PollRegression step, String first, String then) {
-        String text = "process " + step.process() + " read offset " + step.previousOffset() + " of " + partition.name()
-                + first + " and then offset " + step.offset() + then + " (" + partition.at(step.event()) + ")";
+        String text =
+                CONSUMER.named(step.process()) + " read offset " + step.previousOffset() + " of " + partition.name()
+                        + first + " and then offset " + step.offset() + then + " (" + partition.at(step.event()) + ")";
         return found.evidence(step.offset(), step.row(), text, step.previousEvent(), step.event());
     }
 }

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.anomaly;
 
+import static io.sunder.histories.history.ClientRole.PRODUCER;
+
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.GroupProgress;
@@ -195,9 +197,9 @@ public final class Processing {
                         "value " + partition.value(row) + " at offset "
                                 + partition.records().offset(row) + " of " + partition.name()
                                 + " was consumed by two committed transactions of "
-                                + progress.group().describe() + ", of process "
-                                + transactions.process(one.transaction())
-                                + " and of process " + transactions.process(other.transaction()) + " ("
+                                + progress.group().describe() + ", of "
+                                + PRODUCER.named(transactions.process(one.transaction()))
+                                + " and of " + PRODUCER.named(transactions.process(other.transaction())) + " ("
                                 + partition.at(first)
                                 + " and " + partition.at(second) + ")",
                         first,

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.anomaly;
 
+import static io.sunder.histories.history.ClientRole.PRODUCER;
+
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.RisingOffsets;
@@ -83,7 +85,7 @@ public final class SendOrder {
                     acrossProcesses(row);
                 } else if (records.offset(row) < records.offset(before)
                         && records.invoked(before) != records.invoked(row)) {
-                    String subject = "process " + records.process(row) + " had ";
+                    String subject = PRODUCER.named(records.process(row)) + " had ";
                     reordered(AnomalyKind.NONMONOTONIC_SEND, before, row, subject);
                 }
             }
@@ -250,15 +252,15 @@ public final class SendOrder {
                                 + " and value "
                                 + partition.value(row) + " at offset " + records.offset(row) + " of " + partition.name()
                                 + ", which "
-                                + operation(row) + " sent, lies value " + partition.value(between) + " of process "
-                                + records.process(between) + " at offset " + records.offset(between),
+                                + operation(row) + " sent, lies value " + partition.value(between) + " of "
+                                + PRODUCER.named(records.process(between)) + " at offset " + records.offset(between),
                         records.invoked(row),
                         records.completed(row),
                         records.invoked(between)));
     }
 
     private String operation(int row) {
-        return (records.inTransaction(row) ? "the transaction of process " : "process ") + records.process(row) + " ("
+        return (records.inTransaction(row) ? "the transaction of " : "") + PRODUCER.named(records.process(row)) + " ("
                 + partition.at(records.invoked(row)) + ")";
     }
 
@@ -289,7 +291,7 @@ public final class SendOrder {
                 () -> found.evidence(
                         records.offset(row),
                         row,
-                        "producer " + producer + " sent value " + partition.value(before) + " ("
+                        "producer instance " + producer + " sent value " + partition.value(before) + " ("
                                 + partition.at(records.invoked(before)) + ") and then value " + partition.value(row)
                                 + " ("
                                 + partition.at(records.invoked(row)) + ") to " + partition.name()

@@ -5,6 +5,7 @@ import static io.sunder.histories.check.graph.Graph.EdgeKind.REALTIME;
 import static io.sunder.histories.check.graph.Graph.EdgeKind.RW;
 import static io.sunder.histories.check.graph.Graph.EdgeKind.WR;
 import static io.sunder.histories.check.graph.Graph.EdgeKind.WW;
+import static io.sunder.histories.history.ClientRole.PRODUCER;
 
 import io.sunder.histories.check.anomaly.Dependencies.RecordRef;
 import io.sunder.histories.check.finding.AnomalyEvidence;
@@ -262,8 +263,8 @@ public final class TransactionCycles {
     }
 
     private String name(int operation) {
-        return (transactions.single(operation) ? "the send of process " : "the transaction of process ")
-                + transactions.process(operation) + " (event " + transactions.invoked(operation) + ")";
+        return (transactions.single(operation) ? "the send of " : "the transaction of ")
+                + PRODUCER.named(transactions.process(operation)) + " (event " + transactions.invoked(operation) + ")";
     }
 
     private String record(RecordRef place) {

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.progress;
 
+import static io.sunder.histories.history.ClientRole.PRODUCER;
+
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OpenOperation;
@@ -129,12 +131,12 @@ final class PartitionActivity {
     List<StalledService> stalls(Service allPartitions) {
         Optional<StalledService> all = sends.stall(id, () -> name + " acknowledged no send", allPartitions);
         List<StalledService> stalls = new ArrayList<>();
-        byProducer.forEach(
-                (producer, attempts) -> attempts.stall(id, () -> failing("producer " + producer), acknowledgements)
-                        .filter(stall -> attempts.lastEvent() > newestProducerEvent)
-                        .ifPresent(stalls::add));
+        byProducer.forEach((producer, attempts) -> attempts.stall(
+                        id, () -> failing("producer instance " + producer), acknowledgements)
+                .filter(stall -> attempts.lastEvent() > newestProducerEvent)
+                .ifPresent(stalls::add));
         byProcess.forEach(
-                (process, attempts) -> attempts.stall(id, () -> failing("process " + process), acknowledgements)
+                (process, attempts) -> attempts.stall(id, () -> failing(PRODUCER.named(process)), acknowledgements)
                         .ifPresent(stalls::add));
         return all.isEmpty() || stalls.stream().anyMatch(StalledService::isViolation) ? stalls : List.of(all.get());
     }

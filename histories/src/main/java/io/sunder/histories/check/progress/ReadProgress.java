@@ -1,5 +1,7 @@
 package io.sunder.histories.check.progress;
 
+import static io.sunder.histories.history.ClientRole.CONSUMER;
+
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.Event;
@@ -171,7 +173,7 @@ final class ReadProgress {
         if (position == null) {
             position = reader.group
                     .map(name -> groupPosition(name, partition))
-                    .orElseGet(() -> new ReadPosition("process " + process, partitions.apply(partition), period));
+                    .orElseGet(() -> new ReadPosition(CONSUMER.named(process), partitions.apply(partition), period));
             reader.positions.put(partition, position);
         }
         return position;

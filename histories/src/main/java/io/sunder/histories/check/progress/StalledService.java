@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
  * Something that kept trying after the last heal, and never advanced again.
  *
  * @param partition the id of the affected partition
- * @param description a sentence such as {@code process 4 received nothing from orders-0}
+ * @param description a sentence such as {@code consumer 4 received nothing from orders-0}
  * @param firstEvent index of the completion of the first unsuccessful attempt
  * @param lastEvent index of the completion of the last one
  * @param nanos the length of the stall

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.progress;
 
+import static io.sunder.histories.history.ClientRole.PRODUCER;
+
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OpenOperation;
@@ -81,7 +83,7 @@ final class TransactionProgress {
     private void failed(Event event, OpenOperation operation) {
         all.failed(event, operation);
         Transactor transactor =
-                byProcess.computeIfAbsent(event.process(), process -> transactor("process " + process, false));
+                byProcess.computeIfAbsent(event.process(), process -> transactor(PRODUCER.named(process), false));
         transactor.failed(event, operation);
         if (event.type() == EventType.INFO) {
             terminated(event.process());
@@ -92,7 +94,7 @@ final class TransactionProgress {
     void terminated(long process) {
         Transactor transactor = byProcess.remove(process);
         if (transactor != null && !transactor.named) {
-            byName.remove("process " + process);
+            byName.remove(PRODUCER.named(process));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.rule;
 
+import static io.sunder.histories.history.ClientRole.PRODUCER;
+
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.timeline.EventIndex;
@@ -152,7 +154,7 @@ final class StableOffsets {
     }
 
     private Ruling clause(int row) {
-        return Ruling.permitted("isolation=read_committed: the transaction of value " + partition.value(row)
-                + " of process " + records.process(row) + " may have held back the end offset");
+        return Ruling.permitted("isolation=read_committed: the transaction of value " + partition.value(row) + " of "
+                + PRODUCER.named(records.process(row)) + " may have held back the end offset");
     }
 }
