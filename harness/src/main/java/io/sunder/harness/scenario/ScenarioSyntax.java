@@ -121,7 +121,10 @@ public final class ScenarioSyntax {
                     .orElse(100),
             key("unavailable-limit", ScalarSyntax.DURATION, "Longer gaps between acknowledgements are reported.")
                     .orElse("1s"),
-            key("max-unavailable", ScalarSyntax.DURATION, "A longer gap between acknowledgements fails the run."),
+            key(
+                    "max-unavailable",
+                    ScalarSyntax.DURATION,
+                    "A longer gap between acknowledgements, or a longer read delay, fails the run."),
             key(
                             "trace-limit-mb",
                             ScalarSyntax.integer(0, Integer.MAX_VALUE),

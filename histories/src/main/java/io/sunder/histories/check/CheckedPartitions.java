@@ -66,7 +66,11 @@ public record CheckedPartitions(List<Findings> findings, List<String> crashes, L
                         .filter(SendWindows::attempted)
                         .map(windows -> windows.availability(
                                 history.unavailableLimitMs(),
-                                history.faults().notes().harnessPauses())),
+                                history.faults().notes().harnessPauses()))
+                        .map(sends -> history.readDelays(partition).stream()
+                                .findFirst()
+                                .map(wait -> sends.withReadDelay(wait.millis(), wait.consumer()))
+                                .orElse(sends)),
                 CleanedRecords.count(history, partition));
     }
 

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * @param stallMs the longest stall after the last heal that the timeouts and backoffs of the clients and brokers
  *     explain; if empty, Kafka's default settings are assumed
  * @param unavailableMs the longest time that a partition may go without an acknowledgement while sends are attempted,
- *     even during a fault; if empty, there is no limit
+ *     and that a consumer may wait for an acknowledged record, even during a fault; if empty, there is no limit
  */
 public record ProgressLimits(OptionalLong stallMs, OptionalLong unavailableMs) {
     /** The limits of a header that sets none. */

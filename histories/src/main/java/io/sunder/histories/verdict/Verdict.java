@@ -152,15 +152,28 @@ public record Verdict(
     }
 
     /**
-     * The periods in which a partition acknowledged no send. A window starts with an attempt, or with the previous
+     * The periods in which a partition acknowledged no send, and its longest read delay. A window starts with an attempt, or with the previous
      * acknowledgement if other sends are in flight, and ends with the next acknowledgement.
      *
      * @param longestMs the length of the longest window in milliseconds, even if it is not listed
      * @param windows the windows longer than {@link Verdict#unavailableLimitMs()}, by time
+     * @param longestReadDelayMs the longest time that a consumer or group waited for an acknowledged record
+     * @param slowestConsumer who waited that long, such as {@code consumer 4}; empty if nobody waited
      */
-    public record Availability(long longestMs, List<Window> windows) {
+    public record Availability(
+            long longestMs, List<Window> windows, long longestReadDelayMs, Optional<String> slowestConsumer) {
         public Availability {
             windows = List.copyOf(windows);
+        }
+
+        /** Creates the availability of a partition for which no consumer waited. */
+        public Availability(long longestMs, List<Window> windows) {
+            this(longestMs, windows, 0, Optional.empty());
+        }
+
+        /** Returns a copy with the longest read delay. */
+        public Availability withReadDelay(long delayMs, String consumer) {
+            return new Availability(longestMs, windows, delayMs, Optional.of(consumer));
         }
 
         /**

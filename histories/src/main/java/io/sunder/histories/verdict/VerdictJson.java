@@ -200,6 +200,8 @@ public final class VerdictJson {
 
     private static void availability(ObjectNode node, Availability value) {
         node.put("longest-ms", value.longestMs());
+        node.put("longest-read-delay-ms", value.longestReadDelayMs());
+        value.slowestConsumer().ifPresent(consumer -> node.put("slowest-consumer", consumer));
         ArrayNode windows = node.putArray("windows");
         for (Availability.Window window : value.windows()) {
             windows.addArray().add(window.fromMs()).add(window.toMs());

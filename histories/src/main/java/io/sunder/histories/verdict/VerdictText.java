@@ -250,6 +250,16 @@ public final class VerdictText {
         if (verdict.availability().isEmpty()) {
             return;
         }
+        outages(verdict);
+        verdict.availability().entrySet().stream()
+                .filter(entry -> entry.getValue().slowestConsumer().isPresent())
+                .max(Comparator.comparingLong(entry -> entry.getValue().longestReadDelayMs()))
+                .ifPresent(entry -> line("  longest read delay: "
+                        + entry.getValue().slowestConsumer().orElseThrow() + " waited "
+                        + grouped(entry.getValue().longestReadDelayMs()) + " ms for a record of " + entry.getKey()));
+    }
+
+    private void outages(Verdict verdict) {
         String limit = grouped(verdict.unavailableLimitMs()) + " ms";
         if (verdict.availability().values().stream()
                 .allMatch(each -> each.windows().isEmpty())) {

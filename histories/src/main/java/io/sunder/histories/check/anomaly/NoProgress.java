@@ -1,6 +1,7 @@
 package io.sunder.histories.check.anomaly;
 
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.ReadDelay.Wait;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.rule.Ruling;
@@ -15,7 +16,8 @@ import java.util.stream.IntStream;
 
 /**
  * Checks liveness. {@code no-progress}: a client or partition stalled after the last heal while its peers were served.
- * {@code unavailable}: a partition acknowledged no send for longer than the header permits.
+ * {@code unavailable}: a partition acknowledged no send, or a consumer waited for an acknowledged record, for
+ * longer than the header permits.
  */
 public final class NoProgress {
     private NoProgress() {}
@@ -40,7 +42,10 @@ public final class NoProgress {
                 .header()
                 .map(header -> header.expectations().progress().unavailableMs())
                 .orElseGet(OptionalLong::empty)
-                .ifPresent(limitMs -> unavailable(found, limitMs));
+                .ifPresent(limitMs -> {
+                    unavailable(found, limitMs);
+                    delayedReads(found, limitMs);
+                });
         return found;
     }
 
@@ -87,6 +92,29 @@ public final class NoProgress {
                         AnomalyKind.UNAVAILABLE,
                         Ruling.FORBIDDEN,
                         () -> found.evidence(Event.UNKNOWN_OFFSET, Records.NONE, text, sendsOf(partition, window)));
+            }
+        }
+    }
+
+    private static void delayedReads(PartitionFindings found, long limitMs) {
+        PartitionCheck partition = found.partition();
+        Records records = partition.records();
+        for (Wait wait : partition.history().readDelays(partition.number())) {
+            if (wait.millis() > limitMs) {
+                String text = String.format(
+                        Locale.ROOT,
+                        "%s waited %.1f s for an acknowledged record of %s, from %.1f s to %.1f s, although the limit is %,d ms",
+                        wait.consumer(),
+                        wait.nanos() / 1e9,
+                        partition.name(),
+                        wait.fromNanos() / 1e9,
+                        wait.toNanos() / 1e9,
+                        limitMs);
+                int row = wait.row();
+                found.addAnomaly(
+                        AnomalyKind.UNAVAILABLE,
+                        Ruling.FORBIDDEN,
+                        () -> found.evidence(records.offset(row), row, text, records.completed(row), wait.pollEvent()));
             }
         }
     }

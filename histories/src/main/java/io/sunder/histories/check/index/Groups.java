@@ -112,6 +112,11 @@ public final class Groups {
         }
     }
 
+    /** Returns the group of which a process is currently a member. */
+    Optional<ObservedGroup> joinedBy(long process) {
+        return Optional.ofNullable(members.get(process)).map(member -> member.group);
+    }
+
     /** Removes a terminated process from its group. */
     void terminated(long process, long event) {
         if (!members.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.sunder.histories.check.index;
 
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.ReadDelay.Wait;
 import io.sunder.histories.check.progress.ProgressTracker;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.timeline.ClusterTimeline;
@@ -22,9 +23,12 @@ import io.sunder.histories.history.PartitionIds;
 import io.sunder.histories.history.ValueIds;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -48,7 +52,8 @@ public final class HistoryIndex implements HistoryVisitor {
     private final ExternalLogs externalLogs = new ExternalLogs();
     private final Groups groups = new Groups(this::partition, faults);
     private final SendIndexer sends = new SendIndexer(this::partition, partitionIds, values, transactions);
-    private final ReadIndexer reads = new ReadIndexer(this::partition, transactions, groups, finalReads);
+    private final ReadDelays readDelays = new ReadDelays(this::partition, groups, times);
+    private final ReadIndexer reads = new ReadIndexer(this::partition, transactions, groups, finalReads, readDelays);
     private final ProgressTracker progress = new ProgressTracker(partitionIds);
     private Map<Integer, List<StalledService>> stalls = Map.of();
 
@@ -80,6 +85,7 @@ public final class HistoryIndex implements HistoryVisitor {
         index.summary = reading.apply(index);
         index.cluster.anomalousPartitions().forEach(partition -> index.partition(index.partitionIds.id(partition)));
         index.byPartition.forEach(partition -> partition.windows().end(index.times.lastTime()));
+        index.readDelays.end();
         if (index.requiresProgress()) {
             index.stalls = index.progress.stalls().stream()
                     .map(index::withClusterEvidence)
@@ -166,6 +172,7 @@ public final class HistoryIndex implements HistoryVisitor {
     public void rebalanced(Event event) {
         times.add(event.index(), event.time());
         groups.rebalanced(event);
+        readDelays.rebalanced(event);
         progress.rebalanced(event);
     }
 
@@ -176,6 +183,7 @@ public final class HistoryIndex implements HistoryVisitor {
         if (faults.onEvent(event)) {
             finalReads.faultChanged(event.index());
         }
+        readDelays.setPauses(faults.notes().harnessPauses());
     }
 
     @Override
@@ -192,6 +200,9 @@ public final class HistoryIndex implements HistoryVisitor {
         if (operation.kind().sends()) {
             sends.neverCompleted(operation);
             flushes.ended(operation);
+        }
+        if (operation.kind() == OperationKind.POLL) {
+            readDelays.consumer(operation.process()).polled(operation.invokeIndex(), times.lastTime());
         }
     }
 
@@ -317,6 +328,31 @@ public final class HistoryIndex implements HistoryVisitor {
     public boolean wasDeletedOnRequest(int partition) {
         return finalRead(partition).isEmpty()
                 && faults.topicDeletionEvent(byPartition.get(partition).name()) != EventIndex.NEVER;
+    }
+
+    /**
+     * Returns the longest wait of each consumer and group for a record of a partition, the longest first. Nobody waits
+     * for a record that the final read shows to be gone, or after a fault has deleted the topic.
+     */
+    public List<Wait> readDelays(int partition) {
+        PartitionIndex index = byPartition.get(partition);
+        long finalReadEvent = finalRead(partition)
+                .filter(PartitionFinalRead::complete)
+                .map(PartitionFinalRead::requestEvent)
+                .orElse(Long.MIN_VALUE);
+        long deletion = faults.topicDeletionEvent(index.name());
+        long deletedNanos = deletion == EventIndex.NEVER ? Long.MAX_VALUE : times.time(deletion);
+        Set<String> listed = new HashSet<>();
+        List<Wait> waits = new ArrayList<>();
+        index.readDelays()
+                .forEach(delay -> delay.longest(
+                                row -> index.records().lastRead(row) > finalReadEvent,
+                                deletedNanos,
+                                readDelays.pauses())
+                        .ifPresent(waits::add));
+        waits.sort(Comparator.comparingLong(Wait::nanos).reversed());
+        waits.removeIf(wait -> !listed.add(wait.consumer()));
+        return waits;
     }
 
     public ProgressTracker progress() {

@@ -19,6 +19,7 @@ public final class PartitionIndex {
 
     private final ReplicaIndex replicas = new ReplicaIndex();
     private final SendWindows windows = new SendWindows();
+    private final List<ReadDelay> readDelays = new ArrayList<>(0);
     private final EndOffsets endOffsets = new EndOffsets();
     private final List<EpochStart> epochStarts = new ArrayList<>(0);
     private final Int2LongOpenHashMap knownEndAtUnacknowledgedSend = new Int2LongOpenHashMap(0);
@@ -101,6 +102,10 @@ public final class PartitionIndex {
 
     public SendWindows windows() {
         return windows;
+    }
+
+    List<ReadDelay> readDelays() {
+        return readDelays;
     }
 
     public EndOffsets endOffsets() {

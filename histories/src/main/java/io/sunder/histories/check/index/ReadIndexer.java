@@ -18,16 +18,22 @@ final class ReadIndexer {
     private final Transactions transactions;
     private final Groups groups;
     private final FinalReads finalReads;
+    private final ReadDelays delays;
     private final Long2ObjectOpenHashMap<Reader> readers = new Long2ObjectOpenHashMap<>();
     private boolean inGroups;
     private long okPolls;
 
     ReadIndexer(
-            IntFunction<PartitionIndex> partitions, Transactions transactions, Groups groups, FinalReads finalReads) {
+            IntFunction<PartitionIndex> partitions,
+            Transactions transactions,
+            Groups groups,
+            FinalReads finalReads,
+            ReadDelays delays) {
         this.partitions = partitions;
         this.transactions = transactions;
         this.groups = groups;
         this.finalReads = finalReads;
+        this.delays = delays;
     }
 
     void header(HistoryHeader header) {
@@ -52,7 +58,7 @@ final class ReadIndexer {
         boolean ok = event.type() == EventType.OK;
         if (event.groups() > 0) {
             okPolls++;
-            indexPolledRecords(event, ok ? transaction : Records.NONE, ok);
+            indexPolledRecords(event, delays.consumer(event.process()), ok ? transaction : Records.NONE, ok);
             indexEpochStarts(event);
         } else if (ok && event.kind() == OperationKind.POLL) {
             okPolls++;
@@ -63,17 +69,23 @@ final class ReadIndexer {
                 reader.onUnknownPosition(event.index());
             }
         }
+        if (operation.polls()) {
+            delays.consumer(event.process()).polled(event.index(), event.time());
+        }
     }
 
-    private void indexPolledRecords(Event event, int transaction, boolean kept) {
-        if (groups.shares(event.process())) {
-            readInAnyOrder(event);
-            return;
-        }
-        Reader reader = reader(event.process());
+    private void indexPolledRecords(Event event, ReadDelays.Consumer consumer, int transaction, boolean kept) {
+        Reader reader = groups.shares(event.process()) ? null : reader(event.process());
         for (int group = 0; group < event.groups(); group++) {
             int partition = event.groupPartition(group);
-            reader.polled(partitions.apply(partition), partition, event, group, transactions, transaction, kept);
+            PartitionIndex index = partitions.apply(partition);
+            ReadDelay delay = consumer.delay(event, group);
+            if (reader == null) {
+                readInAnyOrder(index, event, group, delay);
+            } else {
+                reader.polled(index, partition, event, group, transactions, transaction, kept, delay);
+            }
+            delay.polled(event, event.groupLastOffset(group), delays.pauses());
         }
     }
 
@@ -88,16 +100,14 @@ final class ReadIndexer {
     }
 
     /** Indexes the records of a share group member, without order or gap tracking. */
-    private void readInAnyOrder(Event event) {
-        for (int group = 0; group < event.groups(); group++) {
-            Records records = partitions.apply(event.groupPartition(group)).records();
-            for (int i = event.groupStart(group); i < event.groupEnd(group); i++) {
-                if (event.recordOffset(i) == Event.UNKNOWN_OFFSET) {
-                    records.readWithoutOffset(event.recordValue(i), event.index());
-                } else {
-                    records.read(event.recordOffset(i), event.recordValue(i), event.index(), 0);
-                    partitions.apply(event.groupPartition(group)).sawEndOffset(event.recordOffset(i) + 1);
-                }
+    private static void readInAnyOrder(PartitionIndex index, Event event, int group, ReadDelay delay) {
+        Records records = index.records();
+        for (int i = event.groupStart(group); i < event.groupEnd(group); i++) {
+            if (event.recordOffset(i) == Event.UNKNOWN_OFFSET) {
+                delay.received(records.readWithoutOffset(event.recordValue(i), event.index()));
+            } else {
+                delay.received(records.read(event.recordOffset(i), event.recordValue(i), event.index(), 0));
+                index.sawEndOffset(event.recordOffset(i) + 1);
             }
         }
     }
@@ -120,6 +130,7 @@ final class ReadIndexer {
             reader.onUnknownPosition(event.index());
             return;
         }
+        delays.assigned(event);
         reader.assigned(event, operation.kind() == OperationKind.SUBSCRIBE);
         if (event.seekToBeginning()) {
             finalReads.onSeekToBeginning(event.process(), reader.highestOffset());

@@ -132,7 +132,8 @@ final class Reader {
             int group,
             Transactions transactions,
             int transaction,
-            boolean kept) {
+            boolean kept,
+            ReadDelay delay) {
         emptySince = Records.NONE;
         used = true;
         Position position = position(partition);
@@ -143,7 +144,7 @@ final class Reader {
         for (int i = first; i < end; i++) {
             long offset = event.recordOffset(i);
             if (offset == Event.UNKNOWN_OFFSET) {
-                withoutOffset(index, partition, event, i);
+                delay.received(withoutOffset(index, partition, event, i));
                 continue;
             }
             int row = index.records().read(offset, event.recordValue(i), event.index(), position.row + 1);
@@ -156,6 +157,7 @@ final class Reader {
             if (transaction != Records.NONE) {
                 transactions.read(transaction, partition, index.records(), row);
             }
+            delay.received(row);
             position.row = row;
             position.last = offset;
             position.highestOffset = Math.max(position.highestOffset, offset);
@@ -169,8 +171,8 @@ final class Reader {
         }
     }
 
-    /** Processes a record without an offset. It must follow all records that were acknowledged before it was sent. */
-    private void withoutOffset(PartitionIndex index, int partition, Event event, int i) {
+    /** Returns the row of a record without an offset. It must follow all records acknowledged before it was sent. */
+    private int withoutOffset(PartitionIndex index, int partition, Event event, int i) {
         int row = index.records().readWithoutOffset(event.recordValue(i), event.index());
         IntOpenHashSet seen = withoutOffsets.computeIfAbsent(partition, k -> new IntOpenHashSet());
         if (!seen.add(row)) {
@@ -179,6 +181,7 @@ final class Reader {
         if (start != Start.ANYWHERE && !inGroup) {
             index.readWithoutOffset(row, event.index());
         }
+        return row;
     }
 
     private Position position(int partition) {

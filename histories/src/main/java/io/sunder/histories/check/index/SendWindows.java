@@ -82,7 +82,7 @@ public final class SendWindows {
     }
 
     /**
-     * Returns the availability, listing the windows that exceed the limit. Harness pauses, and the time that clients
+     * Returns the availability for sends, listing the windows that exceed the limit. Harness pauses, and the time that clients
      * need to recover from them, do not count towards a window's length.
      */
     public Availability availability(long limitMs, List<HarnessPause> harnessPauses) {
@@ -100,7 +100,8 @@ public final class SendWindows {
         return new Availability(longest / NANOS_PER_MS, windows);
     }
 
-    private static long pausedNanos(long from, long to, List<HarnessPause> harnessPauses) {
+    /** Returns the part of a period that harness pauses, and the recovery from them, take up. */
+    static long pausedNanos(long from, long to, List<HarnessPause> harnessPauses) {
         long sum = 0;
         long counted = from;
         for (HarnessPause pause : harnessPauses) {

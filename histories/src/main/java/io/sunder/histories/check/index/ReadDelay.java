@@ -1,0 +1,177 @@
+package io.sunder.histories.check.index;
+
+import io.sunder.histories.check.timeline.EventTimes;
+import io.sunder.histories.check.timeline.RunNotes.HarnessPause;
+import io.sunder.histories.history.Event;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+
+/**
+ * Measures how long one consumer or group waits for the acknowledged records of one partition, from the event that
+ * positions it until it seeks or stops polling. Only the first delivery of a record that was sent in that period counts.
+ * Older records are a backlog: until the consumer has passed them, each poll that returns some restarts the wait.
+ */
+public final class ReadDelay {
+    private final ReadDelays.Consumer consumer;
+    private final Records records;
+    private final EventTimes times;
+
+    /** The rows from this one on were sent after the consumer was positioned. */
+    private final int firstRow;
+
+    /** The rows received, relative to {@link #firstRow}. */
+    private final BitSet received = new BitSet(0);
+
+    /** Each wait was the longest when it ended. All are kept, because a harness pause is recorded only afterwards. */
+    private final List<Wait> waits = new ArrayList<>(0);
+
+    private long longestNanos;
+    private long nextOffset;
+    private long backlogNanos;
+
+    /** The last poll of the period, once it has ended. */
+    private long endEvent;
+
+    private long endNanos;
+
+    /** The record of the current poll that was acknowledged first. */
+    private int oldestRow = Records.NONE;
+
+    private long oldestEvent = Long.MAX_VALUE;
+    private boolean pollHasBacklog;
+
+    /** An acknowledgement whose time bounds that of later ones, so that most polls need not look up a time. */
+    private long datedEvent = Long.MAX_VALUE;
+
+    private long datedNanos;
+
+    /**
+     * One wait for a record.
+     *
+     * @param consumer for example {@code consumer 4} or {@code group orders}
+     * @param pollEvent index of the last poll of the wait
+     * @param nanos the length, without harness pauses
+     */
+    public record Wait(String consumer, int row, long pollEvent, long fromNanos, long toNanos, long nanos) {
+        public long millis() {
+            return TimeUnit.NANOSECONDS.toMillis(nanos);
+        }
+
+        /** Returns the part of the wait that precedes a time, without the pauses. */
+        private Wait until(long limitNanos, List<HarnessPause> pauses) {
+            long end = Math.min(toNanos, limitNanos);
+            long length = end - fromNanos - SendWindows.pausedNanos(fromNanos, end, pauses);
+            return new Wait(consumer, row, pollEvent, fromNanos, end, length);
+        }
+    }
+
+    /** Starts a period at an offset, which may be {@link Event#UNKNOWN_OFFSET}. */
+    ReadDelay(ReadDelays.Consumer consumer, Records records, EventTimes times, long startOffset) {
+        this.consumer = consumer;
+        this.records = records;
+        this.times = times;
+        this.firstRow = records.size();
+        this.nextOffset = startOffset;
+    }
+
+    /** Returns the offset after the highest one that was received, or else the start offset. */
+    long nextOffset() {
+        return nextOffset;
+    }
+
+    /** Notes a record of the current poll. */
+    void received(int row) {
+        if (row < firstRow) {
+            pollHasBacklog = true;
+        } else if (!received.get(row - firstRow)) {
+            received.set(row - firstRow);
+            if (records.isAcknowledgedOccurrence(row) && records.completed(row) < oldestEvent) {
+                oldestEvent = records.completed(row);
+                oldestRow = row;
+            }
+        }
+    }
+
+    /** Ends the current poll, whose last record has the given offset. */
+    void polled(Event poll, long lastOffset, List<HarnessPause> pauses) {
+        boolean catchingUp = pollHasBacklog && received.isEmpty();
+        int row = catchingUp ? firstAcknowledged(poll.index(), any -> true) : oldestRow;
+        if (row != Records.NONE && (records.completed(row) < datedEvent || poll.time() - datedNanos > longestNanos)) {
+            Wait wait = waited(row, poll.index(), poll.time()).until(Long.MAX_VALUE, pauses);
+            datedEvent = records.completed(row);
+            datedNanos = wait.fromNanos;
+            if (wait.nanos > longestNanos) {
+                longestNanos = wait.nanos;
+                waits.add(wait);
+            }
+        }
+        if (catchingUp) {
+            backlogNanos = poll.time();
+        }
+        if (lastOffset != Event.UNKNOWN_OFFSET) {
+            nextOffset = Math.max(nextOffset, lastOffset + 1);
+        }
+        oldestRow = Records.NONE;
+        oldestEvent = Long.MAX_VALUE;
+        pollHasBacklog = false;
+    }
+
+    private Wait waited(int row, long pollEvent, long pollNanos) {
+        long fromNanos = Math.max(times.latestNanos(records.completed(row)), backlogNanos);
+        return new Wait(consumer.name(), row, pollEvent, fromNanos, pollNanos, pollNanos - fromNanos);
+    }
+
+    /** Returns the first matching row of the period that was acknowledged before an event, or {@link Records#NONE}. */
+    private int firstAcknowledged(long beforeEvent, IntPredicate filter) {
+        long event = beforeEvent;
+        int first = Records.NONE;
+        for (int row = firstRow; row < records.size() && records.invoked(row) < event; row++) {
+            if (filter.test(row) && records.isAcknowledgedOccurrence(row) && records.completed(row) < event) {
+                first = row;
+                event = records.completed(
+                        row); // only a row that was sent before this can have been acknowledged earlier
+            }
+        }
+        return first;
+    }
+
+    /** Reduces the longest wait so far by a pause that has just been recorded. */
+    void paused(List<HarnessPause> pauses) {
+        longestNanos = waits.stream()
+                .mapToLong(wait -> wait.until(Long.MAX_VALUE, pauses).nanos)
+                .max()
+                .orElse(0);
+    }
+
+    /** Ends the period with the consumer's last poll. */
+    void end() {
+        endEvent = consumer.lastPollEvent;
+        endNanos = consumer.lastPollNanos;
+    }
+
+    /**
+     * Returns the longest wait of an ended period, including that for a record which never arrived.
+     *
+     * @param exists whether a row is still in the log
+     * @param deletedNanos the time at which the topic was deleted, or {@link Long#MAX_VALUE}
+     */
+    Optional<Wait> longest(IntPredicate exists, long deletedNanos, List<HarnessPause> pauses) {
+        int awaited = nextOffset == Event.UNKNOWN_OFFSET
+                ? Records.NONE
+                : firstAcknowledged(
+                        endEvent,
+                        row -> records.offset(row) >= nextOffset && !received.get(row - firstRow) && exists.test(row));
+        return Stream.concat(
+                        waits.stream(),
+                        awaited == Records.NONE ? Stream.empty() : Stream.of(waited(awaited, endEvent, endNanos)))
+                .map(wait -> wait.until(deletedNanos, pauses))
+                .filter(wait -> wait.nanos > 0)
+                .max(Comparator.comparingLong(Wait::nanos));
+    }
+}

@@ -1,0 +1,144 @@
+package io.sunder.histories.check.index;
+
+import io.sunder.histories.check.timeline.EventTimes;
+import io.sunder.histories.check.timeline.RunNotes.HarnessPause;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.history.OperationKind;
+import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
+import it.unimi.dsi.fastutil.ints.IntOpenHashSet;
+import it.unimi.dsi.fastutil.ints.IntSet;
+import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Starts and ends the {@link ReadDelay} of each consumer in each partition. The members of a group count as one
+ * consumer, which is positioned when the partition is first assigned, and keeps waiting during rebalances.
+ */
+final class ReadDelays {
+    private final IntFunction<PartitionIndex> partitions;
+    private final Groups groups;
+    private final EventTimes times;
+    private final Long2ObjectOpenHashMap<Consumer> byProcess = new Long2ObjectOpenHashMap<>();
+    private final Map<ObservedGroup, Consumer> byGroup = new HashMap<>();
+    private List<HarnessPause> pauses = List.of();
+
+    /** A consumer with manual assignment, or a group. */
+    final class Consumer {
+        private final Supplier<String> name;
+        private final boolean isGroup;
+        private final Int2ObjectOpenHashMap<ReadDelay> delays = new Int2ObjectOpenHashMap<>(0);
+        long lastPollEvent = Records.NONE;
+        long lastPollNanos;
+
+        private Consumer(Supplier<String> name, boolean isGroup) {
+            this.name = name;
+            this.isGroup = isGroup;
+        }
+
+        String name() {
+            return name.get();
+        }
+
+        /** Returns the delay for one partition of a poll. A consumer that went back starts anew, as after a seek. */
+        ReadDelay delay(Event poll, int group) {
+            int partition = poll.groupPartition(group);
+            ReadDelay delay = delays.get(partition);
+            long offset = poll.groupStart(group) < poll.groupEnd(group)
+                    ? poll.recordOffset(poll.groupStart(group))
+                    : Event.UNKNOWN_OFFSET;
+            return delay == null || (!isGroup && offset != Event.UNKNOWN_OFFSET && offset < delay.nextOffset())
+                    ? start(partition, Event.UNKNOWN_OFFSET)
+                    : delay;
+        }
+
+        private ReadDelay start(int partition, long offset) {
+            end(partition);
+            PartitionIndex index = partitions.apply(partition);
+            ReadDelay delay = new ReadDelay(this, index.records(), times, offset);
+            index.readDelays().add(delay);
+            delays.put(partition, delay);
+            return delay;
+        }
+
+        private void end(int partition) {
+            ReadDelay delay = delays.remove(partition);
+            if (delay != null) {
+                delay.end();
+            }
+        }
+
+        void polled(long event, long nanos) {
+            lastPollEvent = event;
+            lastPollNanos = nanos;
+        }
+    }
+
+    ReadDelays(IntFunction<PartitionIndex> partitions, Groups groups, EventTimes times) {
+        this.partitions = partitions;
+        this.groups = groups;
+        this.times = times;
+    }
+
+    /** Returns the consumer that a process is, or is a member of. */
+    Consumer consumer(long process) {
+        ObservedGroup group = groups.any() ? groups.joinedBy(process).orElse(null) : null;
+        if (group != null) {
+            return byGroup.computeIfAbsent(group, unused -> new Consumer(group::describe, true));
+        }
+        Consumer consumer = byProcess.get(process);
+        if (consumer == null) {
+            consumer = new Consumer(() -> "consumer " + process, false);
+            byProcess.put(process, consumer);
+        }
+        return consumer;
+    }
+
+    /** Processes an assignment or a subscription. Without a seek, a partition that stays assigned keeps its position. */
+    void assigned(Event event) {
+        Consumer consumer = consumer(event.process());
+        boolean assigns = event.kind() == OperationKind.ASSIGN;
+        IntSet ended = new IntOpenHashSet(assigns || event.seekToBeginning() ? consumer.delays.keySet() : IntSet.of());
+        for (int i = 0; assigns && i < event.partitionCount(); i++) {
+            if (!ended.remove(event.partition(i)) || event.seekToBeginning()) {
+                consumer.start(event.partition(i), event.seekToBeginning() ? 0 : Event.UNKNOWN_OFFSET);
+            }
+        }
+        ended.forEach(consumer::end);
+    }
+
+    void rebalanced(Event event) {
+        Consumer group = consumer(event.process());
+        for (int i = 0; i < event.partitionCount(); i++) {
+            if (event.endOffset(i) != Event.REVOKED && !group.delays.containsKey(event.partition(i))) {
+                group.start(event.partition(i), event.endOffset(i));
+            }
+        }
+    }
+
+    /** Returns the harness pauses that have been recorded so far. */
+    List<HarnessPause> pauses() {
+        return pauses;
+    }
+
+    void setPauses(List<HarnessPause> recorded) {
+        if (recorded.size() > pauses.size()) {
+            pauses = recorded;
+            current().forEach(delay -> delay.paused(recorded));
+        }
+    }
+
+    /** Ends all periods at the end of the history. */
+    void end() {
+        current().forEach(ReadDelay::end);
+    }
+
+    private Stream<ReadDelay> current() {
+        return Stream.concat(byProcess.values().stream(), byGroup.values().stream())
+                .flatMap(consumer -> consumer.delays.values().stream());
+    }
+}
