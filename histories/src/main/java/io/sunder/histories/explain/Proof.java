@@ -195,6 +195,11 @@ final class Proof {
                 long offset = event.recordOffset(i);
                 if (isReferenced && (all || i == first || i == last)) {
                     addBoundary(partition, offset);
+                    // After a truncation, the poll's own record is not the last one at its offset.
+                    int row = historyIndex.partition(partition).records().rowOf(event.recordValue(i));
+                    if (row != Records.NONE) {
+                        record(partition, row);
+                    }
                 }
                 if (endsFinalRead(event, partition, offset)) {
                     events.add(event.index());

@@ -68,6 +68,36 @@ class SlicerTest {
         assertThrows(Slicer.SliceException.class, () -> sliceAll(STALL, ""));
     }
 
+    @Test
+    void aPollKeepsItsOwnRecordsAlthoughTheirOffsetsWereReused() throws IOException {
+        Path history = HistoryText.write(folder, """
+                header unclean-leader-election=true
+                observer: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                1: send a 12 @ 2
+                1: send a 13 @ 3
+                2: assign a
+                2: read a 0=10 1=11 2=12 3=13
+                observer: a 2 epoch=1 isr=2
+                3: send a 20 @ 0
+                3: send a 21 @ 1
+                3: send a 22 @ 2
+                3: send a 23 @ 3
+                2: read a 0=20
+                2: read a 1=21 2=22 3=23
+                7: assign-beginning a
+                7: end a=4
+                7: read a 0=20 1=21 2=22 3=23
+                """);
+
+        HistorySlice slice = Slicer.cut(history, new FindingChoice.OfKind(AnomalyKind.NONMONOTONIC_POLL, 1), slice());
+
+        assertEquals(
+                slice.finding().example().explanation(),
+                slice.reproduced().example().explanation());
+    }
+
     /** Applies many kinds of mutation, so that findings overlap. */
     @ParameterizedTest
     @ValueSource(longs = {0, 100, 200})
