@@ -7,6 +7,7 @@ import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.verdict.Printable;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-            "  sunder export latest --format csv -o records.csv",
+            "  sunder export latest -o records.csv",
             "  sunder export history.jsonl --format edn | less",
             "  sunder export latest --trace -o trace.jsonl",
             "",
@@ -39,8 +40,9 @@ final class ExportCommand implements Runnable {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "One of ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
-    private ExportFormat format = ExportFormat.JSONL;
+            description =
+                    "One of ${COMPLETION-CANDIDATES} (default: the extension of the output file, otherwise jsonl).")
+    private Optional<ExportFormat> requestedFormat = Optional.empty();
 
     @Option(names = "--trace", description = "Export the protocol trace instead of the history, as JSON Lines.")
     private boolean trace;
@@ -51,8 +53,9 @@ final class ExportCommand implements Runnable {
     @Override
     public void run() {
         HistorySource source = StoreOption.source(store.history(history));
+        ExportFormat format = requestedFormat.orElseGet(() -> ExportFormat.of(output.file));
         if (trace) {
-            exportTrace(source);
+            exportTrace(source, format);
             return;
         }
         OutputFile.write(
@@ -62,7 +65,7 @@ final class ExportCommand implements Runnable {
                                 reason -> System.err.println("sunder: warning: the history is truncated: " + reason)));
     }
 
-    private void exportTrace(HistorySource source) {
+    private void exportTrace(HistorySource source, ExportFormat format) {
         if (format != ExportFormat.JSONL) {
             throw new UsageException("a trace can be exported only as jsonl, not as " + format);
         }

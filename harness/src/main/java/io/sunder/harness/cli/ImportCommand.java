@@ -90,6 +90,7 @@ final class ImportCommand implements Runnable {
         if (Collections.frequency(all, OutputFile.STANDARD) > 1) {
             throw new UsageException("standard input can be read only once");
         }
+        OutputFile.requireJsonLinesName(output);
         HistoryImport.Sources sources = new HistoryImport.Sources(
                 sources(files), sources(acknowledged), sources(readBack), sources(partialReadBack));
         ObjectNode contractFields = UsageException.wrapInvalid(() -> ContractJson.parseFields(NameValue.map(contract)));

@@ -1,5 +1,7 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.trial.UsageException;
+import io.sunder.histories.convert.HistoryExport.ExportFormat;
 import io.sunder.histories.history.Compression;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.IoReason;
@@ -37,6 +39,15 @@ final class OutputFile {
             content.accept(text);
             text.close(); // writes the compressor's trailer
         });
+    }
+
+    /** Throws a {@link UsageException} if the name of a file that will hold JSON Lines promises another format. */
+    static void requireJsonLinesName(Path file) {
+        ExportFormat named = ExportFormat.of(file);
+        if (named != ExportFormat.JSONL) {
+            throw new UsageException(file + ": this command writes JSON Lines, not " + named
+                    + "; name a .jsonl file, and convert it with 'sunder export'");
+        }
     }
 
     /** Copies a finished file to the destination, with the same guarantees as {@link #write}. */

@@ -57,6 +57,7 @@ final class SliceCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         FindingChoice choice = choice();
+        OutputFile.requireJsonLinesName(output.file);
         Path directory = Files.createTempDirectory("sunder-slice");
         Path slice = directory.resolve(isStandard() ? "slice.jsonl" : String.valueOf(output.file.getFileName()));
         try {

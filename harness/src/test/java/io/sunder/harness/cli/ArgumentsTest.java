@@ -82,6 +82,8 @@ class ArgumentsTest {
             run --runtime docker --image zoo=x    | unknown image key 'zoo'; kafka=IMAGE, target-broker=IMAGE or toxiproxy=IMAGE was expected
             setup images --toxiproxy /nowhere     | is not an executable file
             check                                 | no history given
+            import x.log -o x.csv.gz              | x.csv.gz: this command writes JSON Lines, not csv
+            explain slice x.jsonl --event 1 -o x.edn | x.edn: this command writes JSON Lines, not edn
             check /nowhere.jsonl                  | /nowhere.jsonl: there is no such file
             explain /nowhere.jsonl --event 1      | /nowhere.jsonl: there is no such file
             explain x.jsonl --offset 3            | --offset needs --partition

@@ -39,6 +39,17 @@ class HistoryCommandsTest {
 
     private record Ended(int exitCode, String out, String err) {}
 
+    @ParameterizedTest
+    @CsvSource({"h.csv, 'operation,key'", "h.edn, '{:index'", "h.txt, '{\"index'", "h.csv --format edn, '{:index'"})
+    void theOutputFileSelectsTheFormatOfAnExport(String output, String start) throws IOException {
+        file("a.jsonl", VALID);
+
+        Invocation.of(folder, "export ~a.jsonl -o ~" + output).expect(ExitCode.VALID);
+
+        String written = Files.readString(folder.resolve(output.split(" ", 2)[0]));
+        assertTrue(written.startsWith(start), written);
+    }
+
     @Test
     void exportsATornTraceWithASummaryAndAWarning() throws IOException {
         String gap = """

@@ -7,8 +7,10 @@ import io.sunder.histories.history.Rows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Streams a history to another format. */
 public final class HistoryExport {
@@ -53,6 +55,15 @@ public final class HistoryExport {
         EDN,
         /** One line per record sent or read; see {@link CsvExport}. */
         CSV;
+
+        /** Returns the format that a file's extension names, as in {@code a.csv} or {@code a.csv.gz}; by default JSONL. */
+        public static ExportFormat of(Path file) {
+            String name = file.toString().toLowerCase(Locale.ROOT).replaceFirst("\\.(gz|zst)$", "");
+            return Stream.of(values())
+                    .filter(format -> name.endsWith("." + format))
+                    .findFirst()
+                    .orElse(JSONL);
+        }
 
         @Override
         public String toString() {
