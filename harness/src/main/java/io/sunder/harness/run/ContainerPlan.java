@@ -10,6 +10,7 @@ import io.sunder.harness.docker.UnsupportedImageException;
 import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.report.Console;
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.yaml.ScenarioException;
 import java.util.List;
@@ -72,26 +73,33 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
         return new ContainerPlan(daemon, images);
     }
 
-    /**
-     * Returns the requirements of the scenario's faults. Faults on Kafka frames and applications need the embedded
-     * engine. It is also the
-     * default without any faults.
-     */
-    static ImageRequest request(RunSettings settings) {
-        List<LinkEffect> effects = settings.scenario().faults().stream()
-                .flatMap(fault -> fault.fault().linkEffect().stream())
-                .toList();
-        boolean frames = settings.scenario().instances() > 0
-                || effects.stream().anyMatch(FrameEffect.class::isInstance)
-                || settings.scenario().faults().stream()
-                        .anyMatch(fault -> fault.anchor().event().isPresent());
-        Optional<EngineKind> requested = settings.engine().inContainers();
-        if (frames && requested.equals(Optional.of(EngineKind.TOXIPROXY))) {
+    /** Throws a {@link ScenarioException} if Toxiproxy's image was requested, but the scenario needs the embedded engine. */
+    static void requireEngineSupported(RunSettings settings) {
+        if (settings.engine() instanceof LinkEngine.Container && needsFrames(settings.scenario())) {
             throw refusal(
                     settings,
                     "a fault acts on Kafka frames or waits for one, which only the embedded link engine supports; run it without"
                             + " --toxiproxy container");
         }
+    }
+
+    private static boolean needsFrames(Scenario scenario) {
+        return scenario.instances() > 0
+                || scenario.faults().stream()
+                        .anyMatch(fault -> fault.anchor().event().isPresent()
+                                || fault.fault().linkEffect().orElse(null) instanceof FrameEffect);
+    }
+
+    /**
+     * Returns the requirements of the scenario's faults. Faults on Kafka frames and applications need the embedded
+     * engine. It is also the default without any faults.
+     */
+    static ImageRequest request(RunSettings settings) {
+        requireEngineSupported(settings);
+        List<LinkEffect> effects = settings.scenario().faults().stream()
+                .flatMap(fault -> fault.fault().linkEffect().stream())
+                .toList();
+        Optional<EngineKind> requested = settings.engine().inContainers();
         boolean undecided = settings.scenario().faults().isEmpty()
                 && requested.isEmpty()
                 && settings.containers().images().toxiproxy().isEmpty();
@@ -99,7 +107,7 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
         return new ImageRequest(
                 cluster.target(),
                 cluster.faultSupport(),
-                frames || undecided ? Optional.of(EngineKind.EMBEDDED) : requested,
+                needsFrames(settings.scenario()) || undecided ? Optional.of(EngineKind.EMBEDDED) : requested,
                 effects.stream().anyMatch(LinkEffect::needsLiveCounters),
                 settings.containers().images());
     }

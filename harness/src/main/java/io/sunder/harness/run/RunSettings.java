@@ -171,6 +171,7 @@ public record RunSettings(
             SimulatedRun.requireSupported(this);
         } else {
             SimulatedRun.requireNotNeeded(scenario);
+            ContainerPlan.requireEngineSupported(this);
         }
         RunWorkload.requireWorkloadSupported(scenario);
         new TargetFit(scenario).require();

@@ -167,6 +167,15 @@ class ArgumentsTest {
                 ScenarioFile.parse("printed", ended.output()).name());
     }
 
+    @ParameterizedTest
+    @CsvSource({"--print", "--store ~store"})
+    void toxiproxyIsRefusedForFaultsOnFramesBeforeARunExists(String option) {
+        Invocation.of(folder, "run alter-partition-held --runtime docker --toxiproxy container " + option)
+                .expect(ExitCode.USAGE, "a fault acts on Kafka frames");
+
+        assertFalse(Files.exists(folder.resolve("store")));
+    }
+
     @Test
     void explainsAndSlices() {
         String lost = "../histories/examples/lost-write.jsonl";
