@@ -10,6 +10,7 @@ import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.ReproducedBug;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -192,10 +193,13 @@ final class RunCommand implements Callable<Integer> {
         return file;
     }
 
-    /** Returns whether the text still describes the scenario, that is, no option has changed it. */
+    /**
+     * Returns whether the text still describes the run: no option has changed the scenario, and the text does not record
+     * the runtime and link engine of an earlier run, which only a replay uses.
+     */
     private boolean describes(String text, Scenario effective) {
         try {
-            return ScenarioFile.parse(scenario, text).equals(effective);
+            return ScenarioFile.parse(scenario, text).equals(effective) && !RecordedSchedule.isRecorded(scenario, text);
         } catch (ScenarioException e) {
             return false; // the text is valid only with the options, such as more brokers
         }

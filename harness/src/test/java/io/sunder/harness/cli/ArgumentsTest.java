@@ -177,6 +177,16 @@ class ArgumentsTest {
     }
 
     @Test
+    void aPrintedScheduleOmitsTheSettingsOfItsRun() throws java.io.IOException {
+        Files.writeString(folder.resolve("schedule.yaml"), "name: s\nrun: {runtime: docker, toxiproxy: container}\n");
+
+        Invocation printed = Invocation.of(folder, "run ~schedule.yaml --toxiproxy embedded --print");
+
+        printed.expect(ExitCode.VALID, "name: s");
+        assertFalse(printed.output().contains("container"), printed.output());
+    }
+
+    @Test
     void explainsAndSlices() {
         String lost = "../histories/examples/lost-write.jsonl";
         Path slice = folder.resolve("slice.jsonl.gz");
