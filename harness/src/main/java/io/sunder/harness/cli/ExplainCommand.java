@@ -5,6 +5,7 @@ import io.sunder.histories.explain.Explainer;
 import io.sunder.histories.explain.Explainer.NoSuchRecordException;
 import io.sunder.histories.explain.Explainer.Query;
 import io.sunder.histories.explain.Explanation;
+import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -37,7 +38,11 @@ import picocli.CommandLine.Parameters;
 final class ExplainCommand implements Callable<Integer> {
     private static final int MAX_MESSAGES = 100_000;
 
-    @Parameters(arity = "0..1", paramLabel = "HISTORY", description = "A history file, or a run (default: latest).")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "HISTORY",
+            description =
+                    "A history file, or a run (default: latest). An anomaly in its place means: latest --anomaly ANOMALY.")
     private String history = "latest";
 
     @Mixin
@@ -84,6 +89,10 @@ final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (anomaly.isEmpty() && !Files.exists(store.history(history)) && selectsFinding(history)) {
+            anomaly = Optional.of(history);
+            history = "latest";
+        }
         Query query = UsageException.wrapInvalid(this::query);
         try {
             Explanation explanation = Explainer.explain(store.history(history), query, messages);
@@ -92,6 +101,15 @@ final class ExplainCommand implements Callable<Integer> {
         } catch (NoSuchRecordException e) {
             System.err.println("sunder: " + e.getMessage());
             return ExitCode.USAGE;
+        }
+    }
+
+    private static boolean selectsFinding(String text) {
+        try {
+            SliceCommand.ofKind(text);
+            return true;
+        } catch (UsageException e) {
+            return false;
         }
     }
 

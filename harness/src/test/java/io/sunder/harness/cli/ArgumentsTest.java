@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import java.io.ByteArrayOutputStream;
@@ -12,6 +13,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -184,6 +186,15 @@ class ArgumentsTest {
 
         printed.expect(ExitCode.VALID, "name: s");
         assertFalse(printed.output().contains("container"), printed.output());
+    }
+
+    @Test
+    void anAnomalyInPlaceOfARunIsExplainedInTheLatestRun() throws java.io.IOException {
+        Path history = RunDirectory.create(folder, "s", Instant.EPOCH).history();
+        Files.copy(Path.of("../histories/examples/lost-write.jsonl"), history);
+
+        Invocation.of(folder, "explain lost-write --store ~").expect(ExitCode.VALID, "value 317");
+        Invocation.of(folder, "explain no-run --store ~").expect(ExitCode.USAGE, "no-run: there is no such file");
     }
 
     @Test
