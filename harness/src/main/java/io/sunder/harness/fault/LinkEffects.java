@@ -101,7 +101,10 @@ final class LinkEffects {
                                     "{link: 2-to-1, kilobytes-per-second: 20}",
                                     List.of(key(
                                                     "kilobytes-per-second",
-                                                    ScalarSyntax.integer(1, MAX_BYTES),
+                                                    ScalarSyntax.integer(1, MAX_BYTES)
+                                                            .advising(
+                                                                    "0",
+                                                                    "a throttle cannot be 0; to let no bytes pass, use the fault 'stall'"),
                                                     "The limit for each connection.")
                                             .required()
                                             .withSynonyms("rate", "bandwidth")),

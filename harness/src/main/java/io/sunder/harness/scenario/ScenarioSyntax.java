@@ -136,6 +136,9 @@ public final class ScenarioSyntax {
             key("expect", ExpectedVerdict.SYNTAX, "The verdict that a campaign accepts.")
                     .orElse("valid"),
             key(ReproducedBug.KEY, ReproducedBug.SYNTAX, "The bug that the scenario shows with its target and seed."),
+            option("runtime"),
+            option("toxiproxy"),
+            option("ready-timeout"),
             // These occur only in a run's schedule.yaml.
             KeySyntax.internal("run", DictionarySyntax.of(ScalarSyntax.TEXT)),
             KeySyntax.internal("not-injected", Syntax.ANY));
@@ -145,6 +148,17 @@ public final class ScenarioSyntax {
     /** Returns the text of the JSON Schema of scenario files. */
     public static String jsonSchema() {
         return JsonSchemaWriter.text("Sunder scenario", FILE);
+    }
+
+    /** Returns a key that is always an error, because the setting of this name is an option of the command line. */
+    private static KeySyntax option(String name) {
+        return KeySyntax.internal(
+                name,
+                new ScalarSyntax(
+                        value -> {
+                            throw value.error("is not part of a scenario; give it on the command line, as --" + name);
+                        },
+                        schema -> schema.putObject("not")));
     }
 
     private static KeySyntax claim(String field, Syntax syntax) {

@@ -24,7 +24,7 @@ public record KeySyntax(
     public enum Use {
         OPTIONAL,
         REQUIRED,
-        /** Only Sunder writes the key. It is accepted, but never listed or proposed. */
+        /** Users do not write the key. Its syntax is checked, but it is never listed or proposed. */
         INTERNAL
     }
 
@@ -37,7 +37,7 @@ public record KeySyntax(
         return new KeySyntax(name, syntax, description, Use.OPTIONAL, Optional.empty(), Optional.empty(), List.of());
     }
 
-    /** Returns a key that only Sunder writes. */
+    /** Returns a key that users do not write. */
     public static KeySyntax internal(String name, Syntax syntax) {
         return new KeySyntax(name, syntax, "", Use.INTERNAL, Optional.empty(), Optional.empty(), List.of());
     }
