@@ -154,9 +154,7 @@ public final class ImageFinder {
         boolean required = request.engine().isPresent();
         Optional<String> image = request.settings()
                 .toxiproxy()
-                .or(() -> Stream.of(Images.TOXIPROXY, Images.LOCAL_TOXIPROXY)
-                        .filter(daemon::hasImage)
-                        .findFirst())
+                .or(() -> presentToxiproxy(request.settings()))
                 .or(() -> required ? Optional.of(Images.TOXIPROXY) : Optional.empty())
                 .map(name -> ensurePresent(name, "toxiproxy"))
                 .or(() -> pullToxiproxy(request.target(), nodes, notes));
@@ -171,6 +169,13 @@ public final class ImageFinder {
         }
         notes.accept("the links use the embedded engine: " + reason);
         return Optional.empty();
+    }
+
+    /** Returns the image of Toxiproxy that a run would use, if it is present. */
+    public Optional<String> presentToxiproxy(ImageSettings settings) {
+        return settings.toxiproxy().map(List::of).orElse(List.of(Images.TOXIPROXY, Images.LOCAL_TOXIPROXY)).stream()
+                .filter(daemon::hasImage)
+                .findFirst();
     }
 
     /** Pulls Toxiproxy if that is possible. A user who has built the nodes' image probably has no registry. */

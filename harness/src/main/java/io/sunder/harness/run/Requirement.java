@@ -4,6 +4,7 @@ import io.sunder.harness.docker.DockerDaemon;
 import io.sunder.harness.docker.ImageFinder;
 import io.sunder.harness.docker.ImageRequest;
 import io.sunder.harness.docker.ImageSettings;
+import io.sunder.harness.docker.Images;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.JvmTarget;
 import io.sunder.histories.history.IoReason;
@@ -150,24 +151,41 @@ public record Requirement(Grade grade, String subject, String description) {
 
     /** Checks the requirements of {@code --runtime docker}, which runs on local processes do not need. */
     private static List<Requirement> docker() {
-        List<Requirement> requirements = new ArrayList<>();
         try {
-            DockerDaemon daemon = DockerDaemon.connect();
-            requirements.add(ok("docker", daemon.version() + " is reachable; --runtime docker can use it"));
-            requirements.add(images(daemon, "images", "kafka"));
-            requirements.add(images(daemon, "broker image", "target-broker"));
+            return docker(DockerDaemon.connect(), ImageSettings.of(System.getenv()));
         } catch (ClusterException e) {
-            requirements.add(optional("docker", reason(e)));
+            return List.of(optional("docker", reason(e)));
         }
+    }
+
+    /** Checks the images of a daemon that is reachable. */
+    public static List<Requirement> docker(DockerDaemon daemon, ImageSettings settings) {
+        ImageFinder finder = ImageFinder.withoutPulling(daemon);
+        List<Requirement> requirements = new ArrayList<>();
+        requirements.add(ok("docker", daemon.version() + " is reachable; --runtime docker can use it"));
+        Requirement kafka = images(finder, settings, "images", "kafka");
+        requirements.add(kafka);
+        // The built-in broker can use Kafka's image, so both may lack the same one.
+        Requirement builtIn = images(finder, settings, "broker image", "target-broker");
+        if (!builtIn.description.equals(kafka.description)) {
+            requirements.add(builtIn);
+        }
+        requirements.add(finder.presentToxiproxy(settings)
+                .map(image -> ok("proxy image", image))
+                .orElseGet(() -> optional(
+                        "proxy image",
+                        "the image " + settings.toxiproxy().orElse(Images.TOXIPROXY)
+                                + " is not present; --toxiproxy container"
+                                + " pulls it, and 'sunder setup images --toxiproxy PATH' builds one")));
         return requirements;
     }
 
-    private static Requirement images(DockerDaemon daemon, String name, String target) {
+    private static Requirement images(ImageFinder finder, ImageSettings settings, String name, String target) {
         try {
-            ImageRequest request = ImageRequest.of(JvmTarget.parse(target), ImageSettings.of(System.getenv()));
             return ok(
                     name,
-                    ImageFinder.withoutPulling(daemon).find(request, note -> {}).describe());
+                    finder.find(ImageRequest.of(JvmTarget.parse(target), settings), note -> {})
+                            .describe());
         } catch (ClusterException e) {
             return optional(
                     name,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.docker.FakeDaemon.Reply;
 import io.sunder.harness.docker.Images.EngineKind;
+import io.sunder.harness.run.Requirement;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Target;
 import java.io.IOException;
@@ -65,6 +66,22 @@ class ImageFinderTest {
         ImageSettings settings = ImageSettings.of(named, Map.of(), Map.of());
         return ImageFinder.pulling(fake.daemon(0), lines::add)
                 .find(new ImageRequest(Target.parse(target), FaultSupport.none(), engine, false, settings), lines::add);
+    }
+
+    @Test
+    void theDoctorNamesEachMissingImageOnce() {
+        assertThat(doctor())
+                .containsOnlyOnce(KAFKA + " is not present")
+                .containsOnlyOnce(Images.TOXIPROXY + " is not present");
+
+        present.addAll(List.of(KAFKA, Images.LOCAL_TOXIPROXY));
+
+        assertThat(doctor()).contains("broker image", Images.LOCAL_TOXIPROXY).doesNotContain("not present");
+        assertThat(pulls).isEmpty();
+    }
+
+    private String doctor() {
+        return Requirement.docker(fake.daemon(0), ImageSettings.none()).toString();
     }
 
     @Test
