@@ -28,6 +28,12 @@ class ListCommandTest {
     }
 
     @Test
+    void noDescriptionIsOnlyATicket() {
+        assertThat(Invocation.of(Path.of(""), "list scenarios --all").output())
+                .doesNotContainPattern("  KAFKA-\\d+\\.");
+    }
+
+    @Test
     void aFewScenariosOfEveryGroupAreListedUnlessAllAreRequested() {
         assertThat(listed("list scenarios")).containsExactlyInAnyOrderElementsOf(ListCommand.FIRST_SCENARIOS);
         assertThat(ScenarioLibrary.groups().values())
