@@ -62,7 +62,7 @@ final class ShrinkCommand implements Callable<Integer> {
             names = "--times",
             paramLabel = "N",
             description =
-                    "Number of trials of the original, and the maximum per candidate. The result is confirmed by"
+                    "Number of trials of the original, at least 3 on real nodes, and the maximum per candidate. The result is confirmed by"
                             + " up to twice as many. In simulation: the number of seeds per candidate for a rare race (default: ${DEFAULT-VALUE}).")
     private int times = 5;
 
