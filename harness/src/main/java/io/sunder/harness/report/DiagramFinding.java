@@ -71,9 +71,7 @@ record DiagramFinding(
                 found.anomalyClass(),
                 extent.partition(),
                 extent.headline(found.kind()),
-                extent.causes().isEmpty()
-                        ? extent.fromNanos()
-                        : extent.causes().get(0).timeNanos(),
+                extent.happenedNanos(found.kind()),
                 -1,
                 extent.offsets().isEmpty() ? -1 : extent.offsets().get(0).first(),
                 new ArrayList<>());

@@ -16,6 +16,7 @@ import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.ApplicationSummary;
 import io.sunder.histories.verdict.ClientSuspicion;
@@ -56,6 +57,9 @@ import tools.jackson.databind.json.JsonMapper;
 public final class RunReport {
     private static final int MAX_PARTITIONS = 24;
     private static final int MAX_LOG_LINES = 20_000;
+
+    private static final Set<AnomalyKind> LOSSES =
+            Set.of(AnomalyKind.LOST_WRITE, AnomalyKind.VANISHED_READ, AnomalyKind.LEGAL_LOSS);
 
     /** In order of execution: page.js defines what the others use, and run.js starts them. */
     private static final List<String> SCRIPTS = List.of(
@@ -220,9 +224,14 @@ public final class RunReport {
         return resources.stream().map(HtmlTemplates::resource).collect(Collectors.joining("\n"));
     }
 
-    /** An {@link Extent} for run.html and run.js. Times are in milliseconds; offsets are -1 if there are none. */
+    /**
+     * An {@link Extent} for run.html and run.js. Times are in milliseconds; offsets are -1 if there are none.
+     *
+     * @param at when the findings happened
+     * @param from with {@code to}, when the affected records were written or first observed
+     */
     record ExtentView(
-            String key, String headline, String when, double from, double to, long first, long last, List<?> causes) {}
+            String key, String headline, String when, double at, double from, double to, long first, long last, List<?> causes) {}
 
     private static List<ExtentView> extents(Findings found) {
         List<ExtentView> views = new ArrayList<>();
@@ -232,6 +241,7 @@ public final class RunReport {
                     extent.partition(),
                     extent.headline(found.kind()),
                     extent.describeTimes(found.kind()),
+                    ms(extent.happenedNanos(found.kind())),
                     ms(extent.fromNanos()),
                     ms(extent.toNanos()),
                     ranges.isEmpty() ? -1 : ranges.get(0).first(),
@@ -244,18 +254,18 @@ public final class RunReport {
     }
 
     /** The findings of one kind for run.js. */
-    record FindingsView(String kind, String grade, String meaning, List<ExtentView> extents) {
+    record FindingsView(String kind, String grade, boolean loss, List<ExtentView> extents) {
         FindingsView(Findings found) {
             this(
                     found.kind().json(),
                     found.anomalyClass().json(),
-                    found.kind().description(),
+                    LOSSES.contains(found.kind()),
                     RunReport.extents(found));
         }
     }
 
-    private Stream<Extent> allExtents() {
-        return findings.stream().flatMap(found -> found.extents().stream());
+    private Stream<ExtentView> allExtents() {
+        return findings.stream().flatMap(found -> extents(found).stream());
     }
 
     private List<ReplicaTable> tables() throws IOException {
@@ -358,7 +368,7 @@ public final class RunReport {
                 + " log lines are shown, those nearest to the anomalies; " + ServerLogs.FILE + " has all of them.");
         double[] moments = allExtents()
                 .limit(100)
-                .mapToDouble(extent -> ms(extent.toNanos()))
+                .mapToDouble(ExtentView::at)
                 .toArray();
         return lines.stream()
                 .sorted(Comparator.comparingDouble(line -> Arrays.stream(moments)

@@ -7,6 +7,8 @@ report.tab('charts', () => {
   return changed => changed.has('partition') || changed.has('layout') ? charts.build() : charts.zoom();
 });
 
+const describeLoss = ({first, last}) => first === last ? `offset ${first} lost` : `offsets ${first}-${last} lost`;
+
 class Charts {
   constructor(root) {
     Object.assign(this, {root, charts: []});
@@ -74,13 +76,26 @@ class Charts {
     }
   }
 
-  offsets({key, offsets, cuts}) {
-    // Zoom in on the anomaly: ten lost records among thousands would be less than a pixel.
-    const lost = report.data.findings.flatMap(finding => finding.extents).find(extent => extent.key === key && extent.causes.length);
-    byId('near').parentNode.hidden = !lost;
-    const top = lost && Math.max(lost.last + 1, ...cuts.filter(cut => lost.causes.some(cause => cause.text === cut[3])).map(cut => cut[1]));
-    const margin = lost && Math.max(2, (top - lost.first) / 5);
-    const scale = lost && byId('near').checked ? {range: () => [Math.max(0, lost.first - margin), top + margin]} : {};
+  /** Returns the losses of a partition. The findings that one election or truncation caused are one loss, whoever noticed them. */
+  losses(key) {
+    const losses = new Map();
+    for (const {grade, extents} of report.data.findings.filter(finding => finding.loss)) {
+      for (const extent of extents.filter(each => each.key === key && each.first >= 0)) {
+        const {first, last, from, colour} = losses.get(extent.at) ?? {...extent, colour: grade === 'violation' ? 'bad' : 'warn'};
+        losses.set(extent.at, {
+          first: Math.min(first, extent.first), last: Math.max(last, extent.last), from: Math.min(from, extent.from), to: extent.at, colour,
+        });
+      }
+    }
+    return [...losses.values()];
+  }
+
+  offsets({key, offsets}) {
+    const losses = this.losses(key);
+    byId('near').parentNode.hidden = !losses.length;
+    const [low, high] = [Math.min(...losses.map(loss => loss.first)), Math.max(...losses.map(loss => loss.last + 1))];
+    const margin = Math.max(2, (high - low) / 3);
+    const scale = losses.length && byId('near').checked ? {range: () => [Math.max(0, low - margin), high + margin]} : undefined;
     const brokers = [...new Set(offsets.map(row => row[1]))].sort((a, b) => a - b);
     const now = brokers.flatMap(() => [null, null]);
     const columns = [[], ...now.map(() => [])];
@@ -101,18 +116,41 @@ class Charts {
       stroke.addPath(paths.stroke, new DOMMatrix().translate(shift, shift));
       return {...paths, stroke};
     };
-    this.chart(`Log end offset of ${key} (dashed: high watermark; gap: no response)`, 190, columns, brokers.flatMap((broker, i) =>
+    const drawn = this.chart(`Log end offset of ${key} (dashed: high watermark; gap: no response)`, 220, columns, brokers.flatMap((broker, i) =>
       [{label: 'broker ' + broker, colour: brokerColour(broker), width: 2, paths: shifted(i)}, {colour: brokerColour(broker), dash: [4, 4], paths: shifted(i)}]), {
       axis: {incrs: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9].flatMap(power => [1, 2, 5].map(factor => factor * 10 ** power))},
-      scale, keys: lost ? [['offsets of the anomaly', 'bad']] : [], draw: chart => lost && this.drawBand(chart, lost.first, lost.last + 1),
+      scale, draw: chart => this.drawLosses(chart, losses),
     });
+    drawn.root.ariaLabel = [drawn.root.ariaLabel, ...losses.map(describeLoss)].join('; ');
   }
 
-  drawBand(chart, first, end) {
-    const {left, top, width, height} = chart.bbox;
-    const [high, low] = [end, first].map(offset => Math.min(top + height, Math.max(top, chart.valToPos(offset, 'y', true))));
-    chart.ctx.fillStyle = cssValue('bad') + '30';
-    chart.ctx.fillRect(left, high, width, low - high);
+  /** Draws a box around the offsets of each loss, from the first write until the loss, and labels those that have room. */
+  drawLosses(chart, losses) {
+    const {ctx, bbox} = chart;
+    const pixel = devicePixelRatio;
+    ctx.save();
+    ctx.beginPath();
+    ctx.rect(bbox.left, bbox.top, bbox.width, bbox.height);
+    ctx.clip();
+    Object.assign(ctx, {font: `600 ${12 * pixel}px system-ui, sans-serif`, textAlign: 'left', textBaseline: 'bottom', lineWidth: pixel});
+    ctx.setLineDash([]);
+    let labelEnd = 0;
+    for (const loss of losses.sort((a, b) => a.from - b.from).filter(({from, to}) => to >= report.selection.from && from <= report.selection.to)) {
+      const [left, right] = [loss.from, loss.to].map(time => chart.valToPos(time, 'x', true));
+      const [top, bottom] = [loss.last + 1, loss.first].map(offset => chart.valToPos(offset, 'y', true));
+      const box = [left - 2 * pixel, top - pixel, right - left + 4 * pixel, bottom - top + 2 * pixel];
+      Object.assign(ctx, {fillStyle: cssValue(loss.colour) + '30', strokeStyle: cssValue(loss.colour)});
+      ctx.fillRect(...box);
+      ctx.strokeRect(...box);
+      const label = describeLoss(loss);
+      const {width} = ctx.measureText(label);
+      const x = Math.max(bbox.left, Math.min(left, bbox.left + bbox.width - width));
+      if (x < labelEnd) continue;
+      ctx.fillStyle = cssValue(loss.colour);
+      ctx.fillText(label, x, Math.max(top - 5 * pixel, bbox.top + 16 * pixel));
+      labelEnd = x + width + 8 * pixel;
+    }
+    ctx.restore();
   }
 
   chart(title, height, columns, lines, {scale, axis, keys = [], draw} = {}) {

@@ -33,7 +33,7 @@ class Lanes {
       const label = (this.timeline.text.measureText(item.short).width + 24) * this.msPerPixel;
       const end = item.to ?? item.from + 6 * this.msPerPixel;
       if (lane.items.length) Object.assign(lane.items.at(-1), {free: Math.min(lane.items.at(-1).free, item.from), covered: item.from});
-      lane.items.push(Object.assign(item, {free: end < lane.end ? item.from : report.data.to}));
+      lane.items.push(Object.assign(item, {freeSince: lane.labelEnd ?? report.data.from, free: end < lane.end ? item.from : report.data.to}));
       lane.end = Math.max(lane.end, end);
       lane.labelEnd = lane.end - item.from >= label ? lane.end : lane.end + label;
     }
@@ -45,16 +45,16 @@ class Lanes {
 
   findings(name, colour, wanted) {
     const items = report.data.findings.filter(wanted).flatMap(finding => finding.extents.map(extent => ({
-      finding, extent, short: finding.kind, from: extent.from, to: extent.to - extent.from > 8 * this.msPerPixel ? extent.to : undefined,
+      finding, extent, short: finding.kind, from: extent.at, to: extent.to - extent.at > 8 * this.msPerPixel ? extent.to : undefined,
     })));
-    this.pack(name, items, colour === 'bad' ? 3 : 2, (lane, item) => {
+    this.pack(name, items, colour === 'bad' ? 4 : 3, (lane, item) => {
       const {finding, extent} = item;
       const description = `${extent.headline} (${extent.when})`;
       this.timeline.bar(lane, item, [finding.kind], description, colour, 'anomaly').onclick = () => {
         const record = report.data.anomalies.find(each => each.findings.includes(finding) && isIn(each, extent));
         if (report.data.partitions.some(({key}) => key === extent.key)) report.select({partition: extent.key});
         if (record) report.select({record});
-        this.timeline.pick(extent.from, description, record && ['Show a record', '#record-events']);
+        this.timeline.pick(extent.at, description, record && ['Show a record', '#record-events']);
       };
     });
   }

@@ -24,7 +24,7 @@ function firstSelection({records, anomalies, findings, partitions, from, cause})
   const latency = record => record?.sent && record.completed ? record.completed.at - record.sent.at : -1;
   const record = anomalies[0] ?? records.reduce((slowest, each) => latency(each) > latency(slowest) ? each : slowest, undefined);
   const extent = findings[0]?.extents[0];
-  return {record, partition: partitions[0]?.key ?? '', time: cause ?? extent?.causes[0]?.at ?? extent?.from ?? record?.completed?.at ?? from};
+  return {record, partition: partitions[0]?.key ?? '', time: cause ?? extent?.at ?? record?.completed?.at ?? from};
 }
 
 /** Points the commands at the report's current directory, which differs from the original after a download. */

@@ -137,17 +137,17 @@ class Timeline {
 
   /**
    * Adds a bar, or a marker if "to" is undefined. "labels" are in order of decreasing length. The first that fits is shown, because
-   * a clipped label, such as "ISR 1,2" for "ISR 1,2,3", would be false. If none fits, there may be room beside the bar, until the time "free".
-   * From the time "covered", something else is drawn on top of the bar.
+   * a clipped label, such as "ISR 1,2" for "ISR 1,2,3", would be false. If none fits, there may be room beside the bar, until the time "free",
+   * or before a marker, from the time "freeSince". From the time "covered", something else is drawn on top of the bar.
    */
-  bar(lane, {from, to, free, covered = Infinity}, labels, description, colour, kind = '') {
+  bar(lane, {from, to, free, freeSince, covered = Infinity}, labels, description, colour, kind = '') {
     const node = element(lane, 'button', '', (to === undefined ? 'marker ' : 'bar ') + kind);
-    node.title = node.ariaLabel = description;
+    node.title = description;
     node.style.setProperty('--colour', `var(--${colour})`);
     node.onclick = () => this.pick(from, description);
     const margin = to === undefined ? 500 : (to - from) / 10 + 50;
     node.ondblclick = () => report.select({from: from - margin, to: (to ?? from) + margin});
-    this.bars.push({node, from, to, free, covered, labels});
+    this.bars.push({node, from, to, free, freeSince, covered, labels});
     return node;
   }
 
@@ -165,7 +165,11 @@ class Timeline {
       const fits = (label, room) => this.text.measureText(label).width <= room;
       const inside = label => fits(label, Math.min(length, lengthTo(bar.covered)) * width - 8);
       const label = bar.labels.find(each => inside(each) || fits(each, (lengthTo(bar.free ?? bar.from) - length) * width - 18)) ?? '';
-      bar.node.textContent = label;
+      const roomBefore = !label && bar.to === undefined ? (left - Math.max(0, this.share(bar.freeSince ?? bar.from))) * width - 18 : 0;
+      const before = bar.labels.find(each => fits(each, roomBefore));
+      bar.node.textContent = before ?? label;
+      bar.node.ariaLabel = [bar.node.textContent, bar.node.title].filter(Boolean).join(': ');
+      bar.node.classList.toggle('before', Boolean(before));
       bar.node.classList.toggle('beside', Boolean(label) && !inside(label));
     }
     const {times, digits} = timeTicks(byId('ruler').clientWidth);

@@ -1,5 +1,6 @@
 package io.sunder.histories.verdict;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -53,6 +54,24 @@ public record Extent(
     public Extent {
         offsets = List.copyOf(offsets);
         causes = List.copyOf(causes);
+    }
+
+    /**
+     * Returns when the findings happened, in nanoseconds. A loss happens at the election or truncation that makes it
+     * final, and a committed truncation when the first replica truncates. Any other finding, and one whose cause is not
+     * known, is dated by its detection, so that no finding precedes its cause.
+     *
+     * @param kind the kind of the findings that contain this extent
+     */
+    public long happenedNanos(AnomalyKind kind) {
+        boolean loss = kind.isAcknowledgedLoss() || kind == AnomalyKind.VANISHED_READ;
+        // If a deposed leader accepted the records, the election precedes them, and its truncation loses them.
+        return causes.stream()
+                .filter(cause -> loss || (kind == AnomalyKind.COMMITTED_TRUNCATION && !cause.election))
+                .filter(cause -> cause.timeNanos >= fromNanos)
+                .min(Comparator.comparing((Cause cause) -> !cause.election).thenComparingLong(Cause::timeNanos))
+                .map(Cause::timeNanos)
+                .orElse(detectedNanos);
     }
 
     /** Returns whether the offset is in one of the {@link #offsets()} ranges. */
@@ -131,7 +150,10 @@ public record Extent(
         if (kind.concernsNode()) {
             return span;
         }
-        return "started " + span + ", detected at " + seconds(detectedNanos);
+        String happened = seconds(happenedNanos(kind));
+        return happened.equals(seconds(detectedNanos))
+                ? "detected at " + happened
+                : "at " + happened + ", detected at " + seconds(detectedNanos);
     }
 
     /** Formats nanoseconds as seconds with one decimal, for example {@code 14.3 s}. */

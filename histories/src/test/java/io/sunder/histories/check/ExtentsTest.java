@@ -39,6 +39,9 @@ class ExtentsTest {
         Extent extent = lost().get(0);
         assertEquals("3 acknowledged records of k-0 are missing: offsets 1-3", extent.headline(AnomalyKind.LOST_WRITE));
         assertEquals("acknowledged at 5.0 s, loss confirmed at 25.0 s", extent.describeTimes(AnomalyKind.LOST_WRITE));
+        assertEquals("14.0 s", Extent.seconds(extent.happenedNanos(AnomalyKind.LOST_WRITE)));
+        assertEquals("9.0 s", Extent.seconds(extent.happenedNanos(AnomalyKind.COMMITTED_TRUNCATION)));
+        assertEquals("25.0 s", Extent.seconds(extent.happenedNanos(AnomalyKind.NONMONOTONIC_POLL)));
         assertEquals(
                 List.of(
                         "broker 3 truncated k-0 from 4 to 1 at 9.0 s, when it became follower in epoch 1",
@@ -65,6 +68,7 @@ class ExtentsTest {
         role(7, 2, "leader", 2, 5);
         read(25, "[9,900]");
         assertEquals(List.of(), causes(lost().get(0)));
+        assertEquals("25.0 s", Extent.seconds(lost().get(0).happenedNanos(AnomalyKind.LOST_WRITE)));
     }
 
     @Test
