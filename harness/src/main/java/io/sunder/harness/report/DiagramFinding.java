@@ -77,12 +77,12 @@ record DiagramFinding(
                 new ArrayList<>());
     }
 
-    /** Returns the finding for diagram.js. */
-    Map<String, Object> json() {
+    /** Returns the finding for diagram.js, which opens it on the given partition. */
+    Map<String, Object> json(String shownPartition) {
         return Map.ofEntries(
                 Map.entry("kind", kind),
                 Map.entry("grade", grade.json()),
-                Map.entry("partition", partition),
+                Map.entry("partition", shownPartition),
                 Map.entry("text", text),
                 Map.entry("at", ReportSeries.ms(timeNanos)),
                 Map.entry("step", step),

@@ -28,6 +28,7 @@ sealed interface DiagramRow {
      * @param releases the sequence number of the held message whose wait ends; otherwise -1
      * @param from with {@code to}, the index of a lane
      * @param learned the states of partitions that the receiver learns from this message
+     * @param fields the body, from {@link MessageFields}
      */
     record Arrow(
             double at,
@@ -44,7 +45,9 @@ sealed interface DiagramRow {
             Fate fate,
             double heldMs,
             List<ArrowLabel> labels,
-            List<ArrowLabel> learned)
+            List<ArrowLabel> learned,
+            int version,
+            String fields)
             implements DiagramRow {}
 
     /**
@@ -53,7 +56,8 @@ sealed interface DiagramRow {
      * @param leader the leader of the label's partition, or -1
      * @param until the sequence number of the partition's next change, which may be omitted; -1 if there is none
      */
-    record Change(double at, long sequence, ArrowLabel label, int leader, long until) implements DiagramRow {}
+    record Change(double at, long sequence, ArrowLabel label, int leader, long until, String fields)
+            implements DiagramRow {}
 
     /** Traffic that is missing from the trace. */
     record Gap(double at, long sequence, String text) implements DiagramRow {}

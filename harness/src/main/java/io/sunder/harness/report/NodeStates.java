@@ -2,6 +2,7 @@ package io.sunder.harness.report;
 
 import static io.sunder.harness.report.ReportSeries.ms;
 
+import io.sunder.histories.check.timeline.ApplicationTimeline;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.FaultEffects.Effect;
@@ -106,6 +107,26 @@ final class NodeStates {
                     .toList();
             views.add(new NodeView(id, node.role, periods(node, pauses, endNanos)));
         });
+        return views;
+    }
+
+    /** Returns the instances of the application under test, by number. */
+    static List<NodeView> instances(ApplicationTimeline application, long endNanos) {
+        Map<Integer, TrackedNode> instances = new TreeMap<>();
+        for (var change : application.changes()) {
+            NodeState state = switch (change.value().state()) {
+                case STARTED, RESUMED -> NodeState.UP;
+                case PAUSED -> NodeState.PAUSED;
+                case KILLED, STOPPED, EXITED -> NodeState.DOWN;
+            };
+            instances
+                    .computeIfAbsent(change.value().instance(), number -> new TrackedNode("instance"))
+                    .changes
+                    .put(change.timeNanos(), state);
+        }
+        List<NodeView> views = new ArrayList<>();
+        instances.forEach((number, instance) ->
+                views.add(new NodeView(number, instance.role, periods(instance, List.of(), endNanos))));
         return views;
     }
 

@@ -206,6 +206,7 @@ final class ReportSeries implements HistoryVisitor {
         json.put("slowest", Arrays.stream(slowest).mapToDouble(ReportSeries::ms).toArray());
         json.put("partitions", partitions.keySet().stream().map(this::json).toList());
         json.put("nodes", nodes.views(index.cluster().faults().all(), to));
+        json.put("instances", NodeStates.instances(index.cluster().application(), to));
         return json;
     }
 

@@ -37,7 +37,7 @@ record ReportSummary(
         List<String> facts,
         List<MechanismView> mechanisms) {
     /** The place of a broken invariant. The time is in milliseconds. */
-    record CauseView(String kind, String partition, double at, String when) {}
+    record CauseView(String kind, double at, String when) {}
 
     /** The violations that share a mechanism, and the bug of the shipped baseline that it matches. */
     record MechanismView(String violations, List<String> tickets, List<String> facts) {}
@@ -48,10 +48,7 @@ record ReportSummary(
         List<CauseView> cause = headline.flatMap(Headline::cause).stream()
                 .flatMap(found -> found.example().step().stream()
                         .map(step -> new CauseView(
-                                found.kind().json(),
-                                found.example().partition(),
-                                ms(step.timeNanos()),
-                                Extent.seconds(step.timeNanos()))))
+                                found.kind().json(), ms(step.timeNanos()), Extent.seconds(step.timeNanos()))))
                 .toList();
         return new ReportSummary(
                 index.header()

@@ -71,6 +71,7 @@ public final class RunReport {
             "logs.js",
             "diagram-rows.js",
             "diagram-drawing.js",
+            "diagram-pane.js",
             "diagram.js",
             "followers.js",
             "run.js");
@@ -231,7 +232,15 @@ public final class RunReport {
      * @param from with {@code to}, when the affected records were written or first observed
      */
     record ExtentView(
-            String key, String headline, String when, double at, double from, double to, long first, long last, List<?> causes) {}
+            String key,
+            String headline,
+            String when,
+            double at,
+            double from,
+            double to,
+            long first,
+            long last,
+            List<?> causes) {}
 
     private static List<ExtentView> extents(Findings found) {
         List<ExtentView> views = new ArrayList<>();
@@ -366,10 +375,7 @@ public final class RunReport {
         }
         omissions.add(HtmlTemplates.grouped(MAX_LOG_LINES) + " of " + HtmlTemplates.grouped(lines.size())
                 + " log lines are shown, those nearest to the anomalies; " + ServerLogs.FILE + " has all of them.");
-        double[] moments = allExtents()
-                .limit(100)
-                .mapToDouble(ExtentView::at)
-                .toArray();
+        double[] moments = allExtents().limit(100).mapToDouble(ExtentView::at).toArray();
         return lines.stream()
                 .sorted(Comparator.comparingDouble(line -> Arrays.stream(moments)
                         .map(at -> Math.abs(at - line.ms()))

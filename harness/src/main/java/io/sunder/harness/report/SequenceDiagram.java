@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * rare and explain most, so they are kept at a much greater distance than other messages.
  */
 final class SequenceDiagram {
-    /** A row costs 1, and 1 more for each partition. This is about 20,000 messages, or 300 kB of the report. */
+    /** A row costs 1, and 1 more for each partition. This is about 20,000 messages, or 500 kB of the report. */
     static final int BUDGET = 40_000;
 
     /** A shorter delay is only noted on the message. A longer one also gets a row at the time of the delivery. */
@@ -48,6 +48,7 @@ final class SequenceDiagram {
 
     private final List<DiagramFinding> findings;
     private final Set<String> partitions;
+    private final MessageFields fields;
     private final NavigableSet<Long> highlighted = new TreeSet<>();
     private final NavigableSet<Long> findingTimes = new TreeSet<>();
     private final NavigableSet<Long> faultTimes;
@@ -71,6 +72,7 @@ final class SequenceDiagram {
         this.findings = findings;
         this.faultTimes = new TreeSet<>(faultNanos.isEmpty() ? List.of(0L) : faultNanos);
         this.partitions = Set.copyOf(partitions);
+        this.fields = new MessageFields(this.partitions);
         this.entries = new NearestRows<>(budget);
         for (DiagramFinding finding : findings) {
             highlighted.addAll(finding.messages());
@@ -206,7 +208,8 @@ final class SequenceDiagram {
         if (row.entry instanceof MetadataChange change) {
             int leader = change.state() instanceof MetadataChange.Partition state ? state.leader() : -1;
             long until = nextStates.getOrDefault(sequence, -1L);
-            return new DiagramRow.Change(at, sequence, ArrowLabel.of(change.state()), leader, until);
+            return new DiagramRow.Change(
+                    at, sequence, ArrowLabel.of(change.state()), leader, until, fields.of(change.state()));
         } else if (row.entry instanceof TraceGap gap) {
             String link = gap.from().isEmpty() ? "" : " from " + gap.from() + " to " + gap.to();
             return new DiagramRow.Gap(
@@ -229,7 +232,9 @@ final class SequenceDiagram {
                 DiagramRow.Fate.of(paired),
                 ms(paired.arrivalNanos() - message.timeNanos()),
                 labels(paired),
-                learned(row.committed));
+                learned(row.committed),
+                message.version(),
+                fields.of(message.body()));
     }
 
     private List<ArrowLabel> labels(PairedMessage paired) {
@@ -266,7 +271,28 @@ final class SequenceDiagram {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("rows", rows().toArray(DiagramRow[]::new)); // unlike a list, an array gives Jackson the base type
         json.put("lanes", lanes.all());
-        json.put("findings", findings.stream().map(DiagramFinding::json).toList());
+        List<TraceMessage> steps = entries.kept().stream()
+                .flatMap(kept -> kept.row().message.stream())
+                .map(PairedMessage::message)
+                .filter(message -> highlighted.contains(message.sequence()))
+                .toList();
+        json.put(
+                "findings",
+                findings.stream()
+                        .map(finding -> finding.json(partitionOf(finding, steps)))
+                        .toList());
         return json;
+    }
+
+    /** Returns the partition of the faulty step. An application's finding names its input, but the step may write the output. */
+    private String partitionOf(DiagramFinding finding, List<TraceMessage> steps) {
+        return steps.stream()
+                .filter(message ->
+                        message.sequence() == finding.step() && !message.body().concerns(finding.partition()))
+                .flatMap(message -> message.body().partitions().stream())
+                .map(MessageBody.Part::partition)
+                .filter(partitions::contains)
+                .findFirst()
+                .orElse(finding.partition());
     }
 }

@@ -62,7 +62,8 @@ class DiagramDrawing {
       node.classList.add('step');
       element(this.centre(track, row.from ? (this.x(row.from) + this.x(row.to)) / 2 : 0.5), 'div', this.finding.text, 'explanation');
     }
-    node.ariaLabel = [seconds(row.at), row.from && `${this.name(row.from)} to ${this.name(row.to)}`, track.textContent].filter(Boolean).join(', ');
+    const texts = [...node.querySelectorAll('.time, .label, .explanation')].map(part => part.textContent);
+    node.ariaLabel = [row.from && `${this.name(row.from)} to ${this.name(row.to)}`, ...texts].filter(Boolean).join(', ');
     return node;
   }
 
@@ -113,11 +114,12 @@ class DiagramDrawing {
   }
 
   texts(row) {
-    const named = label => this.model.scope === undefined && !['', '*', METADATA_LOG].includes(label.partition)
+    const named = label => !['', '*', METADATA_LOG, this.model.scope].includes(label.partition)
       ? {...label, text: `${label.partition} ${label.text}`.trim()} : label;
     // The offsets of the metadata log would be mistaken for those of the partition.
     const learned = row.type === 'repeat' ? [] : this.model.shown(row.learned);
-    const labels = learned.length ? learned : this.model.shown(row.labels);
+    // A message that is drawn although it does not concern the selected partition is there for its other partitions.
+    const labels = learned.length ? learned : this.model.concerns(row) || row.type === 'repeat' ? this.model.shown(row.labels) : row.labels;
     const texts = labels.map(named).filter(label => label.text);
     return texts.length || row.api !== 'Fetch' || !row.response ? texts : [{text: 'no change', tone: 'empty'}];
   }
@@ -138,16 +140,17 @@ class DiagramDrawing {
     }[fate];
   }
 
-  /** Returns the facts about a row that its label lacks. */
-  details(row) {
-    if (row.type === 'change') return `Entry ${row.sequence} of the trace: a committed record of the metadata log.`;
-    if (row.type === 'fault') return `${row.fault.id}: ${row.fault.what}, ${row.fault.span}; ${row.fault.witness}.`;
-    if (row.type === 'repeat') return `Requests of ${this.name(row.from)} that repeated the previous one and returned nothing new.`;
-    if (row.type !== 'arrow') return '';
-    const pair = row.asked && `, ${duration(Math.round((row.at - row.asked.at) * 10) / 10)} after request ${row.asked.sequence}`;
-    const {offset = -1, messages, text} = this.finding ?? {};
-    const reason = offset >= 0 && messages.includes(row.sequence) ? ` It is numbered because it concerns offset ${offset} (${text}).` : '';
-    return `Message ${row.releases < 0 ? row.sequence : row.releases}: ${row.api} ${row.response ? 'response' : 'request'} from ${this.name(row.from)}`
-      + ` to ${this.name(row.to)}, ${counted(row.bytes, 'byte')}${pair || ''}.${reason}`;
+  /**
+   * Returns a predicate for the rows that contain all words of a search, in their labels or their fields. A number belongs to the word
+   * before it, and both must match entirely: "offset 21" finds "offsets 21-25", but not offset 211, epoch 21 or log-start-offset 21.
+   */
+  matcher(search) {
+    const plain = text => ` ${text.toLowerCase().replace(/[\s"{}[\]:=;]+|,(?!\d)/g, ' ').replace(/ +/g, ' ')} `;
+    const terms = (plain(search).match(/[^\s\d]\S* \d\S*|\S+/g) ?? []).map(term => new RegExp(
+      term.replace(/[\^$.*+?()|\\]/g, '\\$&').replace(/^(\S+) /, ' $1s? ').replace(/^(?=\d)/, '(?<!\\d)').replace(/(?<=\d)$/, '(?!\\d)')));
+    const text = row => row.type !== 'arrow' ? [row.text, row.label?.partition, row.label?.text, row.fields]
+      : [row.api, row.response ? 'response' : 'request', 'from', this.name(row.from), 'to', this.name(row.to), this.fate(row)?.text,
+        ...[...row.labels, ...row.learned].flatMap(label => [label.partition, label.text]), row.fields];
+    return row => terms.every(term => term.test(row.words ??= plain(text(row).join(' '))));
   }
 }

@@ -4,8 +4,8 @@
 const METADATA_LOG = '__cluster_metadata-0';
 
 const DIAGRAM_FIELDS = {
-  arrow: ['at', 'sequence', 'releases', 'from', 'to', 'api', 'response', 'request', 'connection', 'bytes', 'folded', 'fate', 'heldMs', 'labels', 'learned'],
-  change: ['at', 'sequence', 'label', 'leader', 'until'],
+  arrow: ['at', 'sequence', 'releases', 'from', 'to', 'api', 'response', 'request', 'connection', 'bytes', 'folded', 'fate', 'heldMs', 'labels', 'learned', 'version', 'fields'],
+  change: ['at', 'sequence', 'label', 'leader', 'until', 'fields'],
   gap: ['at', 'sequence', 'text'],
   omitted: ['at', 'count'],
 };
@@ -14,12 +14,12 @@ class DiagramRows {
   constructor({rows, lanes}, faults, end) {
     const label = ([partition, text, tone]) => ({partition, text, tone});
     const entries = rows.map(([type, values]) => ({type, ...Object.fromEntries(DIAGRAM_FIELDS[type].map((name, i) => [name, values[i]]))}));
-    const bySequence = new Map(entries.map(row => [row.sequence, row]));
+    this.bySequence = new Map(entries.filter(row => row.type !== 'omitted').map(row => [row.sequence, row]));
     for (const row of entries) {
       if (row.type === 'change') row.label = label(row.label);
       if (row.type !== 'arrow') continue;
       Object.assign(row, {from: lanes[row.from], to: lanes[row.to], labels: row.labels.map(label), learned: row.learned.map(label)});
-      row.asked = bySequence.get(row.request);
+      row.asked = this.bySequence.get(row.request);
       if (row.asked && row.releases < 0) row.asked.answer = row;
     }
     const marks = faults.flatMap(fault => [
@@ -52,18 +52,20 @@ class DiagramRows {
 
   /**
    * Returns the rows to draw. "partition" is the selected one, and "filter" hides the others. "detail" is 'proof', 'key' or
-   * 'all'; a row of type "hidden" replaces the messages that it leaves out. The messages of the finding, if any, are always drawn.
+   * 'all'; a row of type "hidden" replaces the messages that it leaves out. The messages of the finding, if any, and the one with the
+   * sequence number "pinned" are always drawn. A predicate "matches" replaces all of that: it selects the messages of a search.
    */
-  select({partition, filter, detail, fold, finding}) {
-    this.scope = filter ? partition : undefined;
+  select({partition, filter, detail, fold, finding, pinned, matches}) {
+    this.scope = filter && !matches ? partition : undefined;
     this.markLeaders(partition);
+    if (matches) return this.rows.filter(row => row.sequence === pinned || matches(row));
     const highlighted = new Set(finding?.messages);
-    const kept = row => highlighted.has(row.sequence);
+    const kept = row => highlighted.has(row.sequence) || row.sequence === pinned;
     const rows = this.rows.filter(row => !filter || kept(row) || this.concerns(row));
     if (detail === 'all') return this.fold(rows, row => !fold || kept(row));
     if (detail === 'key') return this.hide(rows, row => kept(row) || this.isKey(row));
     // Between the messages of a proof, the key messages remain, except for what nodes other than the faulty one learn.
-    const [first, last] = [rows.find(kept)?.order, rows.findLast(kept)?.order];
+    const [first, last] = [finding.messages[0], finding.messages.at(-1)].map(sequence => this.bySequence.get(sequence)?.order);
     const faulty = rows.find(row => row.sequence === finding.step)?.from;
     return this.hide(rows, row => kept(row)
       || (row.order > first && row.order < last && row.type !== 'fault' && this.isKey(row) && (!row.learned?.length || row.to === faulty)));

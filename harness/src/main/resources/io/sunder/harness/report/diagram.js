@@ -14,6 +14,12 @@ class Diagram {
     const {diagram, faults, to} = report.data;
     Object.assign(this, {root, body: byId('diagram-rows'), findings: diagram.findings, finding: diagram.findings[0], rows: [], index: 0});
     this.model = new DiagramRows(diagram, faults, to);
+    this.drawing = new DiagramDrawing(this.model, [], 0);
+    this.pane = new DiagramPane(byId('diagram-selected'));
+    // Keeps the selected message when the search is cleared, to show it among its neighbours.
+    byId('diagram-search').oninput = ({target: {value}}) => report.select({search: value, ...value && {message: -1}});
+    byId('diagram-search').onkeydown = ({key, shiftKey}) => { if (key === 'Enter') this.choose(this.index + (shiftKey ? -1 : 1)); };
+    byId('diagram-close').onclick = () => byId('diagram-pane').classList.remove('open');
     this.findings.forEach(({kind, partition, at}) => element(byId('diagram-finding'), 'option', `${kind}, ${partition}, ${seconds(at, 1)}`));
     byId('diagram-findings').hidden = !this.finding;
     byId('diagram-detail').value = this.finding ? 'proof' : 'all';
@@ -32,12 +38,26 @@ class Diagram {
 
   /** Follows the selection. A time at which a finding occurs opens that finding. */
   update(changed) {
-    const {time, partition} = report.selection;
+    const {time, partition, message, search} = report.selection;
+    if (changed.has('finding')) this.highlight(this.findings[report.selection.finding] ?? this.finding);
+    const searched = search !== this.search;
+    if (byId('diagram-search').value !== search) byId('diagram-search').value = search;
     const moved = time !== this.time;
-    const finding = moved && [this.finding, ...this.findings].find(each => each?.at === time);
-    if (finding) this.open(finding);
-    else if (moved) this.goTo(time);
+    const finding = moved && !search && [this.finding, ...this.findings].find(each => each?.at === time);
+    const wanted = (message !== this.message || searched) && this.model.bySequence.get(message);
+    Object.assign(this, {message, search});
+    if (wanted) this.goToRow(wanted);
+    else if (finding) this.open(finding);
+    else if (moved || (searched && !search)) this.goTo(time);
+    else if (searched) this.refilter(-1);
     else if (partition !== this.partition || changed.has('layout')) this.refilter();
+  }
+
+  highlight(finding) {
+    if (finding !== this.finding) byId('diagram-detail').value = 'proof';
+    this.finding = finding;
+    byId('diagram-finding').selectedIndex = this.findings.indexOf(finding);
+    byId('diagram-previous').hidden = byId('diagram-next').hidden = !finding?.messages.length;
   }
 
   /** Returns the finding to highlight, which is none while another partition is selected. */
@@ -50,7 +70,9 @@ class Diagram {
     return report.data.partitions.some(({key}) => key === partition);
   }
 
-  filter() {
+  /** Selects the rows. A search covers all messages, so the other filters are hidden during one. */
+  filter(pinned = -1) {
+    const matches = report.selection.search.trim() && this.drawing.matcher(report.selection.search);
     this.partition = byId('diagram-partition').textContent = report.selection.partition;
     const detail = byId('diagram-detail');
     detail.options[0].hidden = detail.options[0].disabled = !(this.highlighted()?.step >= 0);
@@ -59,8 +81,10 @@ class Diagram {
     byId('diagram-fold').parentNode.hidden = detail.value !== 'all';
     this.rows = this.model.select({
       partition: this.partition, filter: byId('diagram-filter').checked && Boolean(this.partition),
-      detail: detail.value, fold: byId('diagram-fold').checked, finding: this.highlighted(),
+      detail: detail.value, fold: byId('diagram-fold').checked, finding: this.highlighted(), pinned, matches,
     });
+    byId('diagram-filters').hidden = Boolean(matches);
+    byId('diagram-matches').value = matches ? counted(this.rows.filter(matches).length, 'match', 'matches') : '';
   }
 
   /** Returns the index of the last row that is not past a place, or 0. */
@@ -75,13 +99,10 @@ class Diagram {
 
   /** Selects the faulty step, or else the highlighted message that is nearest in time. */
   open(finding) {
-    if (finding !== this.finding) byId('diagram-detail').value = 'proof';
-    this.finding = finding;
-    this.time = finding.at;
-    byId('diagram-finding').selectedIndex = this.findings.indexOf(finding);
-    byId('diagram-previous').hidden = byId('diagram-next').hidden = !finding.messages.length;
+    this.highlight(finding);
+    Object.assign(this, {time: finding.at, search: ''});
     this.partition = this.isDrawn(finding.partition) ? finding.partition : report.selection.partition;
-    report.select({time: finding.at, partition: this.partition});
+    report.select({time: finding.at, partition: this.partition, finding: this.findings.indexOf(finding), search: ''});
     this.filter();
     const distance = row => row.sequence === finding.step ? -1 : Math.abs(row.at - finding.at);
     const [target] = this.rows.filter(row => finding.messages.includes(row.sequence)).sort((a, b) => distance(a) - distance(b));
@@ -99,6 +120,17 @@ class Diagram {
       this.filter();
     }
     this.show(this.last(row => row.at <= time));
+  }
+
+  /** Selects a message, and shows all messages if the present amount of detail leaves it out. */
+  goToRow(row) {
+    this.time = row.at;
+    this.filter();
+    if (!this.rows.includes(row)) byId('diagram-detail').value = 'all';
+    this.filter(row.sequence);
+    this.show(this.rows.indexOf(row));
+    byId('diagram-pane').classList.add('open');
+    report.select({time: row.at, message: row.sequence});
   }
 
   /** Draws the rows around one, selects it, and scrolls it to a share of the height. */
@@ -127,11 +159,12 @@ class Diagram {
     this.nodes = rows.map((row, i) => Object.assign(this.drawing.drawRow(this.body, row), {
       id: 'diagram-row-' + (this.first + i),
       onclick: () => {
+        byId('diagram-pane').classList.toggle('open', row.type !== 'hidden');
         this.choose(this.first + i);
         this.reveal();
       },
     }));
-    if (!rows.length) element(this.body, 'p', 'No recorded message matches the filter.', 'faint');
+    byId('diagram-empty').hidden = rows.length > 0;
     this.mark();
   }
 
@@ -159,10 +192,8 @@ class Diagram {
       node.ariaSelected = row === selected;
       node.classList.toggle('paired', selected?.type === 'arrow' && [selected.asked, selected.answer].includes(row));
     });
-    this.root.setAttribute('aria-activedescendant', this.node(this.index)?.id ?? '');
-    const details = byId('diagram-selected');
-    details.textContent = selected ? this.drawing.details(selected) + ' ' : '';
-    if (selected && report.data.lines.length) Object.assign(element(details, 'a', 'Server logs'), {href: '#logs'}).dataset.at = selected.at;
+    this.root.ariaActiveDescendantElement = this.node(this.index) ?? null;
+    this.pane.show(selected, this.drawing);
   }
 
   /** Selects a row at the user's request, and moves the timeline to it. */
@@ -172,8 +203,9 @@ class Diagram {
     const node = this.node(this.index);
     if (node) this.root.scrollTop = Math.min(node.offsetTop, Math.max(this.root.scrollTop, node.offsetTop + node.offsetHeight - this.room()));
     node ? this.mark() : this.show(this.index);
-    this.time = this.rows[this.index].at;
-    report.select({time: this.time});
+    const {at, sequence = -1} = this.rows[this.index];
+    Object.assign(this, {time: at, message: sequence});
+    report.select({time: at, message: sequence});
   }
 
   /** Shows all messages if the selected row stands for hidden ones. */
@@ -185,7 +217,7 @@ class Diagram {
   }
 
   followHighlights(direction) {
-    if (this.finding && !this.highlighted()) return this.open(this.finding);
+    if (this.finding && (!this.highlighted() || this.search)) return this.open(this.finding);
     const places = this.rows.flatMap((row, i) => this.finding?.messages.includes(row.sequence) ? [i] : []);
     if (direction < 0) places.reverse();
     if (!places.length) return;
@@ -201,7 +233,8 @@ class Diagram {
       PageDown: () => this.choose(this.index + 12),
       Home: () => this.choose(0),
       End: () => this.choose(this.rows.length),
-      Enter: () => this.reveal(),
+      Enter: () => this.rows[this.index]?.type === 'hidden' ? this.reveal() : byId('diagram-pane').classList.toggle('open'),
+      '/': () => byId('diagram-search').focus(),
       n: () => this.followHighlights(1),
       p: () => this.followHighlights(-1),
     }[key.length === 1 ? key.toLowerCase() : key];

@@ -1,5 +1,5 @@
 
-// The lanes of the timeline: findings, faults, the selected partition's leader and ISR, the nodes, and the other partitions.
+// The lanes of the timeline: findings, faults, the selected partition's leader and ISR, the nodes, the application's instances, and the other partitions.
 
 const FAULT_CATEGORIES = {network: 'network', process: 'kill or stop', timing: 'pause or clock', disk: 'disk', admin: 'election or other'};
 
@@ -17,6 +17,8 @@ class Lanes {
     this.faults();
     if (selected) this.partition(selected);
     this.nodes(selected);
+    report.data.instances.forEach(({id, periods}, i) =>
+      this.states(this.timeline.lane('instance-' + id, i ? '' : 'first'), 'instance-' + id, periods, 'admin'));
     partitions.filter(partition => partition !== selected).forEach((partition, i) => this.otherPartition(partition, i === 0));
   }
 
@@ -115,12 +117,7 @@ class Lanes {
       const own = cuts.filter(cut => cut[4] === id);
       const leading = this.leading(leaders.filter(([broker]) => broker === id), periods);
       const marks = [...own.map(([at]) => [at, at + 12 * this.msPerPixel]), ...leading.map(({from, to}) => [from, to])];
-      for (const period of periods) {
-        const covered = Math.min(...marks.filter(([, to]) => to > period.from).map(([from]) => from));
-        this.timeline.bar(lane, {...period, covered}, [period.state],
-          `${name} is ${period.state} from ${seconds(period.from)} to ${seconds(period.to)}`,
-          {down: 'process', paused: 'timing'}[period.state] ?? colour, period.state);
-      }
+      this.states(lane, name, periods, colour, marks);
       leading.forEach(part => this.timeline.bar(lane, part, [`acts as leader in epoch ${part.epoch}`, 'epoch ' + part.epoch],
         `${name} considers itself the leader of ${key} in epoch ${part.epoch} from ${seconds(part.from)} to ${seconds(part.to)}`, colour, 'leading'));
       own.forEach(([from, before, after, description], j) => {
@@ -130,6 +127,16 @@ class Lanes {
         this.timeline.bar(lane, {from, free: next}, ['truncates ' + offsets, offsets], description, causes.has(description) ? 'bad' : 'ink', 'cut');
       });
     });
+  }
+
+  /** Draws the states of a node or an instance. "marks" are the periods in which something is drawn on top of them. */
+  states(lane, name, periods, colour, marks = []) {
+    for (const period of periods) {
+      const covered = Math.min(...marks.filter(([, to]) => to > period.from).map(([from]) => from));
+      this.timeline.bar(lane, {...period, covered}, [period.state],
+        `${name} is ${period.state} from ${seconds(period.from)} to ${seconds(period.to)}`,
+        {down: 'process', paused: 'timing'}[period.state] ?? colour, period.state);
+    }
   }
 
   /** Returns the parts of a broker's leaderships in which it ran. A leader forgets its role when it exits. */

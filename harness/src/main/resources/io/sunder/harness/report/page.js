@@ -8,6 +8,7 @@
 //   3. In the script, call report.tab('NAME', panel => { ...; return changed => { ... }; }).
 //
 // <a href="#NAME" data-at="1200" data-partition="orders-0"> opens a tab; both attributes are optional and change the selection.
+// The address keeps the tab and the selection, as in #messages?message=412&search=diverging.
 // The CSS variable --tab-height is the height that remains below the timeline, and --left is the width of its lane names.
 
 const byId = id => document.getElementById(id);
@@ -23,9 +24,17 @@ const report = new class {
   /** The JSON that RunReport provides. It is loaded before any view starts. */
   data;
 
-  /** The selected time, the selected partition's name, the range that the timeline shows, and the traced record, if any. */
-  selection = {time: 0, partition: '', from: 0, to: 1, record: undefined};
+  /**
+   * The selected time, the selected partition's name, the range that the timeline shows, and the traced record, if any. Of the sequence
+   * diagram: the index of the highlighted finding, the sequence number of the selected message or -1, and the search text.
+   */
+  selection = {time: 0, partition: '', from: 0, to: 1, record: undefined, finding: 0, message: -1, search: ''};
 
+  /** The selection of an address without parameters. */
+  #initial;
+  #tab;
+  #writtenAt = 0;
+  #writeTimer;
   #views = [];
 
   /**
@@ -39,7 +48,7 @@ const report = new class {
 
   /** Changes fields of the selection, and updates the visible views. The timeline scrolls to a time outside its range. */
   select(fields) {
-    const next = {...this.selection, ...fields};
+    const next = {...this.selection, ...'time' in fields && {message: -1}, ...fields};
     const span = Math.min(Math.max(next.to - next.from, 2), this.data.to - this.data.from);
     if ('time' in fields && !('from' in fields) && (next.time < next.from || next.time > next.to)) next.from = next.time - span / 2;
     if (next.from !== this.selection.from || next.to !== this.selection.to) {
@@ -49,6 +58,7 @@ const report = new class {
     const changed = Object.keys(next).filter(name => next[name] !== this.selection[name]);
     Object.assign(this.selection, next);
     this.#update(changed);
+    if (changed.length) this.#writeAddress();
   }
 
   /** Multiplies the length of the timeline's range, and keeps a time in its place. */
@@ -60,6 +70,7 @@ const report = new class {
 
   /** Opens a tab, and scrolls the summary out of the way unless told otherwise. */
   open(id, scroll = true) {
+    this.#tab = id;
     for (const tab of byId('tab-list').children) {
       const selected = tab.hash === '#' + id;
       Object.assign(tab, {ariaSelected: selected, tabIndex: selected ? 0 : -1});
@@ -69,25 +80,55 @@ const report = new class {
     if (!scroll) return;
     byId('tab-list').scrollLeft = byId('tab-' + id).offsetLeft - 60;
     byId('tabs').scrollIntoView();
-    history.replaceState(null, '', '#' + id);
+    this.#writeAddress(true);
   }
 
   start(data, selection) {
     this.data = data;
-    Object.assign(this.selection, {from: data.from, to: data.to}, selection);
+    this.#initial = {...Object.assign(this.selection, {from: data.from, to: data.to}, selection)};
     const panels = [...document.querySelectorAll('[data-tab]')];
     panels.forEach(panel => this.#addTab(panel));
     addEventListener('click', event => this.#follow(event));
-    addEventListener('hashchange', () => byId('tab-' + location.hash.slice(1)) && this.open(location.hash.slice(1)));
+    addEventListener('hashchange', () => this.#readAddress() && this.open(this.#tab));
     matchMedia('(prefers-color-scheme: dark)').onchange = () => this.#update(['layout']);
-    const linked = panels.find(panel => '#' + panel.id === location.hash);
-    this.open((linked ?? panels.find(panel => 'default' in panel.dataset) ?? panels[0]).id, false);
+    const linked = this.#readAddress();
+    this.open(linked ? this.#tab : (panels.find(panel => 'default' in panel.dataset) ?? panels[0]).id, false);
     let width = document.body.clientWidth;
     new ResizeObserver(() => requestAnimationFrame(() => {
       if (width !== (width = document.body.clientWidth)) this.#update(['layout']);
       this.#measure();
     })).observe(document.body);
     this.#measure();
+    if (linked) this.open(this.#tab);
+  }
+
+  /** Selects what the address names, and returns whether it names a tab. */
+  #readAddress() {
+    const [tab, query] = location.hash.slice(1).split(/\?(.*)/);
+    if (!byId('tab-' + tab)) return false;
+    const fields = {...this.#initial};
+    for (const [name, text] of new URLSearchParams(query)) {
+      if (typeof fields[name] === 'string') fields[name] = text;
+      else if (typeof fields[name] === 'number' && Number.isFinite(Number(text))) fields[name] = Number(text);
+    }
+    if (!this.data.partitions.some(({key}) => key === fields.partition)) fields.partition = this.#initial.partition;
+    this.#tab = tab;
+    this.select(fields);
+    return true;
+  }
+
+  /** Writes the tab and the selection to the address. Browsers limit how often that may happen, and a held key would exceed the limit. */
+  #writeAddress(atOnce = false) {
+    clearTimeout(this.#writeTimer);
+    if (!atOnce && Date.now() - this.#writtenAt < 100) {
+      this.#writeTimer = setTimeout(() => this.#writeAddress(), 100);
+      return;
+    }
+    this.#writtenAt = Date.now();
+    const query = new URLSearchParams(Object.entries(this.selection)
+      .filter(([name, value]) => name !== 'record' && value !== this.#initial[name])
+      .map(([name, value]) => [name, typeof value === 'number' ? Number(value.toFixed(1)) : value]));
+    history.replaceState(null, '', `#${this.#tab}?${query}`.replace(/\?$/, ''));
   }
 
   /** Publishes the height of the parts that stay at the top of the window. */
@@ -103,7 +144,7 @@ const report = new class {
     const tab = Object.assign(element(list, 'a', panel.dataset.tab), {id: 'tab-' + panel.id, href: '#' + panel.id, role: 'tab'});
     if (panel.dataset.count) element(tab, 'span', panel.dataset.count, 'count');
     tab.setAttribute('aria-controls', panel.id);
-    Object.assign(panel, {role: 'tabpanel', ariaLabel: panel.dataset.tab});
+    Object.assign(panel, {hidden: true, role: 'tabpanel', ariaLabel: panel.dataset.tab});
     tab.onkeydown = ({key}) => {
       const next = {ArrowLeft: tab.previousSibling ?? list.lastChild, ArrowRight: tab.nextSibling ?? list.firstChild}[key];
       next?.focus();

@@ -20,11 +20,12 @@ async function load() {
 }
 
 /** Selects the broken invariant, or else the first finding, or else the slowest send. */
-function firstSelection({records, anomalies, findings, partitions, from, cause}) {
+function firstSelection({records, anomalies, findings, partitions, diagram, from, cause}) {
   const latency = record => record?.sent && record.completed ? record.completed.at - record.sent.at : -1;
   const record = anomalies[0] ?? records.reduce((slowest, each) => latency(each) > latency(slowest) ? each : slowest, undefined);
   const extent = findings[0]?.extents[0];
-  return {record, partition: partitions[0]?.key ?? '', time: cause ?? extent?.at ?? record?.completed?.at ?? from};
+  const partition = partitions.find(({key}) => key === diagram.findings[0]?.partition) ?? partitions[0];
+  return {record, partition: partition?.key ?? '', time: cause ?? extent?.at ?? record?.completed?.at ?? from};
 }
 
 /** Points the commands at the report's current directory, which differs from the original after a download. */

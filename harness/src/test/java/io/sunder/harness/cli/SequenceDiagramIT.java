@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.Rectangle;
 
@@ -146,6 +148,41 @@ class SequenceDiagramIT {
                 .anyMatch(text -> text.contains("diverging"));
         assertThat(browser.text("#diagram-selected")).contains("numbered because it concerns offset");
         browser.screenshot("diagram-loss");
+    }
+
+    @Test
+    void aMessageCanBeSearchedAndInspectedAndTheAddressKeepsIt() {
+        browser.one("#diagram-search").sendKeys("produce response base-offset 22");
+        assertThat(browser.texts("#diagram .row"))
+                .isNotEmpty()
+                .allMatch(text -> text.contains("offset 22 acknowledged"));
+        browser.one("#diagram .row").click();
+        String fields = browser.text("#diagram-selected");
+        assertThat(fields).startsWith("Produce response").containsPattern("base-offset\\s+22");
+
+        await().pollInSameThread().until(() -> browser.driver.getCurrentUrl().contains("message="));
+        browser.driver.navigate().refresh();
+        browser.awaitDrawn();
+        assertThat(browser.text("#diagram-selected")).isEqualTo(fields);
+        assertThat(browser.one("#diagram-search").getDomProperty("value")).startsWith("produce response");
+
+        browser.one("#diagram-selected button").click();
+        assertThat(browser.text("#diagram-selected"))
+                .startsWith("Produce request")
+                .containsPattern("acks\\s+-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1366, 650", "390, 700"})
+    void aSmallWindowGivesMostOfItsHeightToTheDiagramAndItsLaneNames(int width, int height) {
+        browser.screen(width, height, "light");
+        browser.open(report);
+        browser.tab("messages");
+        browser.driver.executeScript("scrollTo(0, document.body.scrollHeight)");
+        Rectangle tabs = browser.one("#tab-list").getRect();
+        Rectangle diagram = browser.one("#diagram").getRect();
+        assertThat(diagram.height).isGreaterThan(height * 2 / 3);
+        assertThat(diagram.y).isGreaterThan(tabs.y + tabs.height);
     }
 
     @Test

@@ -126,7 +126,7 @@ class RunReportTest {
     void anInvalidRunOffersExplainFirst() throws IOException {
         assertThat(page(Path.of("../histories/examples/lost-write.jsonl")))
                 .containsPattern(
-                        "Next steps</h3>\\s*<p>Show the first violation.*?sunder explain <span[^<]*</span></code>")
+                        "Next steps</h2>\\s*<p>Show the first violation.*?sunder explain <span[^<]*</span></code>")
                 .containsPattern("sunder check <span[^<]*</span> --verbose");
     }
 }

@@ -15,6 +15,7 @@ import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceMessage.Handling;
 import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.trace.TraceWriter;
+import io.sunder.histories.trace.TracedBatch;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +53,28 @@ class SequenceDiagramTest {
 
     private static String text(List<ArrowLabel> labels) {
         return labels.stream().map(ArrowLabel::text).collect(Collectors.joining("; "));
+    }
+
+    @Test
+    void theFieldsOfAMessageAreBounded() {
+        trace.fetched(
+                trace.fetch(2, 1, 0, 0, 0),
+                9,
+                LongStream.range(0, 50).mapToObj(i -> batch(i, i, 0)).toArray(TracedBatch[]::new));
+        trace.partition("other-0").produce(2, 1, 3);
+        List<String> fields = rows(diagram(100), Arrow.class).map(Arrow::fields).toList();
+        assertThat(fields.get(1))
+                .containsSubsequence(
+                        "\"high-watermark\":9", "\"base-offset\":2,", "44 not in this report", "\"base-offset\":47,")
+                .doesNotContain("\"is\"");
+        assertThat(fields.get(2)).contains("\"acks\":1", "\"partitions\":[\"1 not in this report\"]");
+    }
+
+    @Test
+    void aFindingOpensOnThePartitionOfItsFaultyStep() {
+        long step = trace.produce(1, 1, 2).sequence();
+        var finding = new DiagramFinding("", AnomalyClass.VIOLATION, "input-0", "", 0, step, -1, List.of(step));
+        assertThat(diagram(100, finding).json().get("findings").toString()).contains("partition=orders-0");
     }
 
     @Test
