@@ -8,6 +8,7 @@ import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.report.TerminalSummary;
 import io.sunder.harness.report.TerminalSummary.Rank;
 import io.sunder.harness.summary.CampaignHtml;
+import io.sunder.harness.summary.CampaignOutcome;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.summary.GitHubNotes;
 import io.sunder.harness.trial.TimeBudget;
@@ -137,16 +138,7 @@ final class CampaignOutput implements TrialListener {
 
     /** A campaign passes if its verdicts are the expected ones, which need not be valid. */
     private static TerminalSummary summary(Path directory, CampaignReport report) {
-        String counts = report.results().stream()
-                .collect(Collectors.groupingBy(TrialResult::category, TreeMap::new, Collectors.counting()))
-                .entrySet()
-                .stream()
-                .map(entry -> entry.getValue() + " " + entry.getKey().describe())
-                .collect(Collectors.joining(", "));
-        String description = counts.isEmpty()
-                ? "no results"
-                : report.results().size() + (report.results().size() == 1 ? " run: " : " runs: ") + counts;
-        TerminalSummary summary = ExitCode.summary(exitCode(report), "PASSED", "FAILED", description);
+        TerminalSummary summary = ExitCode.summary(exitCode(report), "PASSED", "FAILED", report.counts());
         List<TrialResult> unexpected = unexpected(report);
         List<String> reasons = unexpected.stream()
                 .map(result -> result.key() + ": "
@@ -193,19 +185,20 @@ final class CampaignOutput implements TrialListener {
     }
 
     static int exitCode(CampaignReport report) {
-        int code = exitCode(report.results(), report.plan().cases().size());
-        return report.shortfalls().isEmpty() ? code : ExitCode.worse(code, ExitCode.UNKNOWN);
+        return exitCode(report.outcome());
     }
 
     /** Returns the worst exit code. An expected verdict counts as valid, and a case that was not run as unknown. */
     static int exitCode(List<TrialResult> results, int planned) {
-        return results.stream()
-                .map(result -> switch (result.category()) {
-                    case AS_EXPECTED -> ExitCode.VALID;
-                    case FAILED -> ExitCode.INVALID;
-                    case UNKNOWN -> ExitCode.UNKNOWN;
-                    case HARNESS_ERROR -> ExitCode.HARNESS;
-                })
-                .reduce(results.size() < planned ? ExitCode.UNKNOWN : ExitCode.VALID, ExitCode::worse);
+        return exitCode(CampaignOutcome.of(results, results.size() >= planned));
+    }
+
+    private static int exitCode(CampaignOutcome outcome) {
+        return switch (outcome) {
+            case PASSED -> ExitCode.VALID;
+            case FAILED -> ExitCode.INVALID;
+            case UNKNOWN -> ExitCode.UNKNOWN;
+            case ERROR -> ExitCode.HARNESS;
+        };
     }
 }

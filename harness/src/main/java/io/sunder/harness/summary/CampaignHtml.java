@@ -12,16 +12,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * The HTML summary of a campaign: one row per scenario, the trend, each unexpected case with links to its files, and
- * the settings.
+ * The HTML summary of a campaign: its outcome, one row per scenario, each unexpected case with links to its files, the
+ * trend, and the settings.
  */
 public final class CampaignHtml {
     /** The name of the file in a campaign's directory. */
     public static final String FILE = "summary.html";
 
+    private static final int MAX_REASONS = 3;
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -31,17 +32,34 @@ public final class CampaignHtml {
     public static String of(CampaignReport report, CampaignTrend trend) {
         CampaignPlan plan = report.plan();
         Map<String, Object> model = new HashMap<>();
+        List<TrialResult> unexpected = report.unexpected();
+        model.putAll(badge(report.outcome()));
+        model.put("description", report.counts());
         model.put(
-                "about",
-                TIME.format(report.at()) + ", seeds " + plan.seeds() + ": "
-                        + report.results().size() + " of " + plan.cases().size() + " cases run.");
+                "facts",
+                List.of(
+                        TIME.format(report.at()),
+                        "seeds " + plan.seeds(),
+                        report.results().size() + " of " + plan.cases().size() + " cases run"));
+        model.put("reasons", unexpected.stream().limit(MAX_REASONS).toList());
+        model.put(
+                "moreReasons", unexpected.size() > MAX_REASONS ? List.of(unexpected.size() - MAX_REASONS) : List.of());
         model.put("remarks", report.notes());
-        model.put("rows", ScenarioResults.of(report.results()));
+        model.put(
+                "rows",
+                ScenarioResults.of(report.results()).stream()
+                        .map(CampaignHtml::row)
+                        .toList());
         model.put("findings", report.findings().sections());
         model.put("grid", CampaignTrend.grid(trend.all()));
-        model.put("unexpected", cases(report, result -> result.category() != Category.AS_EXPECTED));
-        Predicate<TrialResult> isKept = result -> result.directory().isPresent();
-        model.put("kept", cases(report, isKept.and(result -> result.category() == Category.AS_EXPECTED)));
+        model.put("unexpected", cases(report, unexpected.stream()));
+        model.put(
+                "kept",
+                cases(
+                        report,
+                        report.results().stream()
+                                .filter(result ->
+                                        result.directory().isPresent() && result.category() == Category.AS_EXPECTED)));
         model.put("comparisons", report.comparison().stream().toList());
         // The first part of the settings is the target, which has its own column.
         List<Map<String, Object>> settings = new ArrayList<>();
@@ -49,14 +67,27 @@ public final class CampaignHtml {
                 .forEach((name, line) -> settings.add(Map.of("scenario", name, "parts", List.of(line.split(", ", 2)))));
         model.put("settings", settings);
         model.put("tested", TestedSummary.of(report.results()));
-        return HtmlTemplates.render("campaign", "Sunder campaign", model);
+        return HtmlTemplates.render("campaign", report.outcome() + ": " + report.counts(), model);
     }
 
-    private static List<Map<String, Object>> cases(CampaignReport report, Predicate<TrialResult> selected) {
-        return report.results().stream()
-                .filter(selected)
-                .map(result -> caseModel(report, result))
-                .toList();
+    /** Returns the text and the colour of an outcome. */
+    private static Map<String, Object> badge(CampaignOutcome outcome) {
+        String tone = switch (outcome) {
+            case PASSED -> "valid";
+            case FAILED -> "failed";
+            case UNKNOWN, ERROR -> "unknown";
+        };
+        return new HashMap<>(Map.of("outcome", outcome, "tone", tone));
+    }
+
+    private static Map<String, Object> row(ScenarioResults results) {
+        Map<String, Object> row = badge(CampaignOutcome.of(results.results(), true));
+        row.put("results", results);
+        return row;
+    }
+
+    private static List<Map<String, Object>> cases(CampaignReport report, Stream<TrialResult> results) {
+        return results.map(result -> caseModel(report, result)).toList();
     }
 
     private static Map<String, Object> caseModel(CampaignReport report, TrialResult result) {

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,6 +70,22 @@ public record CampaignReport(
 
     public CampaignReport withBaseline(Baseline baseline) {
         return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline);
+    }
+
+    /** Returns the worst outcome of the results. A case that was not run, or a shortfall, counts as unknown. */
+    public CampaignOutcome outcome() {
+        return CampaignOutcome.of(results, results.size() >= plan.cases().size() && shortfalls.isEmpty());
+    }
+
+    /** Returns a text such as {@code 5 runs: 4 as expected, 1 failed}. */
+    public String counts() {
+        String counts = results.stream()
+                .collect(Collectors.groupingBy(TrialResult::category, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(entry -> entry.getValue() + " " + entry.getKey().describe())
+                .collect(Collectors.joining(", "));
+        return counts.isEmpty() ? "no results" : results.size() + (results.size() == 1 ? " run: " : " runs: ") + counts;
     }
 
     /** Returns the findings as new, known and no longer seen. */

@@ -6,6 +6,7 @@ import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.summary.CampaignTrend.GridCell;
 import io.sunder.harness.summary.CampaignTrend.TrendEntry;
+import io.sunder.harness.summary.StoredRun.Group;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -135,14 +137,16 @@ final class StoreHtml {
         if (two.size() != 2) {
             return Optional.empty();
         }
-        List<List<String>> differences = two.stream()
-                .flatMap(run -> run.facts().keySet().stream())
-                .distinct()
-                .map(fact -> List.of(
-                        fact,
-                        two.get(0).facts().getOrDefault(fact, "none"),
-                        two.get(1).facts().getOrDefault(fact, "none")))
-                .filter(row -> !row.get(1).equals(row.get(2)))
+        Map<Group, List<List<String>>> groups = new EnumMap<>(Group.class);
+        two.stream().flatMap(run -> run.facts().keySet().stream()).distinct().forEach(fact -> {
+            String left = two.get(0).facts().getOrDefault(fact, "none");
+            String right = two.get(1).facts().getOrDefault(fact, "none");
+            if (!left.equals(right)) {
+                groups.computeIfAbsent(fact.group(), group -> new ArrayList<>()).add(List.of(fact.name(), left, right));
+            }
+        });
+        var differences = groups.entrySet().stream()
+                .map(group -> Map.of("group", group.getKey().title(), "rows", group.getValue()))
                 .toList();
         return Optional.of(HtmlTemplates.render(
                 "compare", "Two runs side by side", Map.of("runs", two, "differences", differences)));

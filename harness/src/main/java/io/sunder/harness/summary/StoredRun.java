@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -45,7 +46,23 @@ record StoredRun(
         String anomalies,
         String seed,
         int durationMs,
-        Map<String, String> facts) {
+        Map<Fact, String> facts) {
+    /** The groups of a comparison, in their order. */
+    enum Group {
+        RESULT,
+        SETTINGS,
+        FAULTS,
+        ANOMALIES,
+        OPERATIONS;
+
+        String title() {
+            return StringUtils.capitalize(name().toLowerCase(Locale.ROOT));
+        }
+    }
+
+    /** The name of a value by which two runs are compared. */
+    record Fact(Group group, String name) {}
+
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -62,9 +79,9 @@ record StoredRun(
                 .findFirst()
                 .orElse(run.log());
         Path store = files.store();
-        Map<String, String> facts = new LinkedHashMap<>(Map.of("verdict", verdict));
-        facts.put("version", version);
-        facts.putAll(settings);
+        Map<Fact, String> facts = new LinkedHashMap<>(Map.of(new Fact(Group.RESULT, "verdict"), verdict));
+        facts.put(new Fact(Group.SETTINGS, "version"), version);
+        settings.forEach((name, value) -> facts.put(new Fact(Group.SETTINGS, name), value));
         addResults(json, facts);
         return new StoredRun(
                 FileLink.to(
@@ -79,6 +96,11 @@ record StoredRun(
                 settings.getOrDefault("seed", ""),
                 json(files, run.timing()).path("duration-ms").asInt(-1),
                 facts);
+    }
+
+    /** Returns the name of the verdict's colour in page.css. */
+    String tone() {
+        return verdict;
     }
 
     /** Returns the start time in UTC, to the minute. */
@@ -124,14 +146,16 @@ record StoredRun(
                         .asString(""));
     }
 
-    private static void addResults(JsonNode json, Map<String, String> facts) {
+    private static void addResults(JsonNode json, Map<Fact, String> facts) {
         json.path("anomalies")
                 .forEachEntry((kind, found) -> facts.put(
-                        kind, found.path("count") + " (" + found.path("class").asString("") + ")"));
-        json.path("contract").forEachEntry((field, value) -> facts.put(field, value.asString("")));
+                        new Fact(Group.ANOMALIES, kind),
+                        found.path("count") + " (" + found.path("class").asString("") + ")"));
+        json.path("contract")
+                .forEachEntry((field, value) -> facts.put(new Fact(Group.SETTINGS, field), value.asString("")));
         json.path("faults")
                 .forEach(fault -> facts.put(
-                        "fault " + fault.path("id").asString(""),
+                        new Fact(Group.FAULTS, fault.path("id").asString("")),
                         fault.path("kind").asString("") + " "
                                 + fault.path("targets")
                                         .valueStream()
@@ -139,12 +163,12 @@ record StoredRun(
                                         .collect(Collectors.joining(", "))));
         json.path("operations")
                 .forEachEntry((f, counts) -> facts.put(
-                        f,
+                        new Fact(Group.OPERATIONS, f),
                         counts.path("ok") + " ok, " + counts.path("fail") + " failed, " + counts.path("info")
                                 + " unknown"));
         json.path("availability")
-                .forEachEntry((partition, times) ->
-                        facts.put("longest outage of " + partition, times.path("longest-ms") + " ms"));
+                .forEachEntry((partition, times) -> facts.put(
+                        new Fact(Group.RESULT, "longest outage of " + partition), times.path("longest-ms") + " ms"));
     }
 
     /** Returns the target and the seed from the run's schedule. */

@@ -4,11 +4,13 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.sunder.harness.report.HtmlTemplates;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -45,6 +47,7 @@ final class Browser implements AutoCloseable {
                         .usingDriverExecutable(onPath("chromedriver"))
                         .build(),
                 options);
+        driver.manage().timeouts().scriptTimeout(Duration.ofMinutes(5));
     }
 
     private static File onPath(String... names) {
@@ -131,6 +134,30 @@ final class Browser implements AutoCloseable {
                 .moveToLocation(((Number) place.get(0)).intValue(), ((Number) place.get(1)).intValue())
                 .click()
                 .perform();
+    }
+
+    /** Returns what axe-core finds wrong with the page, in the light and the dark scheme, and in each of its tabs or views. */
+    List<String> accessibilityViolations(int width) {
+        driver.executeScript(HtmlTemplates.resource("/axe.min.js"));
+        List<String> violations = new ArrayList<>();
+        for (String scheme : List.of("light", "dark")) {
+            screen(width, scheme);
+            List<?> found = (List<?>) driver.executeScript("""
+                    return (async () => {
+                      const found = [];
+                      const tabs = [...document.querySelectorAll('.tab-list a')];
+                      for (const tab of tabs.length ? tabs : [undefined]) {
+                        tab?.click();
+                        document.querySelectorAll('details').forEach(part => part.open = true);
+                        const {violations} = await axe.run({resultTypes: ['violations'], iframes: false});
+                        violations.forEach(({id, nodes}) => found.push(`${tab?.id ?? ''} ${id}: ${nodes[0].html} ${nodes[0].failureSummary}`));
+                      }
+                      return found;
+                    })();
+                    """);
+            found.forEach(violation -> violations.add(scheme + " " + violation));
+        }
+        return violations;
     }
 
     /** Returns the console messages since the last call. */

@@ -125,9 +125,10 @@ class SummariesTest {
     @Test
     void theHtmlShowsTheSettingsAndHowToRepeatAFailure() {
         String html = html(report(Optional.empty()));
-        assertTrue(html.contains("<p>2026-12-04 22:00 UTC, seeds 1..6: 5 of 7 cases run.</p>"), html);
+        assertTrue(html.contains("<h1>FAILED &mdash; 5 runs: "), html);
         assertTrue(html.contains("not shown: 1 failed case"), html);
-        assertTrue(html.contains("<td>quickstart</td>" + "<td class=\"n\">1</td>".repeat(4) + "<td>1 of 2"), html);
+        assertTrue(html.contains("<li>2026-12-04 22:00 UTC</li><li>seeds 1..6</li>"), html);
+        assertTrue(html.contains("FAILED</span></td>" + "<td class=\"n\" data-count=\"1\">1</td>".repeat(4)), html);
         assertTrue(html.contains("<td>lost-write 3</td><td class=\"n\">131</td>"), html);
         assertTrue(html.contains("<td>quickstart</td><td>kafka:4.4.0</td><td>runtime process, {a=1}</td>"), html);
         assertTrue(html.contains("invalid, expected valid</span> lost-write 3"), html);
