@@ -1,6 +1,6 @@
 name: kafka-19154
 about: >
-  KAFKA-19154: a topic is deleted while the group coordinator fails over, so the group's offsets are not removed. After
+  KAFKA-19154. A topic is deleted while the group coordinator fails over, so the group's offsets are not removed. After
   the topic is created again, members of the classic protocol receive the old offsets, and skip the first records.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]

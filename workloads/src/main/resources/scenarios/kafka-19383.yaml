@@ -1,6 +1,6 @@
 name: kafka-19383
 about: >
-  KAFKA-19383: a broker receives the deletion of a topic and the creation of its successor at once. The new topic sets
+  KAFKA-19383. A broker receives the deletion of a topic and the creation of its successor at once. The new topic sets
   min.insync.replicas, and Kafka 4.0.0 applies the resulting ClearElrRecord to the deleted topic, which brings it back.
 target: kafka:4.0.0
 features: {eligible.leader.replicas.version: 1}

@@ -1,6 +1,6 @@
 name: kafka-19571
 about: >
-  KAFKA-19571: a broker moves a replica to another log directory while the flush of a rolled segment is still queued. Up
+  KAFKA-19571. A broker moves a replica to another log directory while the flush of a rolled segment is still queued. Up
   to Kafka 4.1.1, it closes the old log, so the flush fails, and the broker takes a healthy directory offline.
 target: kafka:3.9.1
 properties: {log.dirs: 'disk-a,disk-b'}

@@ -1,6 +1,6 @@
 name: kafka-20742
 about: >
-  KAFKA-20742: partitions are added to a topic that a share group is reading, and producers write to them at once. The
+  KAFKA-20742. Partitions are added to a topic that a share group is reading, and producers write to them at once. The
   group starts them at their end offsets, as if it had just subscribed, and never receives their first records.
   Fixed in 4.4.0.
 target: kafka:4.3.1

@@ -153,9 +153,9 @@ public final class ListCommand implements Runnable {
                 + (scenario.needsSimulation() ? " Needs --runtime simulation." : "");
     }
 
-    /** Returns the first sentence. A period inside a word, as in a version number, does not end a sentence. */
+    /** Returns the first sentence. A period within a word, or after the first word such as a ticket, ends none. */
     public static String firstSentence(String text) {
-        int end = text.indexOf(". ");
+        int end = text.indexOf(". ", text.indexOf(' ') + 1);
         return end < 0 ? text.strip() : text.substring(0, end + 1);
     }
 }

@@ -29,8 +29,7 @@ class ListCommandTest {
 
     @Test
     void noDescriptionIsOnlyATicket() {
-        assertThat(Invocation.of(Path.of(""), "list scenarios --all").output())
-                .doesNotContainPattern("  KAFKA-\\d+\\.");
+        assertEquals("KAFKA-1. It fails.", ListCommand.firstSentence("KAFKA-1. It fails. Then it goes on."));
     }
 
     @Test
