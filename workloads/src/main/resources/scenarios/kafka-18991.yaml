@@ -32,5 +32,5 @@ reproduces:
   ticket: KAFKA-18991
   releases: [3.9.0]
   unaffected: kafka:3.9.1
-  anomalies: [unsafe-truncation, vanished-read, committed-truncation]
+  anomalies: [unsafe-truncation, vanished-read, nonmonotonic-poll, committed-truncation]
   step: it applied a Fetch response of leader epoch \d+ in epoch

@@ -18,5 +18,5 @@ seed: 1
 reproduces:
   ticket: kafka-removed-elr-member
   releases: [4.4.0]
-  anomalies: [incomplete-leader, vanished-read, committed-truncation]
+  anomalies: [incomplete-leader, vanished-read, nonmonotonic-poll, committed-truncation]
   step: the controller elected .*, although it lacked the committed offsets

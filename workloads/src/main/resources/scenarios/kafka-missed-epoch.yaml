@@ -28,5 +28,5 @@ reproduces:
   ticket: kafka-missed-epoch
   releases: [3.9.1, 4.3.1, 4.4.0]
   unaffected: target-broker
-  anomalies: [premature-commit, vanished-read, committed-truncation]
+  anomalies: [premature-commit, vanished-read, nonmonotonic-poll, committed-truncation]
   step: the leader had missed epoch \d+ and relied on a fetch

@@ -19,5 +19,5 @@ seed: 1
 reproduces:
   ticket: kafka-read-after-move
   releases: [3.9.1, 4.4.0]
-  anomalies: [premature-commit, vanished-read, stale-end-offset, incomplete-isr-member]
+  anomalies: [premature-commit, vanished-read, nonmonotonic-poll, stale-end-offset, incomplete-isr-member]
   step: to a consumer, although ISR member . lacked

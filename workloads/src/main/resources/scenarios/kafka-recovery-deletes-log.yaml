@@ -13,6 +13,6 @@ seed: 1
 reproduces:
   ticket: kafka-recovery-deletes-log
   releases: [4.4.0]
-  anomalies: [vanished-read]
+  anomalies: [vanished-read, nonmonotonic-poll]
   step: is now missing
   error: Found invalid offset during recovery. Deleting the corrupt segment

@@ -20,5 +20,5 @@ seed: 1
 reproduces:
   ticket: kafka-stale-future-log
   releases: [4.4.0]
-  anomalies: [unsafe-truncation, vanished-read, committed-truncation]
+  anomalies: [unsafe-truncation, vanished-read, nonmonotonic-poll, committed-truncation]
   step: truncated the committed offsets .* while it was the leader

@@ -28,5 +28,5 @@ seed: 3
 reproduces:
   ticket: kafka-voters-lost
   releases: [4.4.0]
-  anomalies: [vanished-read, committed-truncation, lost-metadata, stale-voters, node-exit]
+  anomalies: [vanished-read, nonmonotonic-poll, committed-truncation, lost-metadata, stale-voters, node-exit]
   step: leads epoch .* with the voters .*, although its log has the voters

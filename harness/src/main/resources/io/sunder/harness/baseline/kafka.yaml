@@ -150,7 +150,7 @@ findings:
     about: A controller that truncates its metadata log misses a voter set, and leads with the old one.
     versions: {kafka: ..4.4.0}
     anomalies: [stale-voters, lost-metadata, epoch-fork, dual-leadership, lost-write, vanished-read, inconsistent-offsets,
-                committed-truncation, replica-divergence, metadata-divergence, removed-leader]
+                nonmonotonic-poll, committed-truncation, replica-divergence, metadata-divergence, removed-leader]
     facts: [voters-in-truncated-range, led-with-stale-voters]
 
   - ticket: kafka-voters-lost

@@ -3,6 +3,7 @@ package io.sunder.histories.history;
 import io.sunder.histories.history.Contract.Acks;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -66,6 +67,7 @@ public final class Event {
     String error;
 
     Optional<JsonNode> value = Optional.empty();
+    List<TruncatedPosition> truncated = List.of();
     final ReplicaLogs logs = new ReplicaLogs();
     private int sends;
     private int[] sendPartitions = new int[4];
@@ -112,6 +114,7 @@ public final class Event {
         groupName = "";
         error = null;
         value = Optional.empty();
+        truncated = List.of();
         recordKeys = NO_RECORD_KEYS;
         tombstones.clear();
         ranges = 0;
@@ -207,6 +210,11 @@ public final class Event {
     /** Returns the recorded reason why the operation failed or has an unknown outcome. */
     public Optional<String> error() {
         return Optional.ofNullable(error);
+    }
+
+    /** For an unsuccessful poll or transaction, returns the truncations that the consumer reported. */
+    public List<TruncatedPosition> truncated() {
+        return truncated;
     }
 
     /** Returns the value of a nemesis or observer event, or of an operation on transactional state. */

@@ -2,6 +2,8 @@ package io.sunder.histories.history;
 
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.ReplicaLogs.ReplicaReads;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
@@ -83,6 +85,9 @@ public final class EventParser {
             deferredValue = field(name, parser, deferredValue);
         }
         requireComplete();
+        if (event.error != null && event.truncated.isEmpty()) {
+            event.truncated = TruncatedPosition.ofError(event.error);
+        }
         if (deferredValue != null) {
             try (JsonParser tokens = mapper.treeAsTokens(deferredValue)) {
                 tokens.nextToken();
@@ -121,6 +126,7 @@ public final class EventParser {
             case "tombstones" -> MicroOps.tombstones(parser, event);
             case "consumed" -> consumed(parser);
             case "leader-epochs" -> leaderEpochs(parser);
+            case "truncated" -> truncated(parser);
             case "error" -> error(parser);
             case "value" -> {
                 if (!hasF || !hasProcess) {
@@ -223,6 +229,28 @@ public final class EventParser {
                 Tokens.end(parser, "a leader epoch [epoch,offset]");
             }
         }
+    }
+
+    /** Parses {@code {"orders-0":[675,204]}}: a position and a divergent offset, of which either may be null. */
+    private void truncated(JsonParser parser) {
+        if (parser.currentToken() != JsonToken.START_OBJECT) {
+            parser.skipChildren(); // other tools may use the field name
+            return;
+        }
+        List<TruncatedPosition> positions = new ArrayList<>();
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+            parser.nextToken();
+            Tokens.expect(parser, JsonToken.START_ARRAY, "a truncation [position,divergent offset]");
+            positions.add(new TruncatedPosition(name, nextOffsetOrNull(parser), nextOffsetOrNull(parser)));
+            Tokens.end(parser, "a truncation [position,divergent offset]");
+        }
+        event.truncated = List.copyOf(positions);
+    }
+
+    private static long nextOffsetOrNull(JsonParser parser) {
+        return parser.nextToken() == JsonToken.VALUE_NULL
+                ? Event.UNKNOWN_OFFSET
+                : Tokens.nonNegative(parser, "an offset");
     }
 
     /** Parses {@code {"orders-0":[1000,1001,1007]}}. */

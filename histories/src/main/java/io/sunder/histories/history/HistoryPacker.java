@@ -184,6 +184,7 @@ public final class HistoryPacker implements Rows.Handler {
         boolean rare = (event.kind != OperationKind.SEND && event.kind != OperationKind.POLL)
                 || event.error != null
                 || event.value.isPresent()
+                || !event.truncated.isEmpty()
                 || event.commitInvoked != Event.UNKNOWN_COMMIT
                 || !event.groupName.isEmpty()
                 || event.partitionCount() + event.ranges() + event.leaderEpochs() > 0;
@@ -255,6 +256,12 @@ public final class HistoryPacker implements Rows.Handler {
             selectPartition(event.leaderEpochPartition(i));
             outline.put(event.leaderEpoch(i));
             outline.put(event.leaderEpochOffset(i));
+        }
+        outline.put(event.truncated.size());
+        for (TruncatedPosition truncated : event.truncated) {
+            outline.put(truncated.partition());
+            outline.put(truncated.position());
+            outline.put(truncated.divergentOffset());
         }
     }
 

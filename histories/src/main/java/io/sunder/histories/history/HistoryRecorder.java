@@ -189,6 +189,19 @@ public final class HistoryRecorder implements AutoCloseable {
         return append(error(startEvent(process, failOrInfo, OperationKind.POLL).put(POLL), error));
     }
 
+    /** Records a poll that failed because the log was truncated below the consumer's positions. */
+    public long truncatedPoll(int process, List<TruncatedPosition> positions, String error) {
+        LineBuffer tail =
+                startEvent(process, EventType.FAIL, OperationKind.POLL).put(POLL);
+        tail.put(',').putString("truncated").put(':').put('{');
+        for (TruncatedPosition truncated : positions) {
+            tail.next().put(encoded(truncated.partition())).put(':').put('[');
+            offset(offset(tail, truncated.position()).put(','), truncated.divergentOffset())
+                    .put(']');
+        }
+        return append(error(tail.put('}'), error));
+    }
+
     /** Records the invocation or completion of an assignment, which may include a seek to the beginning. */
     public long assign(
             EventType type, int process, List<String> partitions, boolean seekToBeginning, @Nullable String error) {

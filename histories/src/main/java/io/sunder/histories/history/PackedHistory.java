@@ -217,6 +217,11 @@ public final class PackedHistory {
         for (int count = outline.integer(); count > 0; count--) {
             event.addLeaderEpoch(ids[outline.integer()], outline.integer(), outline.number());
         }
+        List<TruncatedPosition> truncated = new ArrayList<>(0);
+        for (int count = outline.integer(); count > 0; count--) {
+            truncated.add(new TruncatedPosition(outline.text(), outline.number(), outline.number()));
+        }
+        event.truncated = List.copyOf(truncated);
     }
 
     private void replicaLogs(ReplicaLogs logs) {

@@ -29,6 +29,8 @@ import java.util.stream.Collectors;
  * 1: whole a 10 @ 5 | poll                 both: begin and commit
  * 2: poll                                  then 2: ok a 0=10 1=11, b 3=7 | 2: ok | 2: fail | 2: info
  * 2: read a 0=10 1=11, b 3=7               both: poll and ok; ?=10 without an offset
+ * 2: truncated a 7 5                       a poll fails: the log diverges at offset 5, below the position 7
+ * 2: throws TimeoutException               a poll fails with an error
  * 2: assign a b | 2: assign-beginning a b  assignment, invoked and ok
  * 2: subscribe t                           subscription, invoked and ok
  * 2: auto-subscribe t                      the same for a member whose client library commits by itself
@@ -212,6 +214,13 @@ public final class HistoryText {
             }
             case "end" -> end(process, rest);
             case "replica" -> replica(process, rest);
+            case "truncated", "throws" -> {
+                row(process, "invoke", "poll", "[[\"poll\"]]", "");
+                String field = verb.equals("throws")
+                        ? ",\"error\":\"" + rest + "\""
+                        : ",\"truncated\":{\"%s\":[%s,%s]}".formatted((Object[]) rest.split(" ", -1));
+                row(process, "fail", "poll", "[[\"poll\"]]", field);
+            }
             case "crash" -> row(process, "info", "crash", "null", "");
             case "ok", "fail", "info" -> complete(process, verb, rest);
             default -> throw new IllegalArgumentException("no such verb: " + verb);

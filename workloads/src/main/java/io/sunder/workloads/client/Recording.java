@@ -6,6 +6,7 @@ import io.sunder.histories.history.HistoryRecorder.ProducerInfo;
 import io.sunder.histories.history.PolledRecords;
 import io.sunder.histories.history.RecordKey;
 import io.sunder.histories.history.RecordedTransaction;
+import io.sunder.histories.history.TruncatedPosition;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -195,8 +198,23 @@ public final class Recording {
      * the position when a poll throws.
      */
     void failedPoll(int process, Throwable error) {
-        history.completePoll(EventType.FAIL, process, ClientErrors.text(error));
+        if (error instanceof LogTruncationException truncation) {
+            history.truncatedPoll(process, positions(truncation), ClientErrors.text(error));
+        } else {
+            history.completePoll(EventType.FAIL, process, ClientErrors.text(error));
+        }
         polls.count(EventType.FAIL, 1);
+    }
+
+    private List<TruncatedPosition> positions(LogTruncationException truncation) {
+        return truncation.offsetOutOfRangePartitions().entrySet().stream()
+                .map(position -> new TruncatedPosition(
+                        records.name(position.getKey()),
+                        position.getValue(),
+                        Optional.ofNullable(truncation.divergentOffsets().get(position.getKey()))
+                                .map(OffsetAndMetadata::offset)
+                                .orElse(HistoryRecorder.UNKNOWN_OFFSET)))
+                .toList();
     }
 
     /** Returns the current counts; cheap. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.DisconnectException;
@@ -110,7 +111,8 @@ class ReaderWorkerTest {
     @Test
     void afterAFatalErrorANewProcessStartsFromTheBeginning() {
         ScriptedConsumer broken = new ScriptedConsumer(records);
-        broken.setPollException(new LogTruncationException("truncated", Map.of(orders(0), 9L), Map.of()));
+        broken.setPollException(new LogTruncationException(
+                "truncated", Map.of(orders(0), 9L), Map.of(orders(0), new OffsetAndMetadata(4))));
         consumers.add(broken);
         consumers.add(new ScriptedConsumer(records).holding(orders(0), 5));
         poll(2);
@@ -126,6 +128,8 @@ class ReaderWorkerTest {
                         "1 invoke poll [[\"poll\"]]",
                         "1 ok poll [[\"poll\",{\"orders-0\":[[0,5]]}]]"),
                 run.lines());
+        assertEquals(
+                "{\"orders-0\":[9,4]}", run.events().get(3).path("truncated").toString());
         assertTrue(broken.closed());
     }
 

@@ -7,13 +7,15 @@ import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.Optional;
 
 /**
  * Checks the offsets that one reader receives, between polls and within a poll ({@code int-}). {@code poll-skip}: the
  * reader skipped a record that another reader received; there is one finding per gap. {@code nonmonotonic-poll}: it
- * read the same or a smaller offset without an assignment in between. For group members, {@link GroupOrder} checks the
+ * read the same or a smaller offset without an assignment in between, or reported the truncation of a record that it
+ * had read. For group members, {@link GroupOrder} checks the
  * steps between polls.
  */
 public final class PollOrder {
@@ -43,6 +45,7 @@ public final class PollOrder {
                 check.regression(step);
             }
         }
+        partition.index().truncatedReads().forEach(check::truncation);
         return check.found;
     }
 
@@ -147,6 +150,24 @@ public final class PollOrder {
                         .ofPolledPosition(
                                 step.process(), step.previousOffset() + 1, step.previousEvent(), step.event()),
                 () -> regression(step, " (" + partition.at(step.previousEvent()) + ")", ""));
+    }
+
+    /** A topic that a fault deleted has no log to truncate, whatever its consumers conclude from its successor. */
+    private void truncation(PartitionIndex.TruncatedRead read) {
+        if (partition.history().faults().topicDeletionEvent(partition.name()) < read.event()) {
+            return;
+        }
+        boolean located = read.divergentOffset() != Event.UNKNOWN_OFFSET;
+        String text = CONSUMER.named(read.process()) + " read offset " + read.lastOffset() + " of " + partition.name()
+                + " (" + partition.at(read.lastEvent()) + ") and then found the log truncated"
+                + (located ? " to offset " + read.divergentOffset() : "") + " (" + partition.at(read.event()) + ")";
+        long offset = located ? read.divergentOffset() : read.lastOffset();
+        found.addAnomaly(
+                AnomalyKind.NONMONOTONIC_POLL,
+                partition
+                        .losses()
+                        .ofPolledPosition(read.process(), read.lastOffset() + 1, read.lastEvent(), read.event()),
+                () -> found.evidence(offset, Records.NONE, text, read.lastEvent(), read.event()));
     }
 
     private AnomalyEvidence regression(PartitionIndex.PollRegression step, String first, String then) {

@@ -49,6 +49,11 @@ final class GroupMember {
         long polledEvent;
         /** In a share group, the index of an event that preceded the fetch of these records. */
         long fetchedAfter;
+
+        void reset() {
+            next = Records.NONE;
+            last = Records.NONE;
+        }
     }
 
     /**
@@ -79,10 +84,7 @@ final class GroupMember {
 
     /** Forgets all positions, because the client may have moved them and may read the same records again. */
     void resetPositions() {
-        positions.values().forEach(position -> {
-            position.next = Records.NONE;
-            position.last = Records.NONE;
-        });
+        positions.values().forEach(MemberPosition::reset);
     }
 
     /** Records that a rebalance assigned or revoked the event's i-th partition. */

@@ -117,6 +117,14 @@ public final class Groups {
         return Optional.ofNullable(members.get(process)).map(member -> member.group);
     }
 
+    /** Forgets a member's position in a partition, because the member reported that it was truncated. */
+    void truncated(long process, int partition) {
+        GroupMember member = members.get(process);
+        if (member != null) {
+            member.position(partition).reset();
+        }
+    }
+
     /** Removes a terminated process from its group. */
     void terminated(long process, long event) {
         if (!members.isEmpty()) {

@@ -16,6 +16,7 @@ public final class PartitionIndex {
     private final Records records = new Records();
     private final Gaps gaps = new Gaps();
     private final List<PollRegression> pollRegressions = new ArrayList<>();
+    private final List<TruncatedRead> truncatedReads = new ArrayList<>(0);
 
     private final ReplicaIndex replicas = new ReplicaIndex();
     private final SendWindows windows = new SendWindows();
@@ -47,6 +48,13 @@ public final class PartitionIndex {
             int row,
             boolean withinPoll,
             boolean ofGroup) {}
+
+    /**
+     * A reader reported that the log was truncated at or below {@code lastOffset}, the last record that it had received.
+     *
+     * @param divergentOffset the first offset that was removed, or {@link Event#UNKNOWN_OFFSET}
+     */
+    public record TruncatedRead(long process, long lastOffset, long lastEvent, long divergentOffset, long event) {}
 
     /** A reader received a record twice within one assignment, in a history without offsets. */
     public record ReadTwice(long process, int row, long event, boolean ofGroup) {}
@@ -84,6 +92,10 @@ public final class PartitionIndex {
 
     public List<PollRegression> pollRegressions() {
         return pollRegressions;
+    }
+
+    public List<TruncatedRead> truncatedReads() {
+        return truncatedReads;
     }
 
     void completeRead(CompleteRead read) {

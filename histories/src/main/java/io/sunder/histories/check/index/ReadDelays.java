@@ -1,5 +1,7 @@
 package io.sunder.histories.check.index;
 
+import static io.sunder.histories.history.ClientRole.CONSUMER;
+
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.RunNotes.HarnessPause;
 import io.sunder.histories.history.Event;
@@ -92,7 +94,7 @@ final class ReadDelays {
         }
         Consumer consumer = byProcess.get(process);
         if (consumer == null) {
-            consumer = new Consumer(() -> "consumer " + process, false);
+            consumer = new Consumer(() -> CONSUMER.named(process), false);
             byProcess.put(process, consumer);
         }
         return consumer;

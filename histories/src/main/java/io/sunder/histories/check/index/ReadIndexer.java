@@ -8,6 +8,7 @@ import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.ReplicaLogs;
+import io.sunder.histories.history.TruncatedPosition;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -55,6 +56,9 @@ final class ReadIndexer {
             groups.polled(event, operation, transaction);
         }
         groups.consumed(event, operation, transaction);
+        if (!event.truncated().isEmpty()) {
+            indexTruncations(event);
+        }
         boolean ok = event.type() == EventType.OK;
         if (event.groups() > 0) {
             okPolls++;
@@ -86,6 +90,19 @@ final class ReadIndexer {
                 reader.polled(index, partition, event, group, transactions, transaction, kept, delay);
             }
             delay.polled(event, event.groupLastOffset(group), delays.pauses());
+        }
+    }
+
+    private void indexTruncations(Event event) {
+        Reader reader = reader(event.process());
+        for (int partition : reader.partitions()) {
+            PartitionIndex index = partitions.apply(partition);
+            for (TruncatedPosition reported : event.truncated()) {
+                if (reported.partition().equals(index.name())
+                        && reader.onTruncation(index, partition, reported, event.index())) {
+                    groups.truncated(event.process(), partition);
+                }
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package io.sunder.histories.check.index;
 
 import io.sunder.histories.history.Event;
+import io.sunder.histories.history.TruncatedPosition;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntOpenHashSet;
 import java.util.Optional;
@@ -46,6 +47,9 @@ final class Reader {
         private int row = Records.NONE;
         /** The offset to which the client may have rewound. Rereading offsets above it is not a regression. */
         private long rewindOffset = Long.MAX_VALUE;
+
+        /** Whether a truncation has been stored for this position. The step back that follows is the same event. */
+        private boolean truncated;
 
         private final Start start;
         /** Index of the assignment that set this position, or {@link Records#NONE}. */
@@ -93,6 +97,30 @@ final class Reader {
         lastPartition = Records.NONE;
         emptySince = Records.NONE;
         withoutOffsets.clear();
+    }
+
+    /** Returns the partitions in which the reader has a position. */
+    int[] partitions() {
+        return positions.keySet().toIntArray();
+    }
+
+    /**
+     * Records a truncation that the client reported, and returns whether it removed a record that the reader had received.
+     * It may also have removed only markers and aborted records, which the position had passed.
+     */
+    boolean onTruncation(PartitionIndex index, int partition, TruncatedPosition reported, long event) {
+        Position at = positions.get(partition);
+        if (at.truncated) {
+            return false;
+        }
+        // A rebalance or an abort may have rewound the reader since its last record.
+        long last = reported.position() == Event.UNKNOWN_OFFSET ? at.last : Math.min(at.last, reported.position() - 1);
+        at.truncated = last >= Math.max(0, reported.divergentOffset());
+        if (at.truncated) {
+            index.truncatedReads()
+                    .add(new PartitionIndex.TruncatedRead(process, last, at.event, reported.divergentOffset(), event));
+        }
+        return at.truncated;
     }
 
     /** Records a poll that returned no records. */
@@ -165,6 +193,7 @@ final class Reader {
             position.event = event.index();
         }
         index.sawEndOffset(position.highestInPoll + 1);
+        position.truncated = false;
         position.rewindOffset = kept ? Long.MAX_VALUE : before;
         if (position.start == Start.UNASSIGNED && !inGroup) {
             index.readUnassigned(position.highestOffset, event.index());
@@ -203,7 +232,7 @@ final class Reader {
                             process, at.startedAt, event.index(), offset, () -> at.highestOffset));
         }
         if (!fresh && offset <= at.last) {
-            if (offset > at.rewindOffset && !withinPoll) {
+            if ((offset > at.rewindOffset || at.truncated) && !withinPoll) {
                 return;
             }
             index.pollRegressions()
