@@ -1,6 +1,7 @@
 package io.sunder.histories.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.notation.HistoryText;
@@ -65,6 +66,33 @@ class ProgressTest {
                 check(START + FAULT + rounds(20, SEND_A) + "2: send b 1\n2: fail\n@400s\n2: send b 2\n2: fail\n"));
         assertEquals("", check(START + rounds(20, SEND_A + failing) + FAULT));
         assertEquals("", check(START + FAULT + rounds(20, SEND_A + failing) + "2: send b 99 @ 1\n8: read b 1=99\n"));
+    }
+
+    @Test
+    void sendsThatALiveLeaderRejectsPromptlyNeedNoOtherPartition() throws Exception {
+        String rejected = "10#: send a 10# by 7\n10#: info SomeError\n";
+        String responds = "3: end a=1\n";
+        assertEquals("no-progress", check(START + FAULT + rounds(20, rejected + responds)));
+        assertEquals("stalled", check(START + FAULT + rounds(20, rejected)));
+        assertEquals("stalled", check(START + FAULT + rounds(20, rejected + "3: end b=1\n")));
+        assertEquals("stalled", check(START + FAULT + rounds(6, rejected + responds)));
+        String timeouts = rounds(20, responds + rejected).replaceAll("(?m)^10(\\d+): info", "@$15s\n$0");
+        assertEquals("stalled", check(START + FAULT + timeouts));
+    }
+
+    @Test
+    void theSettingsMayExplainWhyAPartitionHasRejectedEverySend() throws Exception {
+        assertEquals(
+                "stalled", check(START + FAULT + rounds(20, SEND_A + "2: send c #\n2: fail TooLarge\n3: end c=0\n")));
+    }
+
+    @Test
+    void aStallNamesItsMostFrequentError() {
+        String history = START + "2: send b 99\n2: fail Timeout\n"
+                + rounds(20, SEND_A + "2: send b #\n2: fail OutOfOrder: sequence #\n");
+        String verdict =
+                HistoryCheck.check(HistoryText.write(directory, history)).toJson();
+        assertTrue(verdict.contains("; the most frequent error was OutOfOrder\""), verdict);
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
  * header acks=1 claim.acks=all min=10      first line only: contract, claim, expectations (sends=false: none recorded)
  * 1: send a 10                             process 1 invokes a send of value 10 to partition a
  * 1: ok 5 | 1: ok ? | 1: fail | 1: info    it completes: offset 5, unknown offset, failed, unknown effect
+ * 1: fail TimeoutException                 a send fails with an error; likewise for info
  * 1: send a 10 @ 5                         both: invocation and ok
  * 1: send a 10 of u1 by 3 @ 5              the record's own key is u1, producer 3 sends it; either may be left out
  * 1: send a 10 deletes u1 @ 5              the record is a tombstone for the key u1
@@ -337,7 +338,8 @@ public final class HistoryText {
             case "send", "txn" -> {
                 String offset = rest.equals("?") ? "null" : rest;
                 String value = type.equals("ok") ? "[" + offset + "," + operation[2] + "]" : operation[2];
-                row(process, type, operation[0], "[[\"send\",\"" + operation[1] + "\"," + value + "]]", "");
+                String error = type.equals("ok") || rest.isEmpty() ? "" : ",\"error\":\"" + rest + "\"";
+                row(process, type, operation[0], "[[\"send\",\"" + operation[1] + "\"," + value + "]]", error);
             }
             case "end" -> row(process, type, "end-offsets", type.equals("ok") ? endOffsets(rest) : "null", "");
             default -> row(process, type, "poll", type.equals("ok") ? polled(rest) : "[[\"poll\"]]", "");

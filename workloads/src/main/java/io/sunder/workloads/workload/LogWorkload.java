@@ -85,6 +85,7 @@ class LogWorkload extends Workload {
         private final ClientProgress.Client progress;
         private final int sendsPerFlush;
         private long sends;
+        private boolean prefersPending;
 
         /** {@code n} is the producer's index, counted from 0. */
         ProducerWorker(Workload.Context run, int n) {
@@ -125,9 +126,19 @@ class LogWorkload extends Workload {
             }
         }
 
+        /**
+         * Every other send goes to a partition in which the run awaits progress. The rest keep the other partitions in
+         * use, whose acknowledgements prove that a stall is not the machine's.
+         */
+        private int nextPartition() {
+            int drawn = written.drawExisting(random, 0);
+            prefersPending = !prefersPending;
+            return prefersPending ? progress.nextPending(drawn) : drawn;
+        }
+
         private void sendWhenPermitted(ProducerSession session, int process) throws InterruptedException {
             OptionalInt partition = awaitPermits(1, session::broken)
-                    ? session.partitionWithCapacity(progress.nextPending(written.drawExisting(random, 0)))
+                    ? session.partitionWithCapacity(nextPartition())
                     : OptionalInt.empty();
             if (partition.isEmpty()) {
                 session.release(process);

@@ -9,6 +9,7 @@ import it.unimi.dsi.fastutil.longs.Long2ObjectLinkedOpenHashMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The sends to one partition, and what is known about the records that it can deliver. */
 final class PartitionActivity {
@@ -16,6 +17,10 @@ final class PartitionActivity {
     private final int id;
     private final String name;
     private final Service acknowledgements;
+
+    /** The leader's responses to end offset requests. */
+    private final Service endOffsets;
+
     private final Attempts sends;
     private final Long2ObjectLinkedOpenHashMap<Attempts> byProducer = new Long2ObjectLinkedOpenHashMap<>(0);
 
@@ -25,6 +30,7 @@ final class PartitionActivity {
     /** Index of the first acknowledgement of the newest producer, which may have replaced an older one. */
     private long newestProducerEvent = -1;
 
+    private boolean hasAccepted;
     private long lowestOffset = Long.MAX_VALUE;
     private long highestOffset = Event.UNKNOWN_OFFSET;
     private long highestReadOffset = Event.UNKNOWN_OFFSET;
@@ -37,6 +43,7 @@ final class PartitionActivity {
         this.id = id;
         this.name = name;
         this.acknowledgements = new Service(period);
+        this.endOffsets = new Service(period);
         this.sends = new Attempts(period);
     }
 
@@ -52,7 +59,12 @@ final class PartitionActivity {
         return acknowledgements;
     }
 
+    Service endOffsets() {
+        return endOffsets;
+    }
+
     void acknowledged(Event event, long producer, long offset) {
+        hasAccepted = true;
         acknowledgements.succeeded(event.time());
         sends.advanced(event.time());
         exists(offset);
@@ -129,16 +141,31 @@ final class PartitionActivity {
 
     /** Returns the stall of the partition or else those of its producers, given all partitions' acknowledgements. */
     List<StalledService> stalls(Service allPartitions) {
-        Optional<StalledService> all = sends.stall(id, () -> name + " acknowledged no send", allPartitions);
+        Optional<StalledService> all = stall(sends, () -> name + " acknowledged no send", allPartitions, allPartitions);
         List<StalledService> stalls = new ArrayList<>();
-        byProducer.forEach((producer, attempts) -> attempts.stall(
-                        id, () -> failing("producer instance " + producer), acknowledgements)
+        byProducer.forEach((producer, attempts) -> stall(
+                        attempts, () -> failing("producer instance " + producer), acknowledgements, allPartitions)
                 .filter(stall -> attempts.lastEvent() > newestProducerEvent)
                 .ifPresent(stalls::add));
-        byProcess.forEach(
-                (process, attempts) -> attempts.stall(id, () -> failing(PRODUCER.named(process)), acknowledgements)
-                        .ifPresent(stalls::add));
+        byProcess.forEach((process, attempts) -> stall(
+                        attempts, () -> failing(PRODUCER.named(process)), acknowledgements, allPartitions)
+                .ifPresent(stalls::add));
         return all.isEmpty() || stalls.stream().anyMatch(StalledService::isViolation) ? stalls : List.of(all.get());
+    }
+
+    /**
+     * Sends that time out need {@code peers} whose sends succeed. A slow machine does not cause prompt rejections, so for
+     * them any sign of a working cluster suffices. But if the partition has never accepted a send, its settings may be
+     * what rejects them.
+     */
+    private Optional<StalledService> stall(
+            Attempts attempts, Supplier<String> description, Service peers, Service allPartitions) {
+        if (!attempts.wereRejected()) {
+            return attempts.stall(id, description, peers);
+        }
+        return hasAccepted
+                ? attempts.stall(id, description, peers, allPartitions, endOffsets)
+                : attempts.stall(id, description);
     }
 
     private String failing(String client) {

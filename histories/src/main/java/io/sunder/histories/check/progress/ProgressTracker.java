@@ -120,6 +120,7 @@ public final class ProgressTracker implements HistoryVisitor {
         }
         for (int i = 0; i < event.partitionCount(); i++) {
             int partition = event.partition(i);
+            partition(partition).endOffsets().succeeded(event.time());
             stableOffsets.returned(partition, event.endOffset(i), event, operation);
             if (i < operation.notes()
                     && operation.partition(i) == partition

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.progress;
 
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -7,6 +8,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param partition the id of the affected partition
  * @param description a sentence such as {@code consumer 4 received nothing from orders-0}
+ * @param error the most frequent error of the attempts
  * @param firstEvent index of the completion of the first unsuccessful attempt
  * @param lastEvent index of the completion of the last one
  * @param nanos the length of the stall
@@ -17,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 public record StalledService(
         int partition,
         String description,
+        Optional<String> error,
         long firstEvent,
         long lastEvent,
         long nanos,
@@ -46,6 +49,7 @@ public record StalledService(
                 ? new StalledService(
                         partition,
                         description,
+                        error,
                         firstEvent,
                         lastEvent,
                         nanos,
@@ -58,18 +62,27 @@ public record StalledService(
     /** Returns a copy for a stall during which a leader was fenced. It is not a violation. */
     public StalledService withFencedLeader() {
         return new StalledService(
-                partition, description, firstEvent, lastEvent, nanos, Evidence.LEADER_FENCED, ofGroup, duringOutage);
+                partition,
+                description,
+                error,
+                firstEvent,
+                lastEvent,
+                nanos,
+                Evidence.LEADER_FENCED,
+                ofGroup,
+                duringOutage);
     }
 
     StalledService asStallOfGroup() {
-        return new StalledService(partition, description, firstEvent, lastEvent, nanos, evidence, true, duringOutage);
+        return new StalledService(
+                partition, description, error, firstEvent, lastEvent, nanos, evidence, true, duringOutage);
     }
 
     StalledService asStallDuringOutage() {
-        return new StalledService(partition, description, firstEvent, lastEvent, nanos, evidence, ofGroup, true);
+        return new StalledService(partition, description, error, firstEvent, lastEvent, nanos, evidence, ofGroup, true);
     }
 
-    /** Returns the description, the length and the evidence as one sentence. */
+    /** Returns the description, the length, the evidence and the error as one sentence. */
     public String describe() {
         return description + " for the last " + TimeUnit.NANOSECONDS.toSeconds(nanos)
                 + (duringOutage ? " s of an outage" : " s without a fault")
@@ -78,6 +91,7 @@ public record StalledService(
                     case UNATTRIBUTED -> "; the history does not show that the cluster or the client is the cause";
                     case LEADER_FENCED -> "; leaders missed their heartbeats meanwhile, as on an overloaded machine";
                     case PEERS_SERVED -> ", while other requests were served";
-                };
+                }
+                + error.map(name -> "; the most frequent error was " + name).orElse("");
     }
 }
