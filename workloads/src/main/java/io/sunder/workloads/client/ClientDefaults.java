@@ -226,6 +226,13 @@ public final class ClientDefaults {
                 List.of(COMMON, CONSUMER, MEMBER, isClassic(overrides) ? CLASSIC_MEMBER : Map.of()));
     }
 
+    /** Returns the override that gives a consumer Kafka's default {@code metadata.max.age.ms}. */
+    public static Map<String, String> kafkaMetadataAge() {
+        String name = ConsumerConfig.METADATA_MAX_AGE_CONFIG;
+        return Map.of(
+                name, String.valueOf(ConsumerConfig.configDef().defaultValues().get(name)));
+    }
+
     private static Map<String, String> withKafkaDefaults(
             Map<String, String> overrides, ConfigDef definition, List<Map<String, ?>> tuned) {
         Map<String, Object> defaults = definition.defaultValues();

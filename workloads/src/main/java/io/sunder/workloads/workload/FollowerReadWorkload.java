@@ -1,7 +1,9 @@
 package io.sunder.workloads.workload;
 
+import io.sunder.workloads.client.ClientDefaults;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,6 +25,12 @@ final class FollowerReadWorkload extends LogWorkload {
         List<String> different =
                 racks.stream().filter(rack -> !rack.isEmpty()).distinct().toList();
         return different.isEmpty() ? Optional.empty() : Optional.of(different.get(consumer % different.size()));
+    }
+
+    /** A consumer keeps its read replica for {@code metadata.max.age.ms}, so a short age would hide a lagging one. */
+    @Override
+    Map<String, String> consumerDefaults() {
+        return ClientDefaults.kafkaMetadataAge();
     }
 
     /** Reads replicas more often, since this workload is about the followers' logs. */

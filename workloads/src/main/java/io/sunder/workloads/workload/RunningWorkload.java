@@ -125,7 +125,7 @@ public final class RunningWorkload implements AutoCloseable {
                 kafka,
                 cluster.bootstrapServers(),
                 settings.get(Workload.PRODUCER),
-                settings.get(Workload.CONSUMER),
+                settings.consumerOverrides(),
                 recording);
         this.leaderEndOffsets = new LeaderEndOffsets(
                 cluster.brokers().stream().map(BrokerAddress::address).toList(), clients.isolation());

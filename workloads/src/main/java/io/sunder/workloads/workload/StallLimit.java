@@ -33,7 +33,7 @@ public final class StallLimit {
     /** Returns the limit for a workload on brokers with the given properties. */
     public static Duration of(WorkloadSettings settings, Map<String, String> brokerProperties) {
         Map<String, Object> producer = settings.producerProperties();
-        Map<String, Object> consumer = ClientDefaults.member("", "", settings.get(Workload.CONSUMER));
+        Map<String, Object> consumer = ClientDefaults.member("", "", settings.consumerOverrides());
         long timeoutMs = millis(producer, ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 0);
         if (settings.has(TxnWorkload.TRANSACTORS)) {
             Map<String, Object> transactor = settings.transactorProperties();

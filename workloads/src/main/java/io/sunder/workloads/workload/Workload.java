@@ -189,6 +189,11 @@ public abstract class Workload {
         return Map.of();
     }
 
+    /** Returns the consumer properties that differ from {@link io.sunder.workloads.client.ClientDefaults}. */
+    Map<String, String> consumerDefaults() {
+        return Map.of();
+    }
+
     /** Returns how consumers get their partitions. */
     Assignment assignment() {
         return Assignment.ASSIGN;

@@ -134,12 +134,19 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
                 : Map.of();
     }
 
+    /** Returns the consumer properties that the scenario or else the workload sets. */
+    Map<String, String> consumerOverrides() {
+        Map<String, String> overrides = new HashMap<>(kind.consumerDefaults());
+        overrides.putAll(get(Workload.CONSUMER));
+        return overrides;
+    }
+
     /** Returns the properties of the consumers, without their addresses, ids and racks. */
     public Map<String, Object> consumerProperties() {
         return switch (kind.assignment()) {
-            case ASSIGN -> ClientDefaults.consumer("", "", get(Workload.CONSUMER), Optional.empty());
-            case SUBSCRIBE -> ClientDefaults.member("", "", get(Workload.CONSUMER));
-            case SHARE -> ClientDefaults.shareConsumer("", "", get(Workload.CONSUMER));
+            case ASSIGN -> ClientDefaults.consumer("", "", consumerOverrides(), Optional.empty());
+            case SUBSCRIBE -> ClientDefaults.member("", "", consumerOverrides());
+            case SHARE -> ClientDefaults.shareConsumer("", "", consumerOverrides());
         };
     }
 

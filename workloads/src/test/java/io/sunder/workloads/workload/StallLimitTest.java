@@ -22,6 +22,14 @@ class StallLimitTest {
     }
 
     @Test
+    void consumersThatReadFromFollowersKeepTheirReplicaAsLongAsKafkasDo() {
+        WorkloadSettings followers = WorkloadSettings.of(new FollowerReadWorkload());
+        assertEquals("300000", followers.consumerProperties().get("metadata.max.age.ms"));
+        assertEquals(650, seconds(followers));
+        assertEquals(52, seconds(followers.with(Workload.CONSUMER, Map.of("metadata.max.age.ms", "1000"))));
+    }
+
+    @Test
     void longBackoffsRaiseTheLimit() {
         assertEquals(111, seconds(LOG.with(Workload.CONSUMER, Map.of("reconnect.backoff.ms", "30000"))));
         assertEquals(650, seconds(LOG.with(Workload.PRODUCER, Map.of("metadata.max.age.ms", "300000"))));
