@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  * Older records are a backlog: until the consumer has passed them, each poll that returns some restarts the wait.
  */
 public final class ReadDelay {
-    private final ReadDelays.Consumer consumer;
+    private final Supplier<String> consumer;
     private final Records records;
     private final EventTimes times;
 
@@ -72,7 +73,7 @@ public final class ReadDelay {
     }
 
     /** Starts a period at an offset, which may be {@link Event#UNKNOWN_OFFSET}. */
-    ReadDelay(ReadDelays.Consumer consumer, Records records, EventTimes times, long startOffset) {
+    ReadDelay(Supplier<String> consumer, Records records, EventTimes times, long startOffset) {
         this.consumer = consumer;
         this.records = records;
         this.times = times;
@@ -124,7 +125,7 @@ public final class ReadDelay {
 
     private Wait waited(int row, long pollEvent, long pollNanos) {
         long fromNanos = Math.max(times.latestNanos(records.completed(row)), backlogNanos);
-        return new Wait(consumer.name(), row, pollEvent, fromNanos, pollNanos, pollNanos - fromNanos);
+        return new Wait(consumer.get(), row, pollEvent, fromNanos, pollNanos, pollNanos - fromNanos);
     }
 
     /** Returns the first matching row of the period that was acknowledged before an event, or {@link Records#NONE}. */
@@ -150,9 +151,9 @@ public final class ReadDelay {
     }
 
     /** Ends the period with the consumer's last poll. */
-    void end() {
-        endEvent = consumer.lastPollEvent;
-        endNanos = consumer.lastPollNanos;
+    void end(long pollEvent, long pollNanos) {
+        endEvent = pollEvent;
+        endNanos = pollNanos;
     }
 
     /**

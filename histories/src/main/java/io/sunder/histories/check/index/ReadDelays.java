@@ -34,16 +34,12 @@ final class ReadDelays {
         private final Supplier<String> name;
         private final boolean isGroup;
         private final Int2ObjectOpenHashMap<ReadDelay> delays = new Int2ObjectOpenHashMap<>(0);
-        long lastPollEvent = Records.NONE;
-        long lastPollNanos;
+        private long lastPollEvent = Records.NONE;
+        private long lastPollNanos;
 
         private Consumer(Supplier<String> name, boolean isGroup) {
             this.name = name;
             this.isGroup = isGroup;
-        }
-
-        String name() {
-            return name.get();
         }
 
         /** Returns the delay for one partition of a poll. A consumer that went back starts anew, as after a seek. */
@@ -61,7 +57,7 @@ final class ReadDelays {
         private ReadDelay start(int partition, long offset) {
             end(partition);
             PartitionIndex index = partitions.apply(partition);
-            ReadDelay delay = new ReadDelay(this, index.records(), times, offset);
+            ReadDelay delay = new ReadDelay(name, index.records(), times, offset);
             index.readDelays().add(delay);
             delays.put(partition, delay);
             return delay;
@@ -70,7 +66,7 @@ final class ReadDelays {
         private void end(int partition) {
             ReadDelay delay = delays.remove(partition);
             if (delay != null) {
-                delay.end();
+                delay.end(lastPollEvent, lastPollNanos);
             }
         }
 
@@ -130,17 +126,19 @@ final class ReadDelays {
     void setPauses(List<HarnessPause> recorded) {
         if (recorded.size() > pauses.size()) {
             pauses = recorded;
-            current().forEach(delay -> delay.paused(recorded));
+            consumers().forEach(consumer -> consumer.delays.values().forEach(delay -> delay.paused(recorded)));
         }
     }
 
     /** Ends all periods at the end of the history. */
     void end() {
-        current().forEach(ReadDelay::end);
+        consumers()
+                .forEach(consumer -> consumer.delays
+                        .values()
+                        .forEach(delay -> delay.end(consumer.lastPollEvent, consumer.lastPollNanos)));
     }
 
-    private Stream<ReadDelay> current() {
-        return Stream.concat(byProcess.values().stream(), byGroup.values().stream())
-                .flatMap(consumer -> consumer.delays.values().stream());
+    private Stream<Consumer> consumers() {
+        return Stream.concat(byProcess.values().stream(), byGroup.values().stream());
     }
 }
