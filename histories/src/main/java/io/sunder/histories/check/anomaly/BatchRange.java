@@ -1,5 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.finding.AnomalyLocations;
 import io.sunder.histories.check.finding.FindingContext;
 import io.sunder.histories.check.index.ExternalLogs;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -102,14 +103,18 @@ final class BatchRange {
                 explanation(offsets, followed),
                 anomaly.ruling().clause(),
                 context);
+        long written = first.acknowledgement().timeNanos();
+        long detected = history.times().time(log.event());
         Extent extent = new Extent(
                 first.partition(),
                 count,
                 List.of(offsets),
-                first.acknowledgement().timeNanos(),
+                written,
                 last.batch().acknowledgement().timeNanos(),
-                history.times().time(log.event()),
-                List.of());
+                detected,
+                anomaly.kind().isAcknowledgedLoss()
+                        ? AnomalyLocations.causesOfLoss(history, first.partition(), offsets, written, detected)
+                        : List.of());
         return new Findings(
                 anomaly.kind(),
                 anomaly.ruling().anomalyClass(),
