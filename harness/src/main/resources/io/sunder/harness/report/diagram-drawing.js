@@ -56,7 +56,7 @@ class DiagramDrawing {
     const number = this.finding?.messages.indexOf(row.sequence) ?? -1;
     if (number >= 0) {
       node.classList.add('proof');
-      label.prepend(element(label, 'b', number + 1, 'number'));
+      label.prepend(element(label, 'b', number + 1, 'number'), ' ');
     }
     if (number >= 0 && row.sequence === this.finding.step) {
       node.classList.add('step');
