@@ -86,7 +86,7 @@ class ArchitectureTest {
                 .whereLayer("rule")
                 .mayOnlyAccessLayers("index", "timeline")
                 .whereLayer("finding")
-                .mayOnlyAccessLayers("index", "timeline")
+                .mayOnlyAccessLayers("progress", "index", "timeline")
                 .whereLayer("index")
                 .mayOnlyAccessLayers("progress", "timeline")
                 .whereLayer("progress")

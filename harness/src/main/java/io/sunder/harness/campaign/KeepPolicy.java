@@ -4,6 +4,8 @@ import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Category;
+import io.sunder.harness.trial.TrialResult.Status;
+import io.sunder.histories.history.Guarantee;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,7 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the disk usage of a campaign. Runs that ended as expected are deleted, except for the first few with known findings. Of the other runs, the first few per
+ * Limits the disk usage of a campaign. Runs that ended as expected are deleted, except for the first few with known findings,
+ * and for one per scenario with an allowed loss, and one with allowed duplicates only.
+ * Of the other runs, the first few per
  * scenario and status are kept completely, and the rest without their nodes' logs and data. Thread-safe.
  */
 final class KeepPolicy implements UnaryOperator<TrialResult> {
@@ -20,7 +24,7 @@ final class KeepPolicy implements UnaryOperator<TrialResult> {
 
     private final boolean keepAll;
     private final int runsWithNodes;
-    private final Map<String, Integer> keptByScenarioAndStatus = new ConcurrentHashMap<>();
+    private final Map<List<?>, Integer> keptByScenarioAndStatus = new ConcurrentHashMap<>();
 
     /** Creates a policy that also counts the kept runs of earlier results. Harness errors are rerun and do not count. */
     KeepPolicy(boolean keepAll, int runsWithNodes, List<TrialResult> earlier) {
@@ -28,6 +32,7 @@ final class KeepPolicy implements UnaryOperator<TrialResult> {
         this.runsWithNodes = runsWithNodes;
         earlier.stream()
                 .filter(result -> result.directory().isPresent() && result.hasVerdict())
+                .filter(result -> result.status() != Status.VALID || hasAllowedDamage(result))
                 .forEach(this::count);
     }
 
@@ -39,7 +44,8 @@ final class KeepPolicy implements UnaryOperator<TrialResult> {
         }
         try {
             if (result.category() == Category.AS_EXPECTED) {
-                return result.hasOnlyKnownFindings() && count(result) <= runsWithNodes ? result : result.deleteRun();
+                int kept = result.hasOnlyKnownFindings() ? runsWithNodes : hasAllowedDamage(result) ? 1 : 0;
+                return kept > 0 && count(result) <= kept ? result : result.deleteRun();
             }
             if (count(result) > runsWithNodes) {
                 result.directory().ifPresent(RunDirectory::deleteNodes);
@@ -51,8 +57,16 @@ final class KeepPolicy implements UnaryOperator<TrialResult> {
         return result;
     }
 
+    private static boolean hasAllowedDamage(TrialResult result) {
+        return result.status() == Status.VALID && result.guarantees().hasAllowedDamage();
+    }
+
     private int count(TrialResult result) {
+        boolean allowedLoss = hasAllowedDamage(result)
+                && result.guarantees().of(Guarantee.DURABILITY).isBroken();
         return keptByScenarioAndStatus.merge(
-                result.key().scenario() + " " + result.status() + " " + result.hasOnlyKnownFindings(), 1, Integer::sum);
+                List.of(result.key().scenario(), result.status(), result.hasOnlyKnownFindings(), allowedLoss),
+                1,
+                Integer::sum);
     }
 }

@@ -68,7 +68,8 @@ final class CampaignOutput implements TrialListener {
         done++;
         exitCodeSoFar.accept(exitCode(results, results.size() + planned - done));
         String message = result.headline().lines().findFirst().orElse("");
-        console.print(colour(result.category())
+        boolean damaged = result.guarantees().hasAllowedDamage();
+        console.print((damaged && result.category() == Category.AS_EXPECTED ? Colour.YELLOW : colour(result.category()))
                 .of(String.format(
                         Locale.ROOT,
                         "%4d/%d  %-40s %-13s %6.1f s%s%s",
@@ -78,7 +79,7 @@ final class CampaignOutput implements TrialListener {
                         result.status().json(),
                         result.seconds(),
                         done == planned ? "" : "  (" + timeLeft() + ")",
-                        result.category() == Category.AS_EXPECTED && !result.hasOnlyKnownFindings()
+                        result.category() == Category.AS_EXPECTED && !result.hasOnlyKnownFindings() && !damaged
                                 ? ""
                                 : "  " + message)));
         result.directory()
@@ -138,7 +139,8 @@ final class CampaignOutput implements TrialListener {
 
     /** A campaign passes if its verdicts are the expected ones, which need not be valid. */
     private static TerminalSummary summary(Path directory, CampaignReport report) {
-        TerminalSummary summary = ExitCode.summary(exitCode(report), "PASSED", "FAILED", report.counts());
+        TerminalSummary summary = ExitCode.summary(exitCode(report), "PASSED", "FAILED", report.headline())
+                .amberIf(report.damage().isPresent());
         List<TrialResult> unexpected = unexpected(report);
         List<String> reasons = unexpected.stream()
                 .map(result -> result.key() + ": "

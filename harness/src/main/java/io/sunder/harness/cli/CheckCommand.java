@@ -3,6 +3,7 @@ package io.sunder.harness.cli;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.report.Console.Verbosity;
 import io.sunder.harness.report.TerminalSummary;
+import io.sunder.harness.report.TerminalSummary.Rank;
 import io.sunder.harness.report.TerminalVerdict;
 import io.sunder.harness.run.Interruption;
 import io.sunder.harness.trial.UsageException;
@@ -45,6 +46,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
             "",
             "Examples:",
             "  sunder check latest --verbose",
+            "  sunder check latest --claim durability",
             "  sunder check --json *.jsonl | jq .verdict",
             "  ssh ci cat history.jsonl.zst | sunder check -   # without the trace",
             "  sunder check --follow latest",
@@ -76,6 +78,9 @@ final class CheckCommand implements Callable<Integer> {
             description =
                     "Check a few partitions at a time, for a history that does not fit in memory. The verdict is the same, except that replica reads do not count for the replication invariants. A file is checked this way automatically if memory runs out.")
     private boolean multiPass;
+
+    @Mixin
+    private SharedOptions.ClaimOption claim = new SharedOptions.ClaimOption();
 
     @Mixin
     private SharedOptions.Scratch scratch = new SharedOptions.Scratch();
@@ -159,7 +164,7 @@ final class CheckCommand implements Callable<Integer> {
 
     /** Prints the verdict of one file, or its error, so that an unreadable file does not stop the others. */
     private int check(Path file, String name) throws InterruptedException {
-        HistorySource source = StoreOption.source(file);
+        HistorySource source = StoreOption.source(file).claiming(claim.claim());
         try {
             Verdict verdict = verdict(source);
             print(verdict, name, StandardOutput.console());
@@ -210,13 +215,16 @@ final class CheckCommand implements Callable<Integer> {
             int examples = limit.isPresent() ? maxExamples() : VerdictText.DEFAULT_EXAMPLES;
             console.result(VerdictText.details(verdict, StandardOutput.colours(), examples));
         }
-        TerminalSummary summary = TerminalVerdict.of(verdict);
+        TerminalSummary summary = TerminalVerdict.of(verdict).add(Rank.ESSENTIAL, "history", verdict.history());
         if (!name.equals(OutputFile.STANDARD.toString())) {
             boolean isRun = !Files.isRegularFile(Path.of(name));
             String storeOption = isRun && !store.directory.equals(new StoreOption().directory)
                     ? " --store " + NextCommands.word(store.directory)
                     : "";
-            NextCommands.add(summary, NextCommands.word(Path.of(name)) + storeOption, verdict.outcome());
+            NextCommands.add(
+                    summary,
+                    NextCommands.word(Path.of(name)) + storeOption,
+                    verdict.leading().isPresent());
         }
         console.verbatim(console.render(summary));
     }
@@ -241,7 +249,8 @@ final class CheckCommand implements Callable<Integer> {
         try (GracefulShutdown shutdown = new GracefulShutdown(stop)) {
             Verdict verdict = new HistoryFollower(
                             file,
-                            () -> HistoryCheck.checkInterim(HistorySource.of(file), maxExamples()),
+                            () -> HistoryCheck.checkInterim(
+                                    HistorySource.of(file).claiming(claim.claim()), maxExamples()),
                             new HistoryFollower.Limits(interval, idleTimeout, untilComplete),
                             Clock.system()::nanoTime,
                             stop::await,

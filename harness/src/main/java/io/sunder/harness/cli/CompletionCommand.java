@@ -1,12 +1,12 @@
 package io.sunder.harness.cli;
 
 import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.scenario.AnomalyNames;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.yaml.YamlValue;
-import io.sunder.histories.verdict.AnomalyKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -112,8 +112,7 @@ final class CompletionCommand implements Runnable {
                 DefectCatalogue.ofBuiltInBroker().defects().stream()
                         .map(PlantedDefect::id)
                         .toList();
-            case "ANOMALY", "ANOMALY[:I]" ->
-                Arrays.stream(AnomalyKind.values()).map(AnomalyKind::json).toList();
+            case "ANOMALY", "ANOMALY[:I]" -> AnomalyNames.all();
             case "TARGET" -> List.of("kafka", BuiltInBroker.NAME);
             case "RUNTIME" ->
                 Arrays.stream(RuntimeKind.values()).map(YamlValue::keyword).toList();

@@ -5,16 +5,15 @@ import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.scenario.AnomalyNames;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.yaml.DurationText;
-import io.sunder.harness.yaml.Suggestion;
-import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,7 @@ public final class Converters {
         command.registerConverter(NameValue.class, of(NameValue::parse));
         command.registerConverter(RuntimeKind.class, of(RuntimeKind::of));
         command.registerConverter(NemesisKind.class, of(Converters::nemesis));
-        command.registerConverter(AnomalyKind.class, of(Converters::anomaly));
+        command.registerConverter(AnomalySelector.class, of(Converters::anomaly));
         command.registerConverter(LinkEngine.class, of(Converters::linkEngine));
         command.registerConverter(Seeds.class, of(Seeds::parse));
         command.registerConverter(WorkShard.class, of(WorkShard::parse));
@@ -81,13 +80,9 @@ public final class Converters {
                 .orElseThrow(() -> new IllegalArgumentException(NemesisKind.unknownKindMessage(text)));
     }
 
-    /** Returns the anomaly kind with this name, or throws {@link IllegalArgumentException}. */
-    static AnomalyKind anomaly(String text) {
-        List<String> names =
-                Arrays.stream(AnomalyKind.values()).map(AnomalyKind::json).toList();
-        return AnomalyKind.named(text)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "'" + text + "' is not an anomaly; " + Suggestion.orAll(text, names)));
+    /** Returns the guarantee or the anomaly with this name, or throws {@link IllegalArgumentException}. */
+    static AnomalySelector anomaly(String text) {
+        return AnomalySelector.named(text).orElseThrow(() -> new IllegalArgumentException(AnomalyNames.unknown(text)));
     }
 
     private static LinkEngine linkEngine(String text) {

@@ -20,13 +20,14 @@ import picocli.CommandLine.Parameters;
         subcommands = {DumpCommand.class, SliceCommand.class},
         description = {
             "Shows the events and messages behind an anomaly or a record.",
-            "By default it explains the first violation. It lists the events of the record with the faults and elections, and the messages of the protocol trace around the anomaly.",
+            "By default it explains the first violation, or else the allowed loss. It lists the events of the record with the faults and elections, and the messages of the protocol trace around the anomaly.",
             ""
         },
         footer = {
             "",
             "Examples:",
             "  sunder explain latest",
+            "  sunder explain latest --anomaly monotonic-reads",
             "  sunder explain latest --partition orders-0 --anomaly lost-write:2",
             "  sunder explain latest --message 5210 --messages 40",
             "  sunder explain latest --partition orders-0 --offset 1009",
@@ -72,7 +73,7 @@ final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = "--anomaly",
             paramLabel = "ANOMALY[:I]",
-            description = "The first finding of a kind, or the I-th; violations come first.")
+            description = "The first finding of a guarantee or an anomaly, or the I-th; violations come first.")
     private Optional<String> anomaly = Optional.empty();
 
     @Option(names = "--message", paramLabel = "N", description = "The sequence number of an entry of the trace.")

@@ -11,6 +11,7 @@ import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.Suggestion;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.workload.Workload;
@@ -129,7 +130,14 @@ public final class ListCommand implements Runnable {
             }
             case NEMESES -> List.of(NemesisKind.values()).forEach(kind -> lines.put(kind.label(), kind.description()));
             case WORKLOADS -> Workload.all().forEach(workload -> lines.put(workload.name(), workload.description()));
-            case ANOMALIES -> List.of(AnomalyKind.values()).forEach(kind -> lines.put(kind.json(), kind.description()));
+            case ANOMALIES -> {
+                for (Guarantee guarantee : Guarantee.values()) {
+                    lines.put(guarantee.json(), "Guarantee: " + guarantee.description());
+                    Stream.of(AnomalyKind.values())
+                            .filter(kind -> kind.guarantee() == guarantee)
+                            .forEach(kind -> lines.put("  " + kind.json(), kind.description()));
+                }
+            }
             case TARGETS -> {
                 lines.put(
                         "kafka[:VERSION]",

@@ -4,7 +4,6 @@ import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.harness.report.NextCommand;
 import io.sunder.harness.report.TerminalSummary;
 import io.sunder.harness.run.RunDirectory;
-import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,20 +16,20 @@ final class NextCommands {
     private NextCommands() {}
 
     /** Adds the report of a run, and the commands that examine it. */
-    static void addForRun(TerminalSummary summary, RunDirectory run, Outcome outcome) {
+    static void addForRun(TerminalSummary summary, RunDirectory run, boolean explainable) {
         if (Files.exists(run.report())) {
             summary.addPath("report", relative(run.report()));
         }
-        add(summary, name(run), outcome);
+        add(summary, name(run), explainable);
     }
 
     /** Adds the commands that examine a run or a history file, given its name as a shell word. */
-    static void add(TerminalSummary summary, String name, Outcome outcome) {
+    static void add(TerminalSummary summary, String name, boolean explainable) {
         summary.addNext(command("report open " + name), "the HTML report");
-        if (outcome == Outcome.INVALID) {
+        if (explainable) {
             summary.addNext(command(NextCommand.EXPLAIN.arguments(name)), NextCommand.EXPLAIN.why());
         }
-        if (outcome != Outcome.INVALID || name.length() <= MAX_SHORT_NAME) {
+        if (!explainable || name.length() <= MAX_SHORT_NAME) {
             summary.addNext(command(NextCommand.DETAILS.arguments(name)), NextCommand.DETAILS.why());
         }
     }

@@ -14,6 +14,7 @@ import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.history.SunderException;
+import io.sunder.histories.verdict.AnomalySelector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +79,10 @@ final class ReplayCommand implements Callable<Integer> {
             SimulatedRun.expectFew();
         }
         SavedRun saved = options.open();
-        Reproduction reproduction = new Reproduction(saved.outcome(), saved.select(options.anomalyNames), keepAll);
+        Reproduction reproduction = new Reproduction(
+                saved.outcome(),
+                saved.select(options.anomalies).stream().map(saved::symptom).toList(),
+                keepAll);
         saved.exactScenario().ifPresent(scenario -> reproduction.expectExactly(saved.directory()));
         trial(saved, 1).settings().requireRunnable();
         try (Console console = verbosity.open(json);
@@ -144,8 +148,9 @@ final class ReplayCommand implements Callable<Integer> {
         @Option(
                 names = "--anomaly",
                 paramLabel = "ANOMALY",
-                description = "Look only for this anomaly instead of all violations of the run; may be repeated.")
-        List<String> anomalyNames = new ArrayList<>();
+                description =
+                        "Look for this guarantee or anomaly instead of the run's violations or its allowed loss; may be repeated for replay.")
+        List<AnomalySelector> anomalies = new ArrayList<>();
 
         @Option(
                 names = "--exact",

@@ -18,7 +18,9 @@ final class ReplayOutput {
     /** Prints the summary. Its result is that of the exit code, which is the worst of all replays. */
     static void print(SavedRun saved, Reproduction reproduction, int exitCode, Console console) {
         List<String> rates = reproduction.summary();
-        TerminalSummary summary = ExitCode.summary(exitCode, "VALID", "INVALID", rates.get(0));
+        TerminalSummary summary = ExitCode.summary(exitCode, "VALID", "INVALID", rates.get(0))
+                .amberIf(reproduction.replays().stream()
+                        .anyMatch(replay -> replay.guarantees().hasAllowedDamage()));
         reproduction.replays().stream()
                 .filter(reproduction::hasDiverged)
                 .flatMap(replay -> reproduction.comparison(replay).stream())
@@ -30,7 +32,9 @@ final class ReplayOutput {
                         && !replay.message().isEmpty())
                 .findFirst()
                 .ifPresent(replay -> summary.add(
-                        Rank.ESSENTIAL, exitCode == ExitCode.INVALID ? "found" : "because", replay.message()));
+                        Rank.ESSENTIAL,
+                        exitCode == ExitCode.UNKNOWN || exitCode == ExitCode.HARNESS ? "because" : "found",
+                        replay.message()));
         rates.stream().skip(1).forEach(rate -> summary.add(Rank.OPTIONAL, "rates", rate));
         SimulationSummary.of(saved.directory(), saved.outcome() == Outcome.INVALID)
                 .ifPresent(simulation -> summary.addAll(Rank.IMPORTANT, "evidence", simulation.confirmation(), 2));
@@ -45,7 +49,10 @@ final class ReplayOutput {
                 .findFirst()
                 .ifPresent(replay -> replay.directory()
                         .ifPresent(run -> NextCommands.addForRun(
-                                summary, run, Outcome.valueOf(replay.status().name()))));
+                                summary,
+                                run,
+                                replay.status() == TrialResult.Status.INVALID
+                                        || replay.guarantees().hasAllowedDamage())));
         console.conclude(summary);
     }
 }

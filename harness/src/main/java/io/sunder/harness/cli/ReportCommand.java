@@ -31,12 +31,18 @@ final class ReportCommand implements Runnable {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
-            description = "The file to write (default: report.html in the run directory, or HISTORY.html).")
+            description =
+                    "The file to write (default: report.html in the run directory, or HISTORY.html; with --claim, HISTORY.claim.html).")
     private Optional<Path> output = Optional.empty();
+
+    @Mixin
+    private SharedOptions.ClaimOption claim = new SharedOptions.ClaimOption();
 
     @Override
     public void run() {
         Path history = store.history(name);
-        System.out.println(ReportFile.write(history, output.orElse(ReportFile.of(history))));
+        // The report of a run stays that of its own verdict.
+        Path usual = claim.claim().isEmpty() ? ReportFile.of(history) : Path.of(history + ".claim.html");
+        System.out.println(ReportFile.write(history, claim.claim(), output.orElse(usual)));
     }
 }

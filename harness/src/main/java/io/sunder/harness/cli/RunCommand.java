@@ -235,7 +235,7 @@ final class RunCommand implements Callable<Integer> {
                     .keepingData(keepData)
                     .announcingVerdictTo(checked -> shutdown.exitWith(printVerdict(resolved, checked, known, console)))
                     .execute(Instant.now());
-            RunOutput.printSequel(console, result.directory(), result.verdict().outcome());
+            RunOutput.printSequel(console, result.directory(), result.verdict());
             return shutdown.exitCode();
         } catch (StoppedException e) {
             console.result("sunder: " + e.getMessage());

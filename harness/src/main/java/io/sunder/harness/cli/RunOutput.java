@@ -12,7 +12,7 @@ import io.sunder.harness.summary.FindingSummary;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Category;
 import io.sunder.harness.trial.TrialResult.Status;
-import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
@@ -59,7 +59,7 @@ final class RunOutput {
             return expected + ", but the run also has reasons for an unknown verdict";
         }
         return result.findings().expectedAnomalies().stream()
-                .map(AnomalyKind::json)
+                .map(AnomalySelector::json)
                 .collect(Collectors.joining(" or ", "only ", ", but the violations are " + result.anomalies()));
     }
 
@@ -103,21 +103,21 @@ final class RunOutput {
 
     /** Prints the verdict, which does not have to wait for the automatic replay and the report. */
     void printVerdict(RunDirectory run) {
-        console.conclude(summary.leaveRoomFor(sequel(run, verdict.outcome(), true)));
+        console.conclude(summary.leaveRoomFor(sequel(run, verdict, true)));
     }
 
     /** Prints what follows the verdict once the run's directory is complete. */
-    static void printSequel(Console console, RunDirectory run, Outcome outcome) {
+    static void printSequel(Console console, RunDirectory run, Verdict verdict) {
         console.endPhase();
-        SimulationSummary.of(run.path(), outcome == Outcome.INVALID)
+        SimulationSummary.of(run.path(), verdict.outcome() == Outcome.INVALID)
                 .filter(SimulationSummary::diverged)
                 .ifPresent(simulation -> simulation.lines().forEach(console::detail));
-        console.verbatim(console.render(sequel(run, outcome, Files.exists(run.report()))));
+        console.verbatim(console.render(sequel(run, verdict, Files.exists(run.report()))));
     }
 
-    private static TerminalSummary sequel(RunDirectory run, Outcome outcome, boolean hasReport) {
+    private static TerminalSummary sequel(RunDirectory run, Verdict verdict, boolean hasReport) {
         TerminalSummary sequel = TerminalSummary.sequel();
-        SimulationSummary.of(run.path(), outcome == Outcome.INVALID).ifPresent(simulation -> {
+        SimulationSummary.of(run.path(), verdict.outcome() == Outcome.INVALID).ifPresent(simulation -> {
             List<String> evidence = new ArrayList<>(simulation.confirmation());
             if (simulation.diverged()) {
                 sequel.add(Rank.ESSENTIAL, "replayed", String.join("; ", simulation.replay()));
@@ -131,7 +131,7 @@ final class RunOutput {
         if (hasReport) {
             sequel.addPath("report", NextCommands.relative(run.report()));
         }
-        NextCommands.add(sequel, NextCommands.name(run), outcome);
+        NextCommands.add(sequel, NextCommands.name(run), verdict.leading().isPresent());
         return sequel;
     }
 }

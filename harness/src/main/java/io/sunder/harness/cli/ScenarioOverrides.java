@@ -107,6 +107,9 @@ final class ScenarioOverrides {
     private Optional<Duration> nemesisInterval = Optional.empty();
 
     @Mixin
+    private SharedOptions.ClaimOption claim = new SharedOptions.ClaimOption();
+
+    @Mixin
     private TrustOption trust = new TrustOption();
 
     /**
@@ -149,7 +152,7 @@ final class ScenarioOverrides {
 
     /** Applies all options other than the cluster options. */
     Scenario applyTo(Scenario scenario) {
-        Scenario changed = changed(scenario);
+        Scenario changed = changed(scenario).claiming(claim.claim());
         printWarnings(changed);
         return adapt
                 ? UsageException.wrapInvalid(

@@ -5,8 +5,11 @@ import io.sunder.harness.baseline.BaselineFile;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.trial.UsageException;
+import io.sunder.histories.history.Claim;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -92,5 +95,20 @@ public final class SharedOptions {
                 paramLabel = "FILE",
                 description = "The file to write, compressed if it ends in .gz or .zst (default: standard output).")
         Path file = OutputFile.STANDARD;
+    }
+
+    /** The option {@code --claim}. */
+    static final class ClaimOption {
+        @Option(
+                names = "--claim",
+                paramLabel = "CLAIM",
+                split = ",",
+                description = "A guarantee that must hold whatever the settings and faults permit, such as durability,"
+                        + " or a setting that the checks assume, such as acks=all; separated by commas.")
+        private List<String> words = new ArrayList<>();
+
+        Claim claim() {
+            return UsageException.wrapInvalid(() -> Claim.parse(words));
+        }
     }
 }

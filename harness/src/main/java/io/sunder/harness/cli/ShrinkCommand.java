@@ -18,7 +18,7 @@ import io.sunder.harness.trial.TimeBudget;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.UsageException;
-import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -133,14 +133,14 @@ final class ShrinkCommand implements Callable<Integer> {
 
     private ShrinkTask task() {
         UsageException.requireAtLeast(1, "--times", times);
-        if (options.anomalyNames.size() > 1) {
+        if (options.anomalies.size() > 1) {
             throw new UsageException("shrink takes only one --anomaly");
         }
         SavedRun saved = options.open();
-        List<AnomalyKind> anomalies = saved.select(options.anomalyNames);
+        List<AnomalySelector> anomalies = saved.select(options.anomalies);
         if (anomalies.isEmpty()) {
-            throw new UsageException(
-                    saved.directory() + " is " + saved.outcome().json() + ": there is no anomaly to reproduce");
+            throw new UsageException(saved.directory() + " is "
+                    + saved.outcome().json() + ": there is no violation, loss or duplicate to reproduce");
         }
         return new ShrinkTask(saved, anomalies.get(0), options.exact, times, SimulatedRun.parallelism());
     }

@@ -5,7 +5,7 @@ import io.sunder.histories.explain.FindingChoice;
 import io.sunder.histories.explain.Slicer;
 import io.sunder.histories.explain.Slicer.HistorySlice;
 import io.sunder.histories.explain.Slicer.SliceException;
-import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ final class SliceCommand implements Callable<Integer> {
     @Option(
             names = "--anomaly",
             paramLabel = "ANOMALY[:I]",
-            description = "The first finding of a kind, or the I-th; violations come first.")
+            description = "The first finding of a guarantee or an anomaly, or the I-th; violations come first.")
     private Optional<String> anomaly = Optional.empty();
 
     @Mixin
@@ -104,9 +104,9 @@ final class SliceCommand implements Callable<Integer> {
     /** Parses the argument of {@code --anomaly}. */
     static FindingChoice ofKind(String text) {
         String[] parts = text.split(":", 2);
-        AnomalyKind kind = UsageException.wrapInvalid(() -> Converters.anomaly(parts[0]));
+        AnomalySelector kind = UsageException.wrapInvalid(() -> Converters.anomaly(parts[0]));
         try {
-            return new FindingChoice.OfKind(kind, parts.length == 1 ? 1 : Integer.parseInt(parts[1]));
+            return new FindingChoice.Named(kind, parts.length == 1 ? 1 : Integer.parseInt(parts[1]));
         } catch (IllegalArgumentException e) {
             throw new UsageException(
                     "'" + text + "' does not select a finding; for example, lost-write:2 is the second lost write");

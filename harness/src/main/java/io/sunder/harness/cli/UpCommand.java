@@ -102,7 +102,7 @@ final class UpCommand implements Callable<Integer> {
             RunOutput output = new RunOutput(console, result.verdict());
             listener.describeAppended().ifPresent(output::appended);
             output.printVerdict(result.directory());
-            RunOutput.printSequel(console, result.directory(), result.verdict().outcome());
+            RunOutput.printSequel(console, result.directory(), result.verdict());
             return shutdown.exitWith(
                     listener.commandFailed()
                             ? ExitCode.INVALID

@@ -31,6 +31,7 @@ import io.sunder.harness.scenario.Scenario.Limits;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.histories.history.Claim;
 import io.sunder.workloads.client.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -334,7 +335,7 @@ final class EpisodeGenerator implements Episodes {
                 episode.workload(),
                 limits,
                 seed,
-                Map.of(),
+                Claim.NONE,
                 faults,
                 Optional.empty(),
                 ExpectedVerdict.VALID);

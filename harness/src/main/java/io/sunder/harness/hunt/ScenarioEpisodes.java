@@ -19,7 +19,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.ScenarioException;
-import io.sunder.histories.history.ApplicationContract.Guarantee;
+import io.sunder.histories.history.ApplicationContract.ProcessingGuarantee;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.client.Clock;
 import java.time.Duration;
@@ -102,7 +102,7 @@ final class ScenarioEpisodes implements Episodes {
     private static boolean maySend(Application application, String api) {
         boolean produces = !application.writes().isEmpty();
         return TRANSACTION_APIS.contains(api)
-                ? produces && application.guarantee() == Guarantee.EXACTLY_ONCE
+                ? produces && application.guarantee() == ProcessingGuarantee.EXACTLY_ONCE
                 : produces || !api.equals("Produce");
     }
 

@@ -12,14 +12,13 @@ import io.sunder.histories.history.Provenance;
 import io.sunder.histories.verdict.CleanupText;
 import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.Extent;
-import io.sunder.histories.verdict.Headline;
 import io.sunder.histories.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The top of the HTML report: what was run, and the verdict's headline.
@@ -43,9 +42,9 @@ record ReportSummary(
     record MechanismView(String violations, List<String> tickets, List<String> facts) {}
 
     static ReportSummary of(Verdict verdict, HistoryIndex index, List<ViolationGroup> signatures) {
-        Optional<Headline> headline = verdict.headline();
-        List<String> lines = headline.map(Headline::lines).orElseGet(() -> List.of(outcome(verdict, index)));
-        List<CauseView> cause = headline.flatMap(Headline::cause).stream()
+        List<String> lines = Stream.concat(Stream.of(verdict.guarantees().headline()), verdict.reasons().stream())
+                .toList();
+        List<CauseView> cause = verdict.cause().stream()
                 .flatMap(found -> found.example().step().stream()
                         .map(step -> new CauseView(
                                 found.kind().json(), ms(step.timeNanos()), Extent.seconds(step.timeNanos()))))
@@ -72,22 +71,6 @@ record ReportSummary(
         return text.matches("(?s)[a-z]+ .*") ? Character.toUpperCase(text.charAt(0)) + text.substring(1) : text;
     }
 
-    private static String outcome(Verdict verdict, HistoryIndex index) {
-        if (verdict.outcome() == Verdict.Outcome.VALID
-                && verdict.clients().isPresent()
-                && verdict.application().isEmpty()) {
-            return "No guarantee was violated; " + verdict.clients().get().headline();
-        }
-        return verdict.outcome() == Verdict.Outcome.VALID
-                ? "No guarantee was violated: "
-                        + verdict.application()
-                                .map(application ->
-                                        counted(application.results().orElse(0), "result"))
-                                .orElseGet(() -> counted(index.acknowledged(), "acknowledged record"))
-                        + ", " + counted(verdict.faults().size(), "fault")
-                : "No violation was found, but there is too little evidence for a valid verdict";
-    }
-
     private static List<String> facts(Verdict verdict, HistoryIndex index) {
         List<String> facts = new ArrayList<>();
         index.header().filter(header -> !header.target().isEmpty()).ifPresent(header -> {
@@ -105,9 +88,7 @@ record ReportSummary(
         verdict.application().ifPresent(application -> facts.add(application.describe()));
         facts.addAll(CleanupText.lines(verdict));
         verdict.clients().ifPresent(coverage -> {
-            if (verdict.outcome() != Verdict.Outcome.VALID) {
-                facts.add(coverage.headline());
-            }
+            facts.add(coverage.headline());
             coverage.limits().forEach(limit -> facts.add("not checked: " + limit));
         });
         return facts;

@@ -24,7 +24,6 @@ import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
-import io.sunder.histories.verdict.Headline;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.ByteArrayOutputStream;
@@ -105,9 +104,7 @@ public final class RunReport {
                 .toList();
         faults = ReportFault.all(index);
         Set<String> all = new LinkedHashSet<>();
-        verdict.headline()
-                .flatMap(Headline::cause)
-                .ifPresent(cause -> all.add(cause.example().partition()));
+        verdict.cause().ifPresent(cause -> all.add(cause.example().partition()));
         all.addAll(findings.stream()
                 .filter(found -> !found.kind().concernsNode())
                 .flatMap(found -> found.extents().stream())
@@ -155,7 +152,7 @@ public final class RunReport {
     private String render(Path history, Path directory) throws IOException {
         Optional<HistoryHeader> header = index.header();
         ReportSummary summary = ReportSummary.of(verdict, index, signatures);
-        Contract checked = verdict.claim().orElse(verdict.contract());
+        Contract checked = verdict.claim().settings().applyTo(verdict.contract());
         var topicContracts = header.stream()
                 .flatMap(runHeader -> runHeader.topics().stream()
                         .map(topic -> Map.entry(
@@ -164,10 +161,8 @@ public final class RunReport {
                 .filter(topic -> !topic.getValue().isEmpty())
                 .map(topic -> Map.of(
                         "topic", topic.getKey(), "fields", topic.getValue().describe()));
-        Optional<String> result = verdict.headline().flatMap(Headline::result);
-        var headlineExtent = violations()
+        var headlineExtent = verdict.leading().stream()
                 .flatMap(found -> extents(found).stream())
-                .filter(extent -> result.filter(extent.headline()::equals).isPresent())
                 .limit(1);
         var findingsWithExtents = findings.stream()
                 .map(found -> Map.of(
@@ -393,7 +388,9 @@ public final class RunReport {
         data.put("faults", faults);
         data.putAll(trace.json());
         data.put("outages", outages);
-        verdict.headline().flatMap(Headline::step).ifPresent(step -> data.put("cause", ms(step.timeNanos())));
+        verdict.cause()
+                .flatMap(cause -> cause.example().step())
+                .ifPresent(step -> data.put("cause", ms(step.timeNanos())));
         data.put("findings", findings.stream().map(FindingsView::new).toList());
         data.put("records", records.json());
         data.put("lines", logLines());

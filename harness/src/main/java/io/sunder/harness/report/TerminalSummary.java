@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * {@value #MAX_ROWS} rows. If the statements need more, those of a lower rank are shortened or omitted.
  */
 public final class TerminalSummary {
-    public static final int MAX_ROWS = 15;
+    public static final int MAX_ROWS = 23;
     private static final int LABEL_WIDTH = 10;
     private static final int MAX_ROWS_PER_STATEMENT = 4;
     private static final String ELLIPSIS = " ...";
@@ -28,12 +28,13 @@ public final class TerminalSummary {
         OPTIONAL
     }
 
-    private record Statement(Rank rank, String label, String text) {}
+    /** A statement whose text starts in a column, and may take {@code maxRows} rows. The colour is that of its label. */
+    private record Statement(Rank rank, String label, String text, Colour colour, int column, int maxRows) {}
 
     /** A path or a command. It is never wrapped or shortened, so that it can be copied. */
     private record Literal(String label, String text, String comment) {}
 
-    private final Colour colour;
+    private Colour colour;
     private final String result;
     private final String description;
     private Optional<TerminalSummary> sequel = Optional.empty();
@@ -60,7 +61,21 @@ public final class TerminalSummary {
 
     /** Appends a statement. A label has at most nine characters. */
     public TerminalSummary add(Rank rank, String label, String text) {
-        statements.add(new Statement(rank, label, Printable.line(text)));
+        statements.add(
+                new Statement(rank, label, Printable.line(text), Colour.PLAIN, LABEL_WIDTH, MAX_ROWS_PER_STATEMENT));
+        return this;
+    }
+
+    /** Appends an indented row of a table, which is always shown. All rows have labels of one length. */
+    public TerminalSummary addRow(Colour rowColour, String label, String text) {
+        statements.add(
+                new Statement(Rank.ESSENTIAL, "  " + label, Printable.line(text), rowColour, label.length() + 4, 2));
+        return this;
+    }
+
+    /** Shows a good result in amber, if the condition holds: it has passed, but records were lost or duplicated. */
+    public TerminalSummary amberIf(boolean damaged) {
+        colour = damaged && colour == Colour.GREEN ? Colour.YELLOW : colour;
         return this;
     }
 
@@ -99,7 +114,11 @@ public final class TerminalSummary {
             Statement statement = statements.get(i);
             if (granted[i] > 0) {
                 String label = statement.label.equals(previousLabel) ? "" : statement.label;
-                lines.addAll(shortened(wrap(label, statement.text, width), granted[i], width));
+                List<String> rows = shortened(wrap(label, statement, width), granted[i], width);
+                lines.add(statement.colour.paint(label, colours)
+                        + rows.get(0)
+                                .substring(Math.min(label.length(), rows.get(0).length())));
+                lines.addAll(rows.subList(1, rows.size()));
                 previousLabel = statement.label;
             }
         }
@@ -107,10 +126,10 @@ public final class TerminalSummary {
         return lines;
     }
 
+    /** Without colours, the output is probably a log, in which the result must be on one line. */
     private List<String> heading(int width, boolean colours) {
-        return result.isEmpty()
-                ? List.of()
-                : WordWrap.lines(colour.paint(result, colours) + "  " + description, width, LABEL_WIDTH);
+        String line = colour.paint(result, colours) + "  " + description;
+        return result.isEmpty() ? List.of() : colours ? WordWrap.lines(line, width, LABEL_WIDTH) : List.of(line);
     }
 
     /** Returns the number of rows of each statement. All required statements get one before any gets its second. */
@@ -130,8 +149,8 @@ public final class TerminalSummary {
             }
         }
         for (int i : byRank) {
-            int needed = wrap("", statements.get(i).text, width).size();
-            int more = Math.min(needed, MAX_ROWS_PER_STATEMENT) - granted[i];
+            int needed = wrap("", statements.get(i), width).size();
+            int more = Math.min(needed, statements.get(i).maxRows) - granted[i];
             int extra = required.test(i) || more <= free ? Math.max(0, Math.min(more, free)) : 0;
             granted[i] += extra;
             free -= extra;
@@ -140,8 +159,8 @@ public final class TerminalSummary {
     }
 
     /** Wraps a statement. A word that exceeds a row is cut, because the terminal would give it further rows. */
-    private static List<String> wrap(String label, String text, int width) {
-        return WordWrap.lines(pad(label, LABEL_WIDTH) + text, width, LABEL_WIDTH).stream()
+    private static List<String> wrap(String label, Statement statement, int width) {
+        return WordWrap.lines(pad(label, statement.column) + statement.text, width, statement.column).stream()
                 .map(line -> line.length() > width ? line.substring(0, width - ELLIPSIS.length()) + ELLIPSIS : line)
                 .toList();
     }

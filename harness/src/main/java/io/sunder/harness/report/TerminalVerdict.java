@@ -6,17 +6,14 @@ import io.sunder.harness.report.Console.Colour;
 import io.sunder.harness.report.TerminalSummary.Rank;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.Provenance;
-import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.CleanupText;
 import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.ClientSuspicion;
-import io.sunder.histories.verdict.Extent;
-import io.sunder.histories.verdict.Findings;
-import io.sunder.histories.verdict.Headline;
+import io.sunder.histories.verdict.GuaranteeResult.Status;
+import io.sunder.histories.verdict.Guarantees;
 import io.sunder.histories.verdict.RiskySetting;
 import io.sunder.histories.verdict.Verdict;
-import io.sunder.histories.verdict.Verdict.Availability;
 import io.sunder.histories.verdict.Verdict.CompletionCounts;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
@@ -26,7 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Summarizes a verdict for the terminal: the cause, its result, and what was tested. {@link VerdictText} has the rest. */
+/** Summarizes a verdict for the terminal: what happened, why, the guarantees, and what was tested. {@link VerdictText} has the rest. */
 public final class TerminalVerdict {
     private static final int MAX_WARNINGS = 2;
     private static final int MAX_REASONS = 4;
@@ -38,14 +35,27 @@ public final class TerminalVerdict {
 
     /** Returns a summary to which the command adds its own statements and the next commands. */
     public static TerminalSummary of(Verdict verdict) {
-        TerminalSummary summary =
-                new TerminalSummary(colour(verdict.outcome()), verdict.outcome().name(), VerdictText.describe(verdict));
+        Guarantees guarantees = verdict.guarantees();
+        TerminalSummary summary = new TerminalSummary(
+                        colour(verdict.outcome()), verdict.outcome().name(), guarantees.headline())
+                .amberIf(guarantees.hasAllowedDamage());
         summary.addAll(Rank.ESSENTIAL, "warning", verdict.warnings(), MAX_WARNINGS);
-        verdict.headline().ifPresent(headline -> addHeadline(summary, headline, verdict.violations()));
-        verdict.clients().ifPresent(coverage -> addClients(summary, coverage, verdict));
+        List<String> reasons = verdict.reasons();
+        summary.addAll(Rank.ESSENTIAL, "cause", reasons.subList(0, Math.min(1, reasons.size())), 1);
+        reasons.stream().limit(MAX_EVIDENCE).skip(1).forEach(step -> summary.add(Rank.OPTIONAL, "cause", step));
         if (verdict.outcome() == Outcome.UNKNOWN) {
             summary.addAll(Rank.ESSENTIAL, "because", verdict.unknownMessages(), MAX_REASONS);
         }
+        guarantees
+                .results()
+                .forEach(result -> summary.addRow(colour(result.status()), result.label(), result.describe()));
+        if (!verdict.claim().isEmpty()) {
+            summary.add(
+                    Rank.ESSENTIAL,
+                    "claim",
+                    String.join(", ", verdict.claim().words()) + ", whatever the settings permit");
+        }
+        verdict.clients().ifPresent(coverage -> addClients(summary, coverage, verdict));
         counts(verdict, AnomalyClass.VIOLATION).ifPresent(text -> summary.add(Rank.IMPORTANT, "violated", text));
         if (verdict.outcome() == Outcome.INVALID) {
             summary.addAll(Rank.IMPORTANT, "also", verdict.unknownMessages(), 1);
@@ -63,23 +73,11 @@ public final class TerminalVerdict {
     }
 
     private static void addClients(TerminalSummary summary, ClientCoverage coverage, Verdict verdict) {
-        // The explanation of a violation is shown as its example.
+        summary.add(Rank.ESSENTIAL, "clients", coverage.headline());
         coverage.firstLoss()
-                .filter(loss -> verdict.violations().stream()
-                        .limit(1)
-                        .noneMatch(
-                                found -> found.examples().get(0).explanation().equals(loss)))
-                .ifPresent(loss -> summary.add(Rank.ESSENTIAL, "lost", loss));
-        summary.addAll(
-                Rank.ESSENTIAL,
-                "unchecked",
-                coverage.unchecked().stream()
-                        .map(ClientCoverage.Unchecked::describe)
-                        .toList(),
-                MAX_UNCHECKED);
-        if (!coverage.processingChecked()) {
-            summary.add(Rank.IMPORTANT, "unchecked", ClientCoverage.PROCESSING_NOT_CHECKED);
-        }
+                .filter(loss -> !verdict.reasons().contains(loss))
+                .ifPresent(loss -> summary.add(Rank.ESSENTIAL, "clients", loss));
+        summary.addAll(Rank.IMPORTANT, "unchecked", coverage.limits(), MAX_UNCHECKED);
     }
 
     private static Colour colour(Outcome outcome) {
@@ -90,35 +88,13 @@ public final class TerminalVerdict {
         };
     }
 
-    /** Without a broken invariant, the cause is not known: the truncations and elections may all be correct. */
-    private static void addHeadline(TerminalSummary summary, Headline headline, List<Findings> violations) {
-        headline.cause()
-                .ifPresent(cause ->
-                        summary.add(Rank.ESSENTIAL, "cause", cause.example().explanation()));
-        headline.result()
-                .ifPresent(
-                        text -> summary.add(Rank.ESSENTIAL, headline.cause().isPresent() ? "result" : "found", text));
-        if (headline.cause().isEmpty()) {
-            Findings first = violations.get(0);
-            // The headline of a loss says what it is. Other headlines only name the kind.
-            if (!first.kind().isAcknowledgedLoss()
-                    && first.kind() != AnomalyKind.VANISHED_READ
-                    && !first.kind().concernsApplication()) {
-                summary.add(Rank.IMPORTANT, "meaning", first.kind().description());
-            }
-            List<String> steps = first.extents().stream()
-                    .limit(1)
-                    .flatMap(extent -> extent.causes().stream().map(Extent.Cause::text))
-                    .toList();
-            if (steps.isEmpty()) {
-                first.examples().stream()
-                        .limit(1)
-                        .forEach(example -> summary.add(Rank.IMPORTANT, "example", example.explanation()));
-            } else {
-                summary.add(Rank.IMPORTANT, "after", steps.get(0));
-                steps.stream().limit(MAX_EVIDENCE).skip(1).forEach(step -> summary.add(Rank.OPTIONAL, "after", step));
-            }
-        }
+    private static Colour colour(Status status) {
+        return switch (status) {
+            case VIOLATED -> Colour.RED;
+            case ALLOWED, UNDECIDED -> Colour.YELLOW;
+            case HELD -> Colour.GREEN;
+            case NOT_CHECKED -> Colour.PLAIN;
+        };
     }
 
     /** Returns a text such as {@code lost-write 12, duplicate 1}; empty if there is no anomaly of the class. */
@@ -143,22 +119,18 @@ public final class TerminalVerdict {
             }
         }
         parts.add(counted(verdict.faults().size(), "fault"));
-        verdict.availability().values().stream()
-                .filter(partition -> !partition.windows().isEmpty())
-                .mapToLong(Availability::longestMs)
-                .max()
-                .ifPresent(millis -> parts.add("longest outage " + Extent.seconds(millis * 1_000_000)));
+        parts.add(counted(verdict.events(), "event"));
         return String.join(", ", parts);
     }
 
-    /** Planted defects and claims come first: without them, the verdict would be taken for that of a release. */
+    /** Planted defects come first: without them, the verdict would be taken for that of a release. */
     private static String describe(Provenance tested) {
         List<String> parts = new ArrayList<>();
         if (!tested.defects().isEmpty()) {
             parts.add((tested.defects().size() == 1 ? "planted defect " : "planted defects ")
                     + String.join(", ", tested.defects()));
         }
-        tested.claims().forEach((field, value) -> parts.add("claim " + field + "=" + value));
+
         parts.add(name(tested.broker()) + (tested.simulated() ? " in simulation" : ""));
         if (!tested.upgrades().isEmpty()) {
             parts.add("switched to " + String.join(", ", tested.upgrades()));

@@ -4,7 +4,9 @@ import io.sunder.harness.report.RunReport;
 import io.sunder.harness.target.AtomicFile;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.HistorySource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -33,10 +35,15 @@ public final class ReportFile {
 
     /** Checks a history, writes its report, and returns the report's path. */
     public static Path write(Path history, Path report) {
+        return write(history, Claim.NONE, report);
+    }
+
+    /** Like {@link #write(Path, Path)}, with a claim in addition to that of the history. */
+    public static Path write(Path history, Claim claim, Path report) {
         if (Files.exists(history) && !Files.isRegularFile(history)) {
             throw new HistoryException(history.toString(), 0, "is neither a history file nor a run directory");
         }
-        CheckedHistory checked = HistoryCheck.examine(history);
+        CheckedHistory checked = HistoryCheck.examine(HistorySource.of(history).claiming(claim));
         return RunException.wrapIo(report + " cannot be written", () -> {
             if (Files.exists(report) && (!Files.isRegularFile(report) || Files.isSameFile(report, history))) {
                 throw new HistoryException(

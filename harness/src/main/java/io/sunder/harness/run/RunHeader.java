@@ -11,7 +11,6 @@ import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.Contract;
-import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
@@ -31,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.internals.Topic;
@@ -62,7 +60,7 @@ final class RunHeader {
     /**
      * Returns the header for a run. The run's contract is that of the first topic; other topics override it.
      *
-     * @throws RunException if the clients reject the scenario's properties, or the claim is invalid
+     * @throws RunException if the clients reject the scenario's properties
      */
     static HistoryHeader of(
             Scenario scenario, RunDirectory directory, EffectiveSettings settings, Provenance provenance) {
@@ -72,7 +70,7 @@ final class RunHeader {
                 scenario.seed(),
                 scenario.target(),
                 common,
-                claimed(scenario.claim()),
+                scenario.claim(),
                 Stream.concat(scenario.topics().stream(), settings.internalTopics().stream())
                         .map(topic -> new HeaderTopic(
                                 topic.name(),
@@ -212,15 +210,5 @@ final class RunHeader {
                 .map(FaultSpec::fault)
                 .filter(type::isInstance)
                 .map(type::cast);
-    }
-
-    private static Optional<ContractOverrides> claimed(Map<String, String> claim) {
-        try {
-            return claim.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(ContractOverrides.ofJson(ContractJson.parseFields(new TreeMap<>(claim))));
-        } catch (IllegalArgumentException e) {
-            throw new RunException("the scenario's claim: " + e.getMessage(), e);
-        }
     }
 }

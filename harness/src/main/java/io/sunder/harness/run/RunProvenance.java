@@ -80,7 +80,7 @@ public final class RunProvenance {
                 client(client, hello),
                 client.equals(Workload.CLIENT.defaultValue()),
                 BuiltInBroker.defectsIn(scenario.cluster().properties()),
-                scenario.claim(),
+                scenario.claim().words(),
                 ChangedSettings.of(settings, nodes.defaults(), nodes.configuration()),
                 settings.isSimulated());
     }

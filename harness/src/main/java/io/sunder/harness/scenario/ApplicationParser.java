@@ -5,7 +5,7 @@ import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.ApplicationContract.Compare;
-import io.sunder.histories.history.ApplicationContract.Guarantee;
+import io.sunder.histories.history.ApplicationContract.ProcessingGuarantee;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.application.Application.Expected;
 import io.sunder.workloads.application.Application.Output;
@@ -34,7 +34,7 @@ final class ApplicationParser {
                 program(workload),
                 inputs(workload, reads),
                 output(workload, reads),
-                workload.constant("guarantee", Guarantee.class),
+                workload.constant("guarantee", ProcessingGuarantee.class),
                 IdLocation.parse(workload.text("id")),
                 workload.required("order").is(ApplicationSyntax.PER_KEY),
                 expected(workload.required("expected")),

@@ -11,7 +11,7 @@ import io.sunder.harness.yaml.NamedSyntax;
 import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.Syntax;
 import io.sunder.histories.history.ApplicationContract.Compare;
-import io.sunder.histories.history.ApplicationContract.Guarantee;
+import io.sunder.histories.history.ApplicationContract.ProcessingGuarantee;
 import io.sunder.workloads.application.IdLocation;
 import io.sunder.workloads.application.Input;
 import io.sunder.workloads.application.JsonPath;
@@ -81,7 +81,7 @@ public final class ApplicationSyntax {
             key("results", NOT_BLANK, "For a sink, instead of `writes`: a command that prints one result per line."),
             key(
                             "guarantee",
-                            ScalarSyntax.constants(Guarantee.class, "is not a guarantee"),
+                            ScalarSyntax.constants(ProcessingGuarantee.class, "is not a guarantee"),
                             "`exactly-once` or `at-least-once`.")
                     .required(),
             key(

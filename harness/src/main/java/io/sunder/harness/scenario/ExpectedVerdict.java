@@ -6,38 +6,37 @@ import io.sunder.harness.yaml.ChoiceSyntax;
 import io.sunder.harness.yaml.ListSyntax;
 import io.sunder.harness.yaml.MappingSyntax;
 import io.sunder.harness.yaml.ScalarSyntax;
-import io.sunder.harness.yaml.Suggestion;
 import io.sunder.harness.yaml.Syntax;
 import io.sunder.harness.yaml.YamlValue;
-import io.sunder.histories.verdict.AnomalyKind;
-import java.util.Collections;
+import io.sunder.histories.verdict.AnomalySelector;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The result that a campaign accepts for a scenario.
  *
  * @param verdict {@code valid}, {@code invalid} or {@code unknown}
- * @param anomalies if not empty, an invalid run must have one of these violations, and no other
+ * @param anomalies if not empty, an invalid run must have a violation that one of these selects, and no other
  */
-public record ExpectedVerdict(String verdict, Set<AnomalyKind> anomalies) {
+public record ExpectedVerdict(String verdict, Set<AnomalySelector> anomalies) {
     /** The default. */
     public static final ExpectedVerdict VALID = new ExpectedVerdict("valid", Set.of());
 
     private static final String INVALID = "invalid";
 
-    /** A verdict, or {@code {invalid: [lost-write, vanished-read]}}. */
+    /** A verdict, or {@code {invalid: [durability, duplicate]}}. */
     static final Syntax SYNTAX = ChoiceSyntax.mappingOr(
-            MappingSyntax.of(key(INVALID, new ListSyntax(anomalySyntax(), 1), "Requires one of these, and no other.")
+            MappingSyntax.of(key(
+                            INVALID,
+                            new ListSyntax(anomalySyntax(), 1),
+                            "Requires a violation of one of these guarantees or anomalies, and no other.")
                     .required()),
             ScalarSyntax.keywords(List.of("valid", INVALID, "unknown"), "is not a verdict"));
 
     public ExpectedVerdict {
-        anomalies = Collections.unmodifiableSet(new TreeSet<>(anomalies));
+        anomalies = AnomalySelector.sorted(anomalies);
     }
 
     /** Parses a value that has the {@link #SYNTAX}. */
@@ -51,24 +50,17 @@ public record ExpectedVerdict(String verdict, Set<AnomalyKind> anomalies) {
     }
 
     static Syntax anomalySyntax() {
-        return ScalarSyntax.oneOf(
-                () -> Stream.of(AnomalyKind.values()).map(AnomalyKind::json).toList(), ExpectedVerdict::anomaly);
+        return ScalarSyntax.oneOf(AnomalyNames::all, ExpectedVerdict::anomaly);
     }
 
-    static AnomalyKind anomaly(YamlValue name) {
-        return AnomalyKind.named(name.text())
-                .orElseThrow(() -> name.error("unknown anomaly '" + name.text() + "'; "
-                        + Suggestion.orAll(
-                                name.text(),
-                                Stream.of(AnomalyKind.values())
-                                        .map(AnomalyKind::json)
-                                        .toList())));
+    static AnomalySelector anomaly(YamlValue name) {
+        return AnomalySelector.named(name.text()).orElseThrow(() -> name.error(AnomalyNames.unknown(name.text())));
     }
 
     /** Returns the value that {@link #parse} reads. */
     Object toYaml() {
         return anomalies.isEmpty()
                 ? verdict
-                : Map.of(INVALID, anomalies.stream().map(AnomalyKind::json).toList());
+                : Map.of(INVALID, anomalies.stream().map(AnomalySelector::json).toList());
     }
 }

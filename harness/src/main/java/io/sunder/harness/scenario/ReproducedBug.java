@@ -9,6 +9,7 @@ import io.sunder.harness.yaml.Syntax;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Verdict;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  * @param ticket the bug's issue, or else the id of its page in {@code docs/findings}
  * @param releases the releases of the broker, or of the client, on which the bug has shown
  * @param unaffected a target on which the scenario is valid
- * @param anomalies the kinds of all violations of the run; empty if the bug violates no guarantee
+ * @param anomalies the kinds, or the guarantees, of all violations of the run; empty if the bug violates no guarantee
  * @param step is found in the explanation of a finding, or in a reason for an unknown verdict
  * @param error is found in the log of a node or of the clients
  */
@@ -40,7 +41,7 @@ public record ReproducedBug(
         String ticket,
         List<String> releases,
         Optional<String> unaffected,
-        List<AnomalyKind> anomalies,
+        List<AnomalySelector> anomalies,
         Pattern step,
         Optional<Pattern> error) {
     static final String KEY = "reproduces";
@@ -102,9 +103,11 @@ public record ReproducedBug(
         List<AnomalyKind> found =
                 verdict.violations().stream().map(Findings::kind).distinct().toList();
         List<String> differences = new ArrayList<>();
-        anomalies.stream().filter(kind -> !found.contains(kind)).forEach(kind -> differences.add("no " + kind.json()));
+        anomalies.stream()
+                .filter(kind -> found.stream().noneMatch(kind::includes))
+                .forEach(kind -> differences.add("no " + kind.json()));
         found.stream()
-                .filter(kind -> !anomalies.contains(kind))
+                .filter(kind -> anomalies.stream().noneMatch(expected -> expected.includes(kind)))
                 .forEach(kind -> differences.add("also " + kind.json()));
         if (explanations(verdict).noneMatch(step.asPredicate())) {
             differences.add("no step '" + step + "'");

@@ -11,6 +11,7 @@ import io.sunder.harness.nemesis.RandomSchedule;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
+import io.sunder.histories.history.Claim;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
@@ -33,7 +34,7 @@ import org.apache.kafka.common.config.types.Password;
  * @param about a one-paragraph description
  * @param target the system under test, in the syntax of {@code --target}
  * @param seed the seed of all randomness in the run
- * @param claim contract fields to check even though the configuration does not guarantee them
+ * @param claim what to check even though the configuration does not guarantee it
  * @param faults the schedule
  * @param nemesis the generator of additional random faults, if any
  * @param expected the result that a campaign accepts
@@ -47,13 +48,13 @@ public record Scenario(
         WorkloadSettings workload,
         Limits limits,
         long seed,
-        Map<String, String> claim,
+        Claim claim,
         List<FaultSpec> faults,
         Optional<NemesisSpec> nemesis,
         ExpectedVerdict expected) {
     public Scenario {
         topics = List.copyOf(topics);
-        claim = Map.copyOf(claim);
+
         faults = List.copyOf(faults);
     }
 
@@ -327,6 +328,23 @@ public record Scenario(
     public Scenario withName(String newName) {
         return new Scenario(
                 newName, about, target, cluster, topics, workload, limits, seed, claim, faults, nemesis, expected);
+    }
+
+    /** Returns a copy that also makes another claim. */
+    public Scenario claiming(Claim more) {
+        return new Scenario(
+                name,
+                about,
+                target,
+                cluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                claim.and(more),
+                faults,
+                nemesis,
+                expected);
     }
 
     public Scenario withSeed(long newSeed) {

@@ -10,6 +10,7 @@ import io.sunder.harness.yaml.ParseErrors;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
+import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.IoReason;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -101,7 +102,7 @@ public final class ScenarioFile {
                 workload.orElseThrow(),
                 limits(file, cluster.defaults()),
                 file.number("seed"),
-                strings(file.find("claim")),
+                file.find("claim").map(ClaimSyntax::parse).orElse(Claim.NONE),
                 faults.orElse(List.of()),
                 nemesis.orElseThrow(),
                 expect.orElseThrow());

@@ -16,12 +16,6 @@ import io.sunder.harness.yaml.MappingSyntax;
 import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.Syntax;
 import io.sunder.harness.yaml.YamlValue;
-import io.sunder.histories.history.Contract.Acks;
-import io.sunder.histories.history.Contract.Assignment;
-import io.sunder.histories.history.Contract.CleanupPolicy;
-import io.sunder.histories.history.Contract.Isolation;
-import io.sunder.histories.history.Contract.RecordRetention;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The keys of a scenario file. {@link ScenarioFile} reads them, and editors get them as a JSON Schema. */
@@ -53,19 +47,6 @@ public final class ScenarioSyntax {
             key("kafka", IMAGE, "The image of Apache Kafka."),
             key("target-broker", IMAGE, "The image of the built-in broker."),
             key("toxiproxy", IMAGE, "The image of Toxiproxy."));
-
-    private static final Syntax CLAIM = MappingSyntax.of(
-            claim("acks", choice(Acks.values(), Acks::json)),
-            claim("idempotence", ScalarSyntax.BOOLEAN),
-            claim("isolation", choice(Isolation.values(), Isolation::json)),
-            claim("unclean-leader-election", ScalarSyntax.BOOLEAN),
-            claim("min-insync-replicas", ScalarSyntax.integer(1, MAX_BROKERS)),
-            claim("replication-factor", ScalarSyntax.integer(1, MAX_BROKERS)),
-            claim("cleanup-policy", choice(CleanupPolicy.values(), CleanupPolicy::json)),
-            claim("retention", choice(RecordRetention.values(), RecordRetention::json)),
-            claim("assignment", choice(Assignment.values(), Assignment::json)),
-            claim("follower-reads", ScalarSyntax.BOOLEAN),
-            claim("ordered-sends", ScalarSyntax.BOOLEAN));
 
     static final MappingSyntax FILE = MappingSyntax.of(
             key("name", NAME, "The scenario's name, and that of the directory that holds its runs.")
@@ -132,7 +113,10 @@ public final class ScenarioSyntax {
                     .orElse(Scenario.Limits.DEFAULT_TRACE_MB),
             key("seed", ScalarSyntax.integer(Long.MIN_VALUE, Long.MAX_VALUE), "The seed for all random choices.")
                     .orElse(1),
-            key("claim", CLAIM, "Checks against a stricter contract than the settings give, as in {acks: all}."),
+            key(
+                    "claim",
+                    ClaimSyntax.SYNTAX,
+                    "Guarantees that must hold whatever the settings permit, as in [durability], or settings that the checks assume, as in {acks: all}."),
             key("expect", ExpectedVerdict.SYNTAX, "The verdict that a campaign accepts.")
                     .orElse("valid"),
             key(ReproducedBug.KEY, ReproducedBug.SYNTAX, "The bug that the scenario shows with its target and seed."),
@@ -159,13 +143,5 @@ public final class ScenarioSyntax {
                             throw value.error("is not part of a scenario; give it on the command line, as --" + name);
                         },
                         schema -> schema.putObject("not")));
-    }
-
-    private static KeySyntax claim(String field, Syntax syntax) {
-        return key(field, syntax, "The value that the checks assume, whatever the settings say.");
-    }
-
-    private static <E> Syntax choice(E[] values, Function<E, String> name) {
-        return ScalarSyntax.keywords(Stream.of(values).map(name).toList(), "is not a value of this field");
     }
 }

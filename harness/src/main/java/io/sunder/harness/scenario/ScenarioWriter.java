@@ -83,7 +83,7 @@ public final class ScenarioWriter {
                 "max-unavailable", limits.maxUnavailable(),
                 "trace-limit-mb", YamlMapping.unless(Scenario.Limits.DEFAULT_TRACE_MB, limits.traceMb()),
                 "seed", scenario.seed(),
-                "claim", sorted(scenario.claim()),
+                "claim", Optional.of(scenario.claim().words()).filter(words -> !words.isEmpty()),
                 "faults", faults,
                 "nemesis", scenario.nemesis().map(nemesis -> nemesis.yaml()),
                 "expect", scenario.expected().toYaml());

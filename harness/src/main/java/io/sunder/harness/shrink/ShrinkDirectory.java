@@ -13,7 +13,7 @@ import io.sunder.histories.explain.FindingChoice;
 import io.sunder.histories.explain.Slicer;
 import io.sunder.histories.explain.Slicer.SliceException;
 import io.sunder.histories.history.IoReason;
-import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,15 +103,15 @@ public final class ShrinkDirectory {
      * @param run the directory of a run that shows the anomaly
      * @return the new file, or the run's complete history if no small part proves the anomaly
      */
-    public Path writeHistory(Path run, AnomalyKind kind) {
+    public Path writeHistory(Path run, AnomalySelector kind) {
         return writeSlice(run, kind, path.resolve(HISTORY));
     }
 
     /** Like {@link #writeHistory}, but writes to the file {@code slice}, which may be in any directory. */
-    public static Path writeSlice(Path run, AnomalyKind kind, Path slice) {
+    public static Path writeSlice(Path run, AnomalySelector kind, Path slice) {
         Path complete = RunDirectory.of(run).history();
         try {
-            Slicer.cut(complete, new FindingChoice.OfKind(kind, 1), slice);
+            Slicer.cut(complete, new FindingChoice.Named(kind, 1), slice);
             return slice;
         } catch (SliceException e) {
             return complete;

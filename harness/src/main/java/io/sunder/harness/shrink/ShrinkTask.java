@@ -9,13 +9,12 @@ import io.sunder.harness.trial.DirectoryLock;
 import io.sunder.harness.trial.Proportion;
 import io.sunder.harness.trial.RunStore;
 import io.sunder.harness.trial.SavedRun;
-import io.sunder.harness.trial.Symptom;
 import io.sunder.harness.trial.TestedBuild;
 import io.sunder.harness.trial.TimeBudget;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.UsageException;
-import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.Cause;
 import java.nio.file.Files;
@@ -30,12 +29,12 @@ import java.util.stream.Stream;
  * The task of shrinking a saved run.
  *
  * @param run a run that shows the anomaly
- * @param anomaly the anomaly that every smaller scenario must show
+ * @param anomaly the broken guarantee or the anomaly that every smaller scenario must show
  * @param exact whether to use the recorded node ids and times instead of the planned roles and events
  * @param times the number of trials of the original; in simulation, the maximum number of seeds per candidate
  * @param jobs the number of simulations that run at a time
  */
-public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int times, int jobs) {
+public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, int times, int jobs) {
     private static final int MIN_REAL_TIMES = 3;
 
     /** Throws a {@link UsageException} if {@code times} is too low to compare rates on real nodes. */
@@ -77,7 +76,7 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
             if (isSimulated()) {
                 ShrinkResult result = Shrinker.forSimulation(
                                 rerun,
-                                Symptom.of(anomaly),
+                                run.symptom(anomaly),
                                 times,
                                 jobs,
                                 directory.path(),
@@ -87,15 +86,14 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
                 return save(withCompleteRun(result, runner, store), directory);
             }
             Shrinker shrinker = new Shrinker(
-                    rerun, Symptom.of(anomaly), times, directory.path(), budget, saving(directory, listener));
+                    rerun, run.symptom(anomaly), times, directory.path(), budget, saving(directory, listener));
             return save(shrinker.shrink(original(), run.schedule().concrete()), directory);
         }
     }
 
     /** Returns when the first finding was caused, and when it became evident. Neither may be all that it needs. */
     private List<Duration> anomalyTimes() {
-        return run.verdict().violations().stream()
-                .filter(found -> found.kind() == anomaly)
+        return run.verdict().breaches(anomaly).stream()
                 .flatMap(found -> found.extents().stream())
                 .min(Comparator.comparingLong(Extent::toNanos))
                 .stream()
@@ -116,7 +114,7 @@ public record ShrinkTask(SavedRun run, AnomalyKind anomaly, boolean exact, int t
         }
         Optional<TrialResult> complete = runner.sample(
                 run.trial(ShrinkDirectory.renamed(result.smallest().get()), store), runner.executor());
-        Optional<Path> shown = complete.filter(Symptom.of(anomaly)::isShownBy).map(trial -> Path.of(trial.runPath()));
+        Optional<Path> shown = complete.filter(run.symptom(anomaly)::isShownBy).map(trial -> Path.of(trial.runPath()));
         Optional<String> problem = shown.isPresent()
                 ? Optional.empty()
                 : Optional.of(complete.map(trial ->

@@ -34,7 +34,7 @@ public final class CampaignHtml {
         Map<String, Object> model = new HashMap<>();
         List<TrialResult> unexpected = report.unexpected();
         model.putAll(badge(report.outcome()));
-        model.put("description", report.counts());
+        model.put("description", report.headline());
         model.put(
                 "facts",
                 List.of(
@@ -67,7 +67,7 @@ public final class CampaignHtml {
                 .forEach((name, line) -> settings.add(Map.of("scenario", name, "parts", List.of(line.split(", ", 2)))));
         model.put("settings", settings);
         model.put("tested", TestedSummary.of(report.results()));
-        return HtmlTemplates.render("campaign", report.outcome() + ": " + report.counts(), model);
+        return HtmlTemplates.render("campaign", report.outcome() + ": " + report.headline(), model);
     }
 
     /** Returns the text and the colour of an outcome. */

@@ -77,8 +77,18 @@ public record CampaignReport(
         return CampaignOutcome.of(results, results.size() >= plan.cases().size() && shortfalls.isEmpty());
     }
 
+    /** Returns what follows the outcome in the first line: the {@link #damage}, and the numbers of runs. */
+    public String headline() {
+        return damage().map(text -> text + "; ").orElse("") + counts();
+    }
+
+    /** Says how many records the runs have lost, and whether they have allowed duplicates. Such a pass is amber. */
+    public Optional<String> damage() {
+        return new GuaranteeSummary(results).damage();
+    }
+
     /** Returns a text such as {@code 5 runs: 4 as expected, 1 failed}. */
-    public String counts() {
+    private String counts() {
         String counts = results.stream()
                 .collect(Collectors.groupingBy(TrialResult::category, TreeMap::new, Collectors.counting()))
                 .entrySet()

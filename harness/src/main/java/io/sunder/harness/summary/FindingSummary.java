@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The findings of some results in three sections: new, known and no longer seen. A section without lines is omitted.
+ * The findings of some results in sections: new, allowed, known, no longer seen, and what was not checked. A section without lines is omitted.
  *
  * @param sections the template {@code campaign.html} reads them
  */
@@ -60,8 +60,10 @@ public record FindingSummary(List<FindingSection> sections) {
                 .map(BaselineEntry::ticket)
                 .distinct()
                 .toList();
+        GuaranteeSummary guarantees = new GuaranteeSummary(results);
         return new FindingSummary(Stream.of(
                         section("new", "New findings", fresh.values().stream().map(all -> describeNew(all, baseline))),
+                        section("allowed", "Allowed losses and duplicates", guarantees.allowed()),
                         section(
                                 "known",
                                 "Known findings",
@@ -70,7 +72,8 @@ public record FindingSummary(List<FindingSection> sections) {
                         section(
                                 "no longer seen",
                                 "No longer seen",
-                                Stream.of(String.join(", ", absent)).filter(line -> !line.isEmpty())))
+                                Stream.of(String.join(", ", absent)).filter(line -> !line.isEmpty())),
+                        section("unchecked", "Not checked", guarantees.unchecked()))
                 .filter(section -> !section.lines.isEmpty())
                 .toList());
     }

@@ -46,7 +46,10 @@ public final class GitHubNotes {
     }
 
     private static String markdown(CampaignReport report) {
-        StringBuilder text = new StringBuilder("## Sunder campaign\n\n" + report.markdownTable() + "\n\n");
+        StringBuilder text = new StringBuilder("## Sunder campaign\n\n"
+                + report.damage()
+                        .map(damage -> "> [!WARNING]\n> " + damage + "\n\n")
+                        .orElse("") + report.markdownTable() + "\n\n");
         text.append(report.findings().markdown());
         List<TrialResult> unexpected = report.unexpected();
         // Markdown renders indented lines as code, so they need no escaping.

@@ -111,18 +111,21 @@ public final class JUnitXml {
             xml.writeEmptyElement(test.element());
             xml.writeAttribute("message", test.notRun + " of " + (test.notRun + run) + " seeds not run");
         }
-        writeOutput(
-                xml, FindingSummary.of(test.all.results(), report.baseline()), TestedSummary.of(test.all.results()));
+        writeOutput(xml, test.all.results(), report);
         xml.writeEndElement();
     }
 
     /** Writes the findings and what was tested as the test case's output, which CI servers show for passed cases too. */
-    private static void writeOutput(XMLStreamWriter xml, FindingSummary findings, TestedSummary tested)
+    private static void writeOutput(XMLStreamWriter xml, List<TrialResult> results, CampaignReport report)
             throws XMLStreamException {
+        FindingSummary findings = FindingSummary.of(results, report.baseline());
+        TestedSummary tested = TestedSummary.of(results);
         if (tested.programs().isEmpty() && findings.sections().isEmpty()) {
             return;
         }
         xml.writeStartElement("system-out");
+        xml.writeCharacters(sanitize(
+                new GuaranteeSummary(results).damage().map(line -> line + "\n").orElse("")));
         for (String line : findings.lines()) {
             xml.writeCharacters(sanitize(line + "\n"));
         }

@@ -1,7 +1,6 @@
 package io.sunder.harness.trial;
 
 import io.sunder.harness.simulation.ReplayComparison;
-import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The replays of a run, and how often they reproduce one of its anomalies or, if it had none, its verdict. */
 public final class Reproduction {
-    private final List<AnomalyKind> anomalies;
+    private final List<Symptom> anomalies;
     private final Symptom symptom;
     private final boolean keepAll;
     private final List<TrialResult> replays = new ArrayList<>();
@@ -33,11 +32,9 @@ public final class Reproduction {
      * @param anomalies the anomalies that count; if there are none, the verdict counts
      * @param keepAll whether to keep all runs instead of the first hit and the first miss
      */
-    public Reproduction(Outcome outcome, List<AnomalyKind> anomalies, boolean keepAll) {
+    public Reproduction(Outcome outcome, List<Symptom> anomalies, boolean keepAll) {
         this.anomalies = List.copyOf(anomalies);
-        this.symptom = anomalies.isEmpty()
-                ? Symptom.verdict(outcome)
-                : Symptom.anyOf(anomalies.stream().map(AnomalyKind::json).toList());
+        this.symptom = anomalies.isEmpty() ? Symptom.verdict(outcome) : Symptom.either(anomalies);
         this.keepAll = keepAll;
     }
 
@@ -107,7 +104,9 @@ public final class Reproduction {
                         replay.status().json(),
                         replay.seconds(),
                         symptom.counts(replay) ? shown : "not counted",
-                        replay.violations().isEmpty() ? replay.message() : replay.anomalies())
+                        replay.guarantees().records().lost() > 0
+                                ? replay.guarantees().headline()
+                                : replay.violations().isEmpty() ? replay.message() : replay.anomalies())
                 .stripTrailing();
     }
 
@@ -127,8 +126,7 @@ public final class Reproduction {
         }
         List<String> lines = new ArrayList<>(List.of("reproduced " + symptom + ": " + rate));
         if (anomalies.size() > 1) {
-            anomalies.forEach(
-                    kind -> lines.add(kind.json() + ": " + Symptom.of(kind).rate(replays)));
+            anomalies.forEach(one -> lines.add(one + ": " + one.rate(replays)));
         }
         return lines;
     }
@@ -149,14 +147,14 @@ public final class Reproduction {
                 comparison.differences().forEach(node.putArray("differences")::add);
             });
             replay.violations().forEach(node.putObject("anomalies")::put);
+            replay.guarantees().write(node);
             node.put("seconds", Math.round(replay.seconds() * 10) / 10.0)
                     .put("message", replay.message())
                     .put("folder", replay.runPath());
         }
         put(root.putObject("reproduced"), symptom.rate(replays));
         ObjectNode byAnomaly = root.putObject("by-anomaly");
-        anomalies.forEach(
-                kind -> put(byAnomaly.putObject(kind.json()), Symptom.of(kind).rate(replays)));
+        anomalies.forEach(one -> put(byAnomaly.putObject(one.toString()), one.rate(replays)));
         return root.toString();
     }
 

@@ -18,6 +18,8 @@ import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
+import io.sunder.histories.verdict.AnomalySelector.OfGuarantee;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -163,23 +165,51 @@ public record SavedRun(
     }
 
     /**
-     * Returns the run's anomalies that have these names, or all of them if there are no names. A broken invariant
-     * is then included only if the run has no other violation, because it can recur without its consequences.
+     * Returns the guarantees and anomalies with these names, or by default what the run has shown. Whether a lost record
+     * had been read depends on timing, so the default has {@code durability} in place of the kinds of loss. A broken
+     * invariant can recur without its consequences, so it counts only if there is no other violation. Without any
+     * violation, the default is the allowed loss or the allowed duplicates.
      *
      * @throws UsageException if the run lacks one of them
      */
-    public List<AnomalyKind> select(List<String> names) {
-        List<String> found = anomalies().stream().map(AnomalyKind::json).toList();
-        for (String name : names) {
-            if (!found.contains(name)) {
-                throw new UsageException("the run has no violation '" + name + "'; it has: "
-                        + (found.isEmpty() ? "none" : String.join(", ", found)));
+    public List<AnomalySelector> select(List<AnomalySelector> requested) {
+        List<AnomalySelector> shown = AnomalySelector.all().stream()
+                .filter(one -> one instanceof AnomalyKind kind
+                        ? anomalies().contains(kind)
+                        : verdict.guarantees().of(one.guarantee()).isBroken())
+                .toList();
+        for (AnomalySelector one : requested) {
+            if (!shown.contains(one)) {
+                throw new UsageException("the run has no violation '" + one.json() + "'; it has: "
+                        + (shown.isEmpty()
+                                ? "none"
+                                : String.join(
+                                        ", ",
+                                        shown.stream()
+                                                .map(AnomalySelector::json)
+                                                .toList())));
             }
+        }
+        if (!requested.isEmpty()) {
+            return requested.stream().distinct().toList();
+        } else if (anomalies().isEmpty()) {
+            return verdict.leading().stream()
+                    .<AnomalySelector>map(found -> new OfGuarantee(found.kind().guarantee()))
+                    .toList();
         }
         boolean onlyInvariants = anomalies().stream().allMatch(AnomalyKind::isInvariant);
         return anomalies().stream()
-                .filter(kind -> names.isEmpty() ? onlyInvariants || !kind.isInvariant() : names.contains(kind.json()))
+                .filter(kind -> onlyInvariants || !kind.isInvariant())
+                .map(kind -> kind.isLoss() ? new OfGuarantee(kind.guarantee()) : (AnomalySelector) kind)
+                .distinct()
                 .toList();
+    }
+
+    /** Returns what a trial must show to reproduce a guarantee or an anomaly of this run. */
+    public Symptom symptom(AnomalySelector selector) {
+        return selector instanceof AnomalyKind kind
+                ? Symptom.of(kind)
+                : Symptom.of(selector.guarantee(), verdict.guarantees());
     }
 
     /**

@@ -3,10 +3,15 @@ package io.sunder.harness.trial;
 import io.sunder.harness.signature.Signature;
 import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.harness.trial.TrialResult.Status;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.GuaranteeResult;
+import io.sunder.histories.verdict.Guarantees;
 import io.sunder.histories.verdict.Verdict.Outcome;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +41,27 @@ public final class Symptom {
     /** Returns the symptom of a violation of one anomaly. */
     public static Symptom of(AnomalyKind anomaly) {
         return anyOf(List.of(anomaly.json()));
+    }
+
+    /**
+     * Returns the symptom of a guarantee that is broken as in another run: a violation if that has one, and otherwise
+     * with or without permission. If that run has lost records, records must be lost.
+     */
+    public static Symptom of(Guarantee guarantee, Guarantees original) {
+        boolean violated = original.of(guarantee).status() == GuaranteeResult.Status.VIOLATED;
+        boolean lost = guarantee == Guarantee.DURABILITY && original.records().lost() > 0;
+        return new Symptom(
+                guarantee.json(),
+                result -> result.guarantees().of(guarantee).isBroken()
+                        && (!violated || result.guarantees().of(guarantee).status() == GuaranteeResult.Status.VIOLATED)
+                        && (!lost || result.guarantees().records().lost() > 0));
+    }
+
+    /** Returns the symptom of any of several. */
+    public static Symptom either(Collection<Symptom> symptoms) {
+        return new Symptom(
+                symptoms.stream().map(Symptom::toString).collect(Collectors.joining(" or ")),
+                result -> symptoms.stream().anyMatch(symptom -> symptom.test.test(result)));
     }
 
     /** Returns the symptom of a new violation with the anomaly and the mechanism of a signature. */

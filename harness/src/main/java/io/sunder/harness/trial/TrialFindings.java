@@ -4,11 +4,11 @@ import io.sunder.harness.signature.Fact;
 import io.sunder.harness.signature.Signature;
 import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.histories.verdict.AnomalyKind;
-import java.util.Collections;
+import io.sunder.histories.verdict.AnomalySelector;
+import io.sunder.histories.verdict.Guarantees;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,20 +21,25 @@ import tools.jackson.databind.node.ObjectNode;
  * @param groups the violations by signature, with the tickets of the baseline that was applied last
  * @param undecided the reasons why the verdict would be unknown without the violations
  * @param expectedAnomalies the anomalies that the scenario expects, if it names any
+ * @param guarantees what happened, and the status of each guarantee
  */
-public record TrialFindings(List<ViolationGroup> groups, List<String> undecided, Set<AnomalyKind> expectedAnomalies) {
-    /** The findings of a trial without violations. */
-    public static final TrialFindings NONE = new TrialFindings(List.of(), List.of(), Set.of());
+public record TrialFindings(
+        List<ViolationGroup> groups,
+        List<String> undecided,
+        Set<AnomalySelector> expectedAnomalies,
+        Guarantees guarantees) {
+    /** The findings of a trial without a verdict. */
+    public static final TrialFindings NONE = new TrialFindings(List.of(), List.of(), Set.of(), Guarantees.NONE);
 
     public TrialFindings {
         groups = List.copyOf(groups);
         undecided = List.copyOf(undecided);
-        expectedAnomalies = Collections.unmodifiableSet(new TreeSet<>(expectedAnomalies));
+        expectedAnomalies = AnomalySelector.sorted(expectedAnomalies);
     }
 
     /** Returns a copy with other groups. */
     public TrialFindings withGroups(List<ViolationGroup> newGroups) {
-        return new TrialFindings(newGroups, undecided, expectedAnomalies);
+        return new TrialFindings(newGroups, undecided, expectedAnomalies, guarantees);
     }
 
     /** Returns whether the groups that pass a test contain all violations, given as numbers by anomaly name. */
@@ -49,7 +54,8 @@ public record TrialFindings(List<ViolationGroup> groups, List<String> undecided,
     }
 
     boolean isExpected(ViolationGroup group) {
-        return expectedAnomalies.contains(group.signature().anomaly());
+        return expectedAnomalies.stream()
+                .anyMatch(expected -> expected.includes(group.signature().anomaly()));
     }
 
     /** Reads the fields of a line of {@code results.jsonl}, or throws {@link IllegalArgumentException}. */
@@ -58,8 +64,9 @@ public record TrialFindings(List<ViolationGroup> groups, List<String> undecided,
                 result.path("findings").valueStream().map(TrialFindings::group).toList(),
                 strings(result.path("undecided")).toList(),
                 strings(result.path("expected-anomalies"))
-                        .map(TrialFindings::anomaly)
-                        .collect(Collectors.toSet()));
+                        .map(name -> AnomalySelector.named(name).orElseGet(() -> anomaly(name)))
+                        .collect(Collectors.toSet()),
+                Guarantees.read(result));
     }
 
     private static ViolationGroup group(JsonNode node) {
@@ -88,6 +95,7 @@ public record TrialFindings(List<ViolationGroup> groups, List<String> undecided,
 
     /** Adds the fields that {@link #read} reads. */
     void write(ObjectNode result) {
+        guarantees.write(result);
         for (ViolationGroup group : groups) {
             ObjectNode node = result.withArrayProperty("findings")
                     .addObject()

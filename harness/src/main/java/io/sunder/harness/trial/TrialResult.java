@@ -7,10 +7,10 @@ import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.history.Provenance;
-import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Findings;
-import io.sunder.histories.verdict.Headline;
+import io.sunder.histories.verdict.Guarantees;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import java.nio.file.Path;
@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  * @param expected the verdict that the scenario expects
  * @param violations the number of violations by anomaly name, the most severe anomaly first; empty unless invalid
  * @param liveness the findings about progress, other than violations
- * @param message one sentence that says why the run is not valid; empty if it is valid
+ * @param message one sentence that says what went wrong, and why; empty if the run is valid and nothing was lost or duplicated
  * @param seconds the duration of the trial
  * @param runPath the path of the run directory; empty if it was deleted or never created
  * @param details sentences about the first violation: its truncations and elections, then the faults around it
@@ -156,16 +157,28 @@ public record TrialResult(
                 Status.of(expected.verdict()),
                 violations,
                 Liveness.of(verdict),
-                verdict.headline()
-                        .map(Headline::describe)
-                        .orElseGet(() -> String.join("; ", verdict.unknownMessages())),
+                messageOf(verdict),
                 0,
                 run.directory().path().toString(),
                 worst.map(found -> detailsOf(found, verdict)).orElse(List.of()),
                 verdict.provenance(),
                 worst.isEmpty()
-                        ? TrialFindings.NONE
-                        : new TrialFindings(run.violations(), verdict.unknownMessages(), expected.anomalies()));
+                        ? new TrialFindings(List.of(), List.of(), Set.of(), verdict.guarantees())
+                        : new TrialFindings(
+                                run.violations(),
+                                verdict.unknownMessages(),
+                                expected.anomalies(),
+                                verdict.guarantees()));
+    }
+
+    private static String messageOf(Verdict verdict) {
+        Stream<String> found = verdict.leading().stream()
+                .flatMap(any -> Stream.concat(
+                        Stream.of(verdict.guarantees().headline()),
+                        verdict.reasons().stream().limit(1)));
+        Stream<String> doubts = verdict.unknownMessages().stream()
+                .filter(any -> verdict.violations().isEmpty());
+        return Stream.concat(found, doubts).collect(Collectors.joining("; "));
     }
 
     private static List<String> detailsOf(Findings found, Verdict verdict) {
@@ -177,6 +190,11 @@ public record TrialResult(
         found.examples().get(0).context().forEach(event -> lines.add("context: " + event));
         ClientSuspicion.of(verdict).ifPresent(suspicion -> lines.add(suspicion.describe()));
         return lines;
+    }
+
+    /** Returns what happened, and the status of each guarantee. */
+    public Guarantees guarantees() {
+        return findings.guarantees();
     }
 
     /** Returns false for a harness error, which counts neither as a hit nor as a miss in any rate. */
@@ -258,7 +276,7 @@ public record TrialResult(
     /** Returns a text such as {@code invalid, expected valid: ...}. */
     public String reason() {
         List<String> anomalies =
-                findings.expectedAnomalies().stream().map(AnomalyKind::json).toList();
+                findings.expectedAnomalies().stream().map(AnomalySelector::json).toList();
         return status.json() + ", expected " + (anomalies.isEmpty() ? expected.json() : String.join(" or ", anomalies))
                 + (headline().isEmpty() ? "" : ": " + headline());
     }

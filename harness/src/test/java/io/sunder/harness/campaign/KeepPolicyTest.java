@@ -43,6 +43,14 @@ class KeepPolicyTest {
     }
 
     @Test
+    void keepsOneRunWithAnAllowedLossPerScenario() throws IOException {
+        KeepPolicy policy = new KeepPolicy(false, 5, List.of());
+        assertTrue(isComplete(apply(policy, Results.allowedLoss("a", 1))));
+        assertFalse(Files.exists(apply(policy, Results.allowedLoss("a", 2)).path()));
+        assertTrue(isComplete(apply(policy, Results.allowedLoss("b", 1))));
+    }
+
+    @Test
     void keepsEverythingOnRequest() throws IOException {
         assertTrue(isComplete(apply(new KeepPolicy(true, 0, List.of()), Results.valid("a", 1))));
     }

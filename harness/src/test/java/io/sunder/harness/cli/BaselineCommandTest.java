@@ -137,8 +137,8 @@ class BaselineCommandTest {
     @Test
     void aKnownFindingDoesNotHideAnUnknownVerdict() {
         TrialResult known = result(2, new SyntheticRun(SyntheticRun.KAFKA_15591), ExpectedVerdict.VALID);
-        night(known.withFindings(
-                new TrialFindings(known.findings().groups(), List.of("the final read is incomplete"), Set.of())));
+        night(known.withFindings(new TrialFindings(
+                known.findings().groups(), List.of("the final read is incomplete"), Set.of(), known.guarantees())));
 
         sunder(CAMPAIGN + " --baseline kafka").expect(ExitCode.UNKNOWN);
         assertThat(folder.resolve("night/junit.xml"))
@@ -175,7 +175,8 @@ class BaselineCommandTest {
         TrialResult unhealed = found.withFindings(new TrialFindings(
                 found.findings().groups(),
                 List.of("the fault was not healed"),
-                found.findings().expectedAnomalies()));
+                found.findings().expectedAnomalies(),
+                found.guarantees()));
 
         assertEquals(category, unhealed.category());
         assertEquals(category == TrialResult.Category.UNKNOWN, unhealed.reason().endsWith("was not healed"));

@@ -10,7 +10,6 @@ import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.FaultyStep.Mechanism;
 import io.sunder.histories.verdict.Findings;
-import io.sunder.histories.verdict.Headline;
 import io.sunder.histories.verdict.Verdict;
 import java.io.File;
 import java.io.IOException;
@@ -95,7 +94,7 @@ class ExampleApplicationsIT {
                 .as(verdict::toPrettyJson)
                 .extracting(Findings::kind)
                 .containsExactly(kind);
-        assertThat(verdict.headline().flatMap(Headline::step).flatMap(FaultyStep::mechanism))
+        assertThat(verdict.cause().flatMap(found -> found.example().step()).flatMap(FaultyStep::mechanism))
                 .as(verdict::toPrettyJson)
                 .contains(cause);
     }

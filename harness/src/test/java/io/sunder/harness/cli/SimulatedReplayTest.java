@@ -20,9 +20,9 @@ import io.sunder.harness.trial.Symptom;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.harness.trial.TrialRunner;
+import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Compression;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.simulator.kernel.StepTrace;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -89,7 +89,10 @@ class SimulatedReplayTest {
 
     private Reproduction replayAs(Path replay, Status status) throws InterruptedException {
         SavedRun saved = open();
-        Reproduction reproduction = new Reproduction(saved.outcome(), saved.anomalies(), false);
+        Reproduction reproduction = new Reproduction(
+                saved.outcome(),
+                saved.select(List.of()).stream().map(saved::symptom).toList(),
+                false);
         reproduction.expectExactly(original);
         TrialResult result = Results.of("s", 7, status, status == Status.INVALID ? Map.of("lost-write", 1L) : Map.of())
                 .withRunPath(replay.toString());
@@ -142,7 +145,9 @@ class SimulatedReplayTest {
         Console console = new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8), false, false, 80);
 
         RunOutput.printSequel(
-                console.withVerbosity(Console.Verbosity.QUIET), RunDirectory.of(original), Outcome.INVALID);
+                console.withVerbosity(Console.Verbosity.QUIET),
+                RunDirectory.of(original),
+                HistoryCheck.check(Path.of("../histories/examples/lost-write.jsonl")));
 
         assertThat(bytes.toString(StandardCharsets.UTF_8)).startsWith("replayed  DIVERGED");
     }

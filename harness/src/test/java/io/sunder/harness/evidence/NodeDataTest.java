@@ -75,7 +75,15 @@ class NodeDataTest {
     private static List<Findings> loss(AnomalyClass anomalyClass) {
         Extent extent = new Extent("orders-0", 1, List.of(new OffsetRange(1000, 1000)), 0, 0, 0, List.of());
         return List.of(new Findings(
-                AnomalyKind.VANISHED_READ, anomalyClass, 1, Map.of(), Map.of(), 1, List.of(), List.of(extent)));
+                AnomalyKind.VANISHED_READ,
+                anomalyClass,
+                Findings.Role.BREACH,
+                1,
+                Map.of(),
+                Map.of(),
+                1,
+                List.of(),
+                List.of(extent)));
     }
 
     private ReplicaDump condensed(boolean keep) throws IOException {

@@ -14,6 +14,7 @@ import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,7 @@ class DiagnosisTest {
                 .toList();
         return new Verdict(
                 Outcome.of(verdict.findings(), reasons),
+                verdict.guarantees(),
                 verdict.history(),
                 verdict.events(),
                 verdict.operations(),
@@ -80,12 +82,17 @@ class DiagnosisTest {
                 verdict.claim(),
                 verdict.topicContracts(),
                 verdict.findings(),
+                verdict.findings(),
                 reasons,
                 verdict.faults(),
                 verdict.availability(),
                 verdict.unavailableLimitMs(),
                 verdict.warnings(),
-                verdict.provenance());
+                verdict.provenance(),
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
     }
 
     private static Status status(Diagnosis diagnosis) {

@@ -4,20 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.report.Console.Colour;
 import io.sunder.harness.report.TerminalSummary.Rank;
+import io.sunder.harness.trial.Results;
 import io.sunder.histories.check.HistoryCheck;
-import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.FaultyStep;
-import io.sunder.histories.verdict.Findings;
-import io.sunder.histories.verdict.Findings.AnomalyExample;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,10 +70,14 @@ class TerminalSummaryTest {
 
     @Test
     void theCauseIsCompleteBeforeLessImportantStatementsAre() {
-        TerminalSummary summary = summary().addAll(Rank.IMPORTANT, "also", Collections.nCopies(4, LONG), 4);
+        TerminalSummary summary = summary().addAll(Rank.IMPORTANT, "also", Collections.nCopies(8, LONG), 8);
         summary.add(Rank.ESSENTIAL, "cause", "word ".repeat(40) + "end");
 
-        assertThat(summary.lines(80, false)).hasSize(15).last().asString().endsWith("word end");
+        assertThat(summary.lines(80, false))
+                .hasSizeLessThanOrEqualTo(TerminalSummary.MAX_ROWS)
+                .last()
+                .asString()
+                .endsWith("word end");
     }
 
     @Test
@@ -104,7 +103,8 @@ class TerminalSummaryTest {
                 Verdict verdict = HistoryCheck.check(history);
                 List<String> lines = TerminalVerdict.of(verdict).lines(80, false);
 
-                assertThat(lines).hasSizeLessThanOrEqualTo(15).allMatch(line -> line.length() <= 80);
+                assertThat(rows(lines, 80)).isLessThanOrEqualTo(TerminalSummary.MAX_ROWS);
+                assertThat(lines.stream().skip(1)).allMatch(line -> line.length() <= 80);
                 assertThat(lines.get(0)).startsWith(verdict.outcome().name() + "  ");
                 verdict.violations()
                         .forEach(found -> assertThat(String.join("\n", lines))
@@ -114,47 +114,17 @@ class TerminalSummaryTest {
     }
 
     @Test
-    void theCausePrecedesItsResult() {
-        Verdict loss = HistoryCheck.check(EXAMPLES.resolve("lost-write.jsonl"));
-        Findings lost = loss.violations().get(0);
-        AnomalyExample step = new AnomalyExample(
-                "orders-0",
-                OptionalLong.empty(),
-                Optional.empty(),
-                List.of(),
-                "broker 1 committed too early",
-                Optional.empty(),
-                List.of(),
-                Optional.of(new FaultyStep(7, 1, List.of(7L))));
-        Findings cause = new Findings(
-                AnomalyKind.COMMIT_BELOW_MIN_ISR,
-                lost.anomalyClass(),
-                1,
-                Map.of(),
-                Map.of(),
-                0,
-                List.of(step),
-                List.of());
-        Verdict both = new Verdict(
-                loss.outcome(),
-                loss.history(),
-                loss.events(),
-                loss.operations(),
-                loss.contract(),
-                loss.claim(),
-                loss.topicContracts(),
-                List.of(lost, cause),
-                loss.unknown(),
-                loss.faults(),
-                loss.availability(),
-                loss.unavailableLimitMs(),
-                loss.warnings(),
-                loss.provenance());
+    void anAllowedLossComesFirstInAmberAndIsFollowedByItsCauseAndAllGuarantees() {
+        TerminalSummary summary = TerminalVerdict.of(HistoryCheck.check(Results.ALLOWED_LOSS));
+        List<String> lines = summary.lines(200, false);
 
-        assertThat(TerminalVerdict.of(both).lines(80, false).subList(1, 3))
-                .containsExactly(
-                        "cause     broker 1 committed too early",
-                        "result    1 acknowledged record of orders-0 is missing: offset 1");
-        assertThat(TerminalVerdict.of(loss).lines(80, false)).noneMatch(line -> line.startsWith("cause"));
+        assertThat(summary.lines(200, true).get(0)).startsWith(Colour.YELLOW.paint("VALID", true));
+        assertThat(lines.get(0)).matches("VALID  1 of \\d+ acknowledged records was lost \\(allowed: acks=1\\)");
+        assertThat(lines.get(1)).startsWith("cause     ");
+        assertThat(lines)
+                .filteredOn(line -> line.matches("  \\S.*"))
+                .map(line -> line.strip().split(" ", 2)[0])
+                .containsExactlyElementsOf(
+                        Stream.of(Guarantee.values()).map(Guarantee::json).toList());
     }
 }

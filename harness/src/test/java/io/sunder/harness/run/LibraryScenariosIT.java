@@ -187,7 +187,7 @@ class LibraryScenariosIT {
         assertThat(run.verdict().outcome()).isEqualTo(Verdict.Outcome.INVALID);
         assertThat(run.verdict().count(AnomalyKind.LOST_WRITE)).isZero();
         assertThat(run.verdict().count(AnomalyKind.VANISHED_READ)).isZero();
-        assertThat(run.verdict().headline().orElseThrow().lines().get(0))
+        assertThat(run.verdict().reasons().get(0))
                 .matches("broker 1 .*, although ISR member 2 lacked .*; the leader had missed epoch 1 .*");
         assertThat(Baseline.kafka()
                         .classify(

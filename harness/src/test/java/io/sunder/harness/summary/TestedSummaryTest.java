@@ -31,7 +31,7 @@ class TestedSummaryTest {
                 new Software("sarama", Optional.of("1.62"), Optional.empty()),
                 false,
                 List.of(defects),
-                Map.of("acks", "all"),
+                List.of("acks=all"),
                 List.of(new ChangedSetting("broker", "num.io.threads", "2", Optional.of("8"), false)),
                 false);
         return new TrialResult(

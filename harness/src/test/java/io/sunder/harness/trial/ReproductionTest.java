@@ -47,7 +47,7 @@ class ReproductionTest {
     }
 
     private Reproduction mixed(boolean keepAll) throws InterruptedException {
-        List<AnomalyKind> anomalies = List.of(AnomalyKind.LOST_WRITE, AnomalyKind.DUPLICATE);
+        List<Symptom> anomalies = List.of(Symptom.of(AnomalyKind.LOST_WRITE), Symptom.of(AnomalyKind.DUPLICATE));
         return replay(
                 new Reproduction(Outcome.INVALID, anomalies, keepAll), VALID, LOST, OTHER, ERROR, DUPLICATE, LOST);
     }
@@ -76,8 +76,8 @@ class ReproductionTest {
                 List.of(),
                 Optional.empty(),
                 TrialFindings.NONE);
-        Reproduction reproduction =
-                replay(new Reproduction(Outcome.INVALID, List.of(AnomalyKind.LOST_WRITE), false), LOST, vacuous);
+        Reproduction reproduction = replay(
+                new Reproduction(Outcome.INVALID, List.of(Symptom.of(AnomalyKind.LOST_WRITE)), false), LOST, vacuous);
         String summary = reproduction.summary().get(0);
         assertTrue(summary.startsWith("reproduced lost-write: 1 of 1"), summary);
         assertTrue(reproduction.lastRow(2).contains("not counted"), reproduction.lastRow(2));

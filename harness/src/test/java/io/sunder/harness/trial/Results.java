@@ -1,12 +1,28 @@
 package io.sunder.harness.trial;
 
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.ScenarioRun;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.trial.TrialResult.Status;
+import io.sunder.histories.check.HistoryCheck;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
 /** Results for tests. */
 public final class Results {
+    /** A valid history in which one record was lost with acks=1. */
+    public static final Path ALLOWED_LOSS = Path.of("../histories/examples/legal-loss-acks-1.jsonl");
+
     private Results() {}
+
+    /** Returns the result of a run with the history {@link #ALLOWED_LOSS}. */
+    public static TrialResult allowedLoss(String scenario, long seed) {
+        ScenarioRun.Result run =
+                new ScenarioRun.Result(RunDirectory.of(Path.of("")), HistoryCheck.check(ALLOWED_LOSS), List.of());
+        return TrialResult.of(new TrialKey(scenario, seed), ExpectedVerdict.VALID, run)
+                .withRunPath("");
+    }
 
     /** Returns a result of a scenario that expects a valid run. */
     public static TrialResult of(String scenario, long seed, Status status, Map<String, Long> violations) {

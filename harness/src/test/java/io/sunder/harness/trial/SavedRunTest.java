@@ -1,15 +1,21 @@
 package io.sunder.harness.trial;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.run.ScenarioRun;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -79,6 +85,21 @@ class SavedRunTest {
 
         assertEquals(Outcome.INVALID, run.outcome());
         assertEquals(List.of(AnomalyKind.LOST_WRITE), run.anomalies());
+    }
+
+    @Test
+    void aLossIsReproducedByAnyViolationOfDurabilityButNotByAnAllowedOne() {
+        SavedRun run = SavedRun.open("latest", store);
+        AnomalySelector durability = AnomalySelector.named("durability").orElseThrow();
+        ScenarioRun.Result vanished = new ScenarioRun.Result(
+                RunDirectory.of(first),
+                HistoryCheck.check(Path.of("../histories/examples/vanished-read.jsonl")),
+                List.of());
+
+        assertEquals(List.of(durability), run.select(List.of()));
+        assertTrue(run.symptom(durability)
+                .isShownBy(TrialResult.of(new TrialKey("s", 1), ExpectedVerdict.VALID, vanished)));
+        assertFalse(run.symptom(durability).isShownBy(Results.allowedLoss("s", 1)));
     }
 
     @Test

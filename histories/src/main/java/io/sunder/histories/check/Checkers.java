@@ -1,18 +1,30 @@
 package io.sunder.histories.check;
 
+import static io.sunder.histories.history.Guarantee.ATOMICITY;
+import static io.sunder.histories.history.Guarantee.AVAILABILITY;
+import static io.sunder.histories.history.Guarantee.CONSISTENT_READS;
+import static io.sunder.histories.history.Guarantee.DURABILITY;
+import static io.sunder.histories.history.Guarantee.MONOTONIC_READS;
+import static io.sunder.histories.history.Guarantee.NO_DUPLICATES;
+import static io.sunder.histories.history.Guarantee.ORDER;
+import static io.sunder.histories.history.Guarantee.PROCESSING;
+import static io.sunder.histories.history.Guarantee.REPLICATION;
+
+import io.sunder.histories.check.anomaly.ClusterHealth;
 import io.sunder.histories.check.anomaly.DirtyReads;
+import io.sunder.histories.check.anomaly.Durability;
 import io.sunder.histories.check.anomaly.EndOffsetOrder;
+import io.sunder.histories.check.anomaly.ExternalWrites;
 import io.sunder.histories.check.anomaly.GroupOrder;
 import io.sunder.histories.check.anomaly.HangingTransactions;
 import io.sunder.histories.check.anomaly.IncompleteFlushes;
 import io.sunder.histories.check.anomaly.IsrMembers;
 import io.sunder.histories.check.anomaly.LostWrites;
 import io.sunder.histories.check.anomaly.MinIsrCommits;
-import io.sunder.histories.check.anomaly.MissingRecord;
 import io.sunder.histories.check.anomaly.NoProgress;
 import io.sunder.histories.check.anomaly.OffsetConflicts;
 import io.sunder.histories.check.anomaly.PartitionCheck;
-import io.sunder.histories.check.anomaly.PartitionFindings;
+import io.sunder.histories.check.anomaly.PartitionCheck.Scope;
 import io.sunder.histories.check.anomaly.PollOrder;
 import io.sunder.histories.check.anomaly.Processing;
 import io.sunder.histories.check.anomaly.ReplicaAgreement;
@@ -23,144 +35,199 @@ import io.sunder.histories.check.anomaly.TransactionCycles;
 import io.sunder.histories.check.anomaly.UnknownOutcomes;
 import io.sunder.histories.check.anomaly.UnstableEndOffsets;
 import io.sunder.histories.check.anomaly.VanishedReads;
+import io.sunder.histories.check.application.ApplicationCheck;
+import io.sunder.histories.check.finding.AnomalyLocations;
+import io.sunder.histories.check.finding.CheckResult;
+import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
+import io.sunder.histories.check.finding.Checker;
 import io.sunder.histories.check.finding.Report;
-import io.sunder.histories.check.finding.ReportedRecords;
+import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionIndex;
+import io.sunder.histories.check.index.SendWindows;
+import io.sunder.histories.check.invariant.InvariantCheck;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.verdict.Findings.Finding;
+import io.sunder.histories.verdict.UnknownReason;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.function.IntFunction;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Runs all checkers in order of precedence. A partition checker is a function from the data collected for a partition
- * to its findings. Later checkers skip the records that earlier ones reported; see {@link ReportedRecords}. The transaction
- * checkers run last, across partitions.
+ * Runs all {@link Checker}s: first those of each partition, then those of transactions, then those of the run. Within a
+ * list they are in order of precedence, because later checkers skip the records that earlier ones have reported.
  *
- * <p>If a checker reads another partition, {@link MultiPassCheck} must also provide that data.
- *
- * <p>A checker that throws an exception makes the verdict unknown, and does not stop the other checkers.
+ * <p>If the checker of a partition reads another partition, {@link MultiPassCheck} must also provide that data.
  */
 final class Checkers {
-    /** A partition checker and its name for error messages. */
-    private record PartitionChecker(String name, Function<PartitionCheck, PartitionFindings> checker) {}
-
-    private static final List<PartitionChecker> PARTITION_CHECKERS = List.of(
-            // The first six checkers find the missing and conflicting records. All others depend on their results.
-            new PartitionChecker("lost writes", LostWrites::check),
-            new PartitionChecker("transactions of unknown outcome", UnknownOutcomes::check),
-            new PartitionChecker("replaced reads", VanishedReads::checkReplaced),
-            new PartitionChecker("offset conflicts", OffsetConflicts::check),
-            new PartitionChecker("lost copies", LostWrites::checkDuplicated),
-            new PartitionChecker("vanished reads", VanishedReads::check),
-            new PartitionChecker("dirty reads", DirtyReads::check),
-            new PartitionChecker("poll order", PollOrder::check),
-            new PartitionChecker("groups", GroupOrder::check),
-            new PartitionChecker("progress", NoProgress::check),
-            new PartitionChecker("hanging transactions", HangingTransactions::check),
-            new PartitionChecker("send order", SendOrder::check),
-            new PartitionChecker("flushes", IncompleteFlushes::check),
-            new PartitionChecker("end offsets", EndOffsetOrder::check),
-            new PartitionChecker("last stable offsets", UnstableEndOffsets::check),
-            new PartitionChecker("the minimum ISR", MinIsrCommits::check),
-            new PartitionChecker("ISR members", IsrMembers::check),
-            new PartitionChecker("replica high watermarks", ReplicaRegressions::highWatermarks),
-            new PartitionChecker("replica truncations", ReplicaRegressions::truncations),
-            new PartitionChecker("replica agreement", ReplicaAgreement::check),
-            new PartitionChecker("leader epochs", ReplicaRegressions::epochs));
-
-    private final PartitionCheck.Scope scope;
-    private final List<ReportedRecords> reportedRecords;
-    private final List<String> crashes = new ArrayList<>();
-
-    private Checkers(PartitionCheck.Scope scope, List<ReportedRecords> reportedRecords) {
-        this.scope = scope;
-        this.reportedRecords = reportedRecords;
+    /** A checker, its name for error messages, and the guarantees that are undecided without it. */
+    record Entry<S>(String name, Checker<S> checker, List<Guarantee> guarantees) {
+        /** Runs the checker. An exception makes the verdict unknown, and does not stop the other checkers. */
+        void run(S subject, String where, Report report) {
+            try {
+                checker.check(subject, report);
+            } catch (RuntimeException e) {
+                report.add(new UnknownReason(
+                        UnknownReason.Kind.CHECKER_CRASHED,
+                        "the checker for " + name + " crashed" + where + ": " + e,
+                        guarantees));
+            }
+        }
     }
 
-    /** The results of all checkers, with a message for each crashed checker. */
-    record Result(Report report, List<String> crashes) {}
+    private static final List<Entry<PartitionCheck>> OF_PARTITIONS = List.of(
+            // The first six checkers find the missing and conflicting records. All others depend on their results.
+            entry("lost writes", LostWrites::check, DURABILITY),
+            entry("transactions of unknown outcome", UnknownOutcomes::check, ATOMICITY),
+            entry("replaced reads", VanishedReads::checkReplaced, DURABILITY),
+            entry("offset conflicts", OffsetConflicts::check, CONSISTENT_READS, NO_DUPLICATES),
+            entry("lost copies", LostWrites::checkDuplicated, DURABILITY),
+            entry("vanished reads", VanishedReads::check, DURABILITY),
+            entry("acknowledged records", Durability::check, DURABILITY),
+            entry("dirty reads", DirtyReads::check, CONSISTENT_READS, ATOMICITY),
+            entry("poll order", PollOrder::check, MONOTONIC_READS, CONSISTENT_READS),
+            entry("groups", GroupOrder::check, MONOTONIC_READS, CONSISTENT_READS, PROCESSING),
+            entry("progress", NoProgress::check, AVAILABILITY),
+            entry("hanging transactions", HangingTransactions::check, AVAILABILITY),
+            entry("send order", SendOrder::check, ORDER),
+            entry("flushes", IncompleteFlushes::check, ORDER),
+            entry("end offsets", EndOffsetOrder::check, MONOTONIC_READS, CONSISTENT_READS),
+            entry("last stable offsets", UnstableEndOffsets::check, ATOMICITY),
+            entry("the minimum ISR", MinIsrCommits::check, REPLICATION),
+            entry("ISR members", IsrMembers::check, REPLICATION),
+            entry("replica high watermarks", ReplicaRegressions::highWatermarks, REPLICATION),
+            entry("replica truncations", ReplicaRegressions::truncations, DURABILITY),
+            entry("replica agreement", ReplicaAgreement::check, REPLICATION),
+            entry("leader epochs", ReplicaRegressions::epochs, REPLICATION),
+            entry("final reads and outages", Checkers::summarize, DURABILITY, AVAILABILITY));
 
-    private record PartitionResult(Report report, List<MissingRecord> missing, List<String> crashes) {}
+    private static final List<Entry<Scope>> OF_TRANSACTIONS = List.of(
+            entry("torn transactions", TornTransactions::check, ATOMICITY),
+            entry("precommitted reads", DirtyReads::amongTransactions, ATOMICITY),
+            entry("exactly-once processing", Processing::check, NO_DUPLICATES, PROCESSING),
+            entry("cycles", TransactionCycles::check, ATOMICITY));
 
-    /** Runs all checkers on all partitions, in parallel; {@code reports} creates empty reports. */
-    static Result run(HistoryIndex history, TraceFile trace, Supplier<Report> reports) {
-        return run(history, trace, reports, partition -> true, true);
+    private static final List<Entry<RunEvidence>> OF_THE_RUN = List.of(
+            entry("coverage", TestedOperations::check, Guarantee.values()),
+            entry("the writes of your clients", ExternalWrites::check, DURABILITY, NO_DUPLICATES),
+            entry("missing evidence", UnknownReasons::check, Guarantee.values()),
+            entry("nodes and metadata", ClusterHealth::check, REPLICATION, AVAILABILITY),
+            entry("the application", ApplicationCheck::check, NO_DUPLICATES, ORDER, PROCESSING),
+            entry("replication invariants", InvariantCheck::check, REPLICATION));
+
+    /** The key of the transactions' result, which follows the names of all partitions. */
+    private static final String TRANSACTIONS = String.valueOf(Character.MAX_VALUE);
+
+    private final HistoryIndex history;
+    private final TraceFile trace;
+    private final int maxExamples;
+    private final Optional<Predicate<Finding>> filter;
+    private final List<Report> reports = new ArrayList<>();
+
+    /** Prepares the check of a history; see {@link Report#Report} for the last two parameters. */
+    Checkers(HistoryIndex history, TraceFile trace, int maxExamples, Optional<Predicate<Finding>> filter) {
+        this.history = history;
+        this.trace = trace;
+        this.maxExamples = maxExamples;
+        this.filter = filter;
+    }
+
+    private static <S> Entry<S> entry(String name, Checker<S> checker, Guarantee... guarantees) {
+        return new Entry<>(name, checker, List.of(guarantees));
     }
 
     /**
-     * Runs all checkers on the selected partitions.
+     * Checks some partitions in parallel, and returns the results by partition name.
      *
      * @param transactions true if the selection includes all partitions that transactions access, false if it includes
      *     none
      */
-    static Result run(
-            HistoryIndex history,
-            TraceFile trace,
-            Supplier<Report> reports,
-            IntPredicate partitions,
-            boolean transactions) {
-        PartitionCheck.Scope scope = new PartitionCheck.Scope(history, trace, reports);
-        List<ReportedRecords> reportedRecords = IntStream.range(0, history.partitionCount())
-                .mapToObj(partition -> new ReportedRecords())
-                .toList();
-        Checkers checkers = new Checkers(scope, reportedRecords);
-        List<PartitionResult> results = IntStream.range(0, history.partitionCount())
-                .filter(partitions)
+    SortedMap<String, CheckResult> checkPartitions(IntPredicate selected, boolean transactions) {
+        Scope scope = new Scope(history, trace);
+        int[] numbers =
+                IntStream.range(0, history.partitionCount()).filter(selected).toArray();
+        List<Report> checked = IntStream.of(numbers)
                 .parallel()
-                .mapToObj(checkers::checkPartition)
+                .mapToObj(number -> check(new PartitionCheck(scope, number)))
                 .toList();
-        Report report = reports.get();
-        List<MissingRecord> missing = new ArrayList<>();
-        for (PartitionResult result : results) {
-            report.addAll(result.report);
-            missing.addAll(result.missing);
-            checkers.crashes.addAll(result.crashes);
+        SortedMap<String, Report> byName = new TreeMap<>();
+        for (int i = 0; i < numbers.length; i++) {
+            byName.put(history.partition(numbers[i]).name(), checked.get(i));
         }
         if (transactions && history.transactions().any()) {
-            checkers.checkAcrossPartitions(missing, report);
+            byName.put(TRANSACTIONS, check(scope));
         }
-        return new Result(report, checkers.crashes);
+        reports.addAll(byName.values());
+        SortedMap<String, CheckResult> results = new TreeMap<>();
+        byName.forEach((name, report) -> results.put(name, report.result()));
+        return results;
     }
 
-    private PartitionResult checkPartition(int number) {
-        PartitionCheck partition = new PartitionCheck(scope, number, reportedRecords.get(number));
-        PartitionResult result = new PartitionResult(scope.reports().get(), new ArrayList<>(0), new ArrayList<>(0));
-        for (PartitionChecker entry : PARTITION_CHECKERS) {
-            guard(entry.name, " on " + partition.name(), result.crashes, () -> {
-                PartitionFindings found = entry.checker.apply(partition);
-                result.report.addAll(found.report());
-                result.missing.addAll(found.missing());
-                reportedRecords.get(number).add(found.reportedRecords());
-            });
+    private Report check(PartitionCheck partition) {
+        Report report = new Report(history, maxExamples, filter);
+        for (Entry<PartitionCheck> entry : OF_PARTITIONS) {
+            entry.run(partition, " on " + partition.name(), report);
+            partition.endCheck();
         }
-        return result;
+        return report;
     }
 
-    private void checkAcrossPartitions(List<MissingRecord> missing, Report report) {
-        Map<Integer, PartitionFindings> findingsByPartition = new HashMap<>(); // caches lookups across findings
-        IntFunction<PartitionFindings> partitions = number -> findingsByPartition.computeIfAbsent(
-                number,
-                partition -> new PartitionFindings(
-                        new PartitionCheck(scope, partition, reportedRecords.get(partition)), report));
-        guard("torn transactions", "", crashes, () -> TornTransactions.check(scope, missing, report));
-        guard("precommitted reads", "", crashes, () -> DirtyReads.amongTransactions(scope.history(), partitions));
-        findingsByPartition.forEach(
-                (partition, found) -> reportedRecords.get(partition).add(found.reportedRecords()));
-        guard("exactly-once processing", "", crashes, () -> Processing.check(scope.history(), partitions));
-        guard("cycles", "", crashes, () -> TransactionCycles.check(scope, reportedRecords, report));
+    private Report check(Scope scope) {
+        Report report = new Report(history, maxExamples, filter);
+        for (Entry<Scope> entry : OF_TRANSACTIONS) {
+            entry.run(scope, "", report);
+            scope.endCheck();
+        }
+        return report;
     }
 
-    private static void guard(String checker, String where, List<String> crashes, Runnable check) {
-        try {
-            check.run();
-        } catch (RuntimeException e) {
-            crashes.add("the checker for " + checker + " crashed" + where + ": " + e);
-        }
+    /** Checks the run, given the results of {@link #checkPartitions} for all partitions, and merges everything. */
+    CheckResult checkRun(SortedMap<String, CheckResult> partitions) {
+        RunEvidence run = new RunEvidence(
+                history, trace, CheckResult.merge(partitions.values()).limited(maxExamples));
+        Report report = new Report(history, maxExamples, filter);
+        OF_THE_RUN.forEach(entry -> entry.run(run, "", report));
+        reports.add(report);
+        return CheckResult.merge(List.of(report.result(), run.partitions()));
+    }
+
+    /** Returns the findings so far that match the filter. */
+    List<Finding> matches() {
+        return reports.stream()
+                .flatMap(report -> report.matches().stream())
+                .limit(Report.MAX_MATCHES)
+                .toList();
+    }
+
+    /** Returns the locations of the findings so far. */
+    List<AnomalyLocations> locations() {
+        return reports.stream().flatMap(Report::locations).toList();
+    }
+
+    private static void summarize(PartitionCheck partition, Report report) {
+        HistoryIndex history = partition.history();
+        int number = partition.number();
+        PartitionIndex index = history.partition(number);
+        report.add(new PartitionSummary(
+                index.name(),
+                IncompleteReads.incompleteRead(history, number),
+                IncompleteReads.shortReread(history, number),
+                history.stalls(number),
+                Optional.of(index.windows())
+                        .filter(SendWindows::attempted)
+                        .map(windows -> windows.availability(
+                                history.unavailableLimitMs(),
+                                history.faults().notes().harnessPauses()))
+                        .map(sends -> history.readDelays(number).stream()
+                                .findFirst()
+                                .map(wait -> sends.withReadDelay(wait.millis(), wait.consumer()))
+                                .orElse(sends)),
+                CleanedRecords.count(history, number)));
     }
 }

@@ -1,37 +1,32 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.anomaly.ClusterHealth;
-import io.sunder.histories.check.application.ApplicationCheck;
 import io.sunder.histories.check.finding.AnomalyLocations;
+import io.sunder.histories.check.finding.CheckResult;
+import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
-import io.sunder.histories.check.invariant.InvariantCheck;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.RunNotes;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.Finding;
-import io.sunder.histories.verdict.UnknownReason;
-import io.sunder.histories.verdict.UnknownReason.Kind;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Availability;
-import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Checks a history and returns its {@link Verdict}. One streaming pass indexes the history, then the checkers run on
@@ -95,7 +90,7 @@ public final class HistoryCheck {
     public static InterimVerdict checkInterim(HistorySource source, int maxExamples) {
         HistoryIndex history = HistoryIndex.of(source);
         Verdict verdict =
-                verdict(source, history, Checkers.run(history, TraceFile.of(source), () -> new Report(maxExamples)));
+                verdict(source, history, new Checkers(history, TraceFile.of(source), maxExamples, Optional.empty()));
         boolean complete = history.summary().truncation().isEmpty() && isFinalReadComplete(history);
         return new InterimVerdict(verdict, complete);
     }
@@ -120,102 +115,62 @@ public final class HistoryCheck {
 
     /** Checks an already indexed history and collects the findings that match a filter. */
     public static CheckedHistory examine(Path file, HistoryIndex history, Predicate<Finding> filter) {
-        return examined(file, history, () -> new Report(filter));
+        return examined(HistorySource.of(file), history, Optional.of(filter));
     }
 
     /** Checks a history as {@link #check(Path)} does, and also returns its index. */
     public static CheckedHistory examine(Path file) {
-        return examined(file, HistoryIndex.of(file), () -> new Report(Findings.DEFAULT_EXAMPLES));
+        return examine(HistorySource.of(file));
     }
 
-    private static CheckedHistory examined(Path file, HistoryIndex history, Supplier<Report> reports) {
-        Checkers.Result checked = Checkers.run(history, TraceFile.of(file), reports);
-        Verdict verdict = verdict(HistorySource.of(file), history, checked);
-        ClusterHealth.check(history).findings().forEach(checked.report()::keepIfMatching);
-        for (Findings found : verdict.findings()) {
-            found.examples().stream()
-                    .filter(example -> found.kind().isInvariant()
-                            || found.kind().concernsApplication()
-                            || history.externalLogs().isCitedBy(example.partition(), example.events()))
-                    .forEach(example ->
-                            checked.report().keepIfMatching(new Finding(found.kind(), found.anomalyClass(), example)));
-        }
-        return new CheckedHistory(
-                verdict, history, checked.report().matches(), checked.report().locations());
+    /** Checks a history as {@link #check(HistorySource)} does, and also returns its index. */
+    public static CheckedHistory examine(HistorySource source) {
+        return examined(source, HistoryIndex.of(source), Optional.empty());
     }
 
-    private static Verdict verdict(HistorySource source, HistoryIndex history, Checkers.Result checked) {
-        return verdict(
-                source.name(),
-                history,
-                CheckedPartitions.of(history, checked, partition -> true),
-                TraceFile.of(source));
+    private static CheckedHistory examined(
+            HistorySource source, HistoryIndex history, Optional<Predicate<Finding>> filter) {
+        Checkers checkers = new Checkers(history, TraceFile.of(source), Findings.DEFAULT_EXAMPLES, filter);
+        Verdict verdict = verdict(source, history, checkers);
+        return new CheckedHistory(verdict, history, checkers.matches(), checkers.locations());
+    }
+
+    private static Verdict verdict(HistorySource source, HistoryIndex history, Checkers checkers) {
+        return verdict(source.name(), history, checkers.checkRun(checkers.checkPartitions(partition -> true, true)));
     }
 
     /** Builds the verdict. The index need not contain any records, only the data that all partitions share. */
-    static Verdict verdict(String name, HistoryIndex history, CheckedPartitions checked, TraceFile trace) {
-        List<Findings> findings = checked.findings();
-        List<UnknownReason> unknown = new ArrayList<>();
-        checked.crashes().forEach(crash -> unknown.add(new UnknownReason(Kind.CHECKER_CRASHED, crash)));
-        unknown.addAll(UnknownReasons.of(history, checked));
-        Map<String, Availability> availability = new LinkedHashMap<>();
-        checked.partitions()
-                .forEach(partition ->
-                        partition.availability().ifPresent(found -> availability.put(partition.name(), found)));
-        Verdict verdict = new Verdict(
-                Outcome.of(findings, unknown),
+    static Verdict verdict(String name, HistoryIndex history, CheckResult result) {
+        GuaranteeTable table = new GuaranteeTable(result, history.claim());
+        Map<String, Availability> availability = new TreeMap<>();
+        Map<String, Long> cleanedRecords = new TreeMap<>();
+        for (PartitionSummary partition : result.partitions()) {
+            partition.availability().ifPresent(found -> availability.put(partition.name(), found));
+            partition
+                    .cleanedRecords()
+                    .ifPresent(count -> cleanedRecords.merge(HeaderTopic.nameOf(partition.name()), count, Long::sum));
+        }
+        return new Verdict(
+                table.outcome(),
+                table.guarantees(),
                 name,
                 history.summary().events(),
                 history.tally().counts(),
                 history.header().map(HistoryHeader::contract).orElseGet(Contract::strictest),
-                history.header().flatMap(HistoryHeader::claim),
+                history.claim(),
                 history.header().map(HistoryHeader::topicContracts).orElseGet(Map::of),
-                findings,
-                unknown,
+                table.findings(),
+                table.breaches(),
+                table.unknown(),
                 history.faults().all().stream().map(RecordedFault::summary).toList(),
                 availability,
                 history.unavailableLimitMs(),
                 warnings(history),
                 history.header().flatMap(HistoryHeader::provenance),
-                checked.cleanedRecords(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of());
-        return withCauses(
-                ApplicationCheck.addTo(
-                        ExternalVerdict.addTo(ClusterHealth.check(history).addTo(verdict), history, trace),
-                        history,
-                        trace),
-                InvariantCheck.of(history, verdict.violations(), trace));
-    }
-
-    /** Puts the broken invariants before the other findings, which may be their consequences. */
-    private static Verdict withCauses(Verdict verdict, InvariantCheck invariants) {
-        List<Findings> findings = concat(invariants.findings(), verdict.findings());
-        List<UnknownReason> unknown = concat(verdict.unknown(), invariants.unknown());
-        return new Verdict(
-                Outcome.of(findings, unknown),
-                verdict.history(),
-                verdict.events(),
-                verdict.operations(),
-                verdict.contract(),
-                verdict.claim(),
-                verdict.topicContracts(),
-                findings,
-                unknown,
-                verdict.faults(),
-                verdict.availability(),
-                verdict.unavailableLimitMs(),
-                concat(invariants.warnings(), verdict.warnings()),
-                verdict.provenance(),
-                verdict.cleanedRecords(),
-                verdict.clients(),
-                verdict.application(),
-                verdict.riskySettings());
-    }
-
-    private static <T> List<T> concat(List<T> first, List<T> second) {
-        return Stream.concat(first.stream(), second.stream()).toList();
+                cleanedRecords,
+                result.clients(),
+                result.application(),
+                result.riskySettings());
     }
 
     private static List<String> warnings(HistoryIndex history) {

@@ -1,9 +1,10 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.history.ApplicationContract;
+import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryPacker;
 import io.sunder.histories.history.HistoryPacker.PackedPiece;
@@ -31,6 +32,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -66,12 +69,13 @@ public final class MultiPassCheck {
      */
     public record Pass(boolean first, Set<String> partitions, long bytes, Set<String> unsentValues) {}
 
-    /** The result of a pass, and the values that were read from its partitions without being sent to them. */
-    public record PassResult(CheckedPartitions checked, Set<String> unsentValues) {}
+    /** The results of a pass by partition, and the values that were read from its partitions without being sent to them. */
+    public record PassResult(SortedMap<String, CheckResult> checked, Set<String> unsentValues) {}
 
     private final List<PackedPiece> pieces;
     private final PackedBytes bytes;
     private final int maxExamples;
+    private final Claim claim;
     private final Map<String, PartitionLoad> loads = new LinkedHashMap<>();
 
     /**
@@ -79,8 +83,10 @@ public final class MultiPassCheck {
      *
      * @param pieces the pieces of the history, in order
      * @param maxExamples the maximum number of examples of each kind and class
+     * @param claim what to check in addition to the claim of the header
      */
-    public MultiPassCheck(List<PackedPiece> pieces, PackedBytes bytes, int maxExamples) {
+    public MultiPassCheck(List<PackedPiece> pieces, PackedBytes bytes, int maxExamples, Claim claim) {
+        this.claim = claim;
         this.pieces = List.copyOf(pieces);
         this.bytes = bytes;
         this.maxExamples = maxExamples;
@@ -129,7 +135,8 @@ public final class MultiPassCheck {
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE)) {
             PackedPiece piece = HistoryPacker.pack(source, "", Channels.newOutputStream(file));
-            MultiPassCheck passes = new MultiPassCheck(List.of(piece), packed -> fromStart(file), maxExamples);
+            MultiPassCheck passes =
+                    new MultiPassCheck(List.of(piece), packed -> fromStart(file), maxExamples, source.claim());
             TraceFile trace = TraceFile.of(source);
             return passes.verdict(source.name(), trace, passes.plan(passBytes, 1), round -> {
                 List<PassResult> results = new ArrayList<>();
@@ -212,9 +219,11 @@ public final class MultiPassCheck {
                     .map(pass -> new Pass(pass.first, pass.partitions, pass.bytes, unsentValues))
                     .toList());
         }
-        CheckedPartitions all =
-                CheckedPartitions.join(results.stream().map(PassResult::checked).toList(), maxExamples);
-        return HistoryCheck.verdict(name, index(applicationInput(), Set.of()), all, trace);
+        SortedMap<String, CheckResult> all = new TreeMap<>();
+        results.forEach(pass -> all.putAll(pass.checked));
+        HistoryIndex history = index(applicationInput(), Set.of());
+        return HistoryCheck.verdict(
+                name, history, new Checkers(history, trace, maxExamples, Optional.empty()).checkRun(all));
     }
 
     /** The results of an application are compared with all of its input, so the verdict needs those records. */
@@ -240,16 +249,18 @@ public final class MultiPassCheck {
         HistoryIndex history = index(chosen, pass.unsentValues);
         IntPredicate inPass =
                 partition -> chosen.test(history.partition(partition).name());
-        Checkers.Result checked = Checkers.run(history, trace, () -> new Report(maxExamples), inPass, pass.first);
+
         boolean anySent = loads.values().stream().anyMatch(load -> load.sent() > 0);
         return new PassResult(
-                CheckedPartitions.of(history, checked, inPass),
+                new Checkers(history, trace, maxExamples, Optional.empty()).checkPartitions(inPass, pass.first),
                 anySent && pass.unsentValues.isEmpty() ? unsentValues(history) : Set.of());
     }
 
     private HistoryIndex index(Predicate<String> chosen, Set<String> unsentValues) {
-        return HistoryIndex.of(index -> new PackedHistory(index.partitionIds(), index.values(), chosen, unsentValues)
-                .replay(pieces, bytes, index));
+        return HistoryIndex.of(
+                claim,
+                index -> new PackedHistory(index.partitionIds(), index.values(), chosen, unsentValues)
+                        .replay(pieces, bytes, index));
     }
 
     private static Set<String> unsentValues(HistoryIndex history) {

@@ -1,5 +1,8 @@
 package io.sunder.histories.check;
 
+import io.sunder.histories.check.finding.CheckResult;
+import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
@@ -36,7 +39,11 @@ final class UnknownReasons {
         this.history = history;
     }
 
-    static List<UnknownReason> of(HistoryIndex history, CheckedPartitions checked) {
+    static void check(RunEvidence run, Report report) {
+        of(run.history(), run.partitions()).forEach(report::add);
+    }
+
+    private static List<UnknownReason> of(HistoryIndex history, CheckResult checked) {
         UnknownReasons unknown = new UnknownReasons(history);
         if (!history.faults().notes().neverReady().isEmpty()) {
             // Other reasons, such as missing sends and polls, would only be consequences.
@@ -57,7 +64,7 @@ final class UnknownReasons {
                 .forEach(problem -> unknown.add(Kind.STATE_NOT_REACHED, "vacuous: " + problem));
         unknown.traffic();
         unknown.faults();
-        if (history.header().map(header -> header.expectations().finalRead()).orElse(false)) {
+        if (history.requiresFinalRead()) {
             unknown.finalRead(checked);
         }
         checked.partitions()
@@ -70,7 +77,7 @@ final class UnknownReasons {
                                 + " was read after all replicas had deleted it locally"));
         unknown.stalls(checked);
         unknown.unseen(checked.findings());
-        unknown.undecided(checked.findings());
+
         return unknown.reasons;
     }
 
@@ -108,7 +115,7 @@ final class UnknownReasons {
     }
 
     /** Reports the stalls that are not violations. The run's own list is less specific, so it is only a fallback. */
-    private void stalls(CheckedPartitions checked) {
+    private void stalls(CheckResult checked) {
         List<StalledService> stalls = checked.partitions().stream()
                 .flatMap(partition -> partition.stalls().stream())
                 .toList();
@@ -193,7 +200,7 @@ final class UnknownReasons {
         }
     }
 
-    private void finalRead(CheckedPartitions checked) {
+    private void finalRead(CheckResult checked) {
         if (!history.finalReads().attempted()) {
             add(
                     Kind.NO_FINAL_READ,
@@ -204,20 +211,6 @@ final class UnknownReasons {
         checked.partitions()
                 .forEach(partition ->
                         partition.incompleteRead().ifPresent(message -> add(Kind.INCOMPLETE_FINAL_READ, message)));
-    }
-
-    private void undecided(List<Findings> findings) {
-        for (Findings found : findings) {
-            if (found.anomalyClass() == AnomalyClass.UNDECIDED) {
-                String missing = found.examples().stream()
-                        .flatMap(example -> example.clause().stream())
-                        .findFirst()
-                        .orElse("evidence is missing");
-                add(
-                        Kind.UNDECIDED_ANOMALY,
-                        found.count() + " " + found.kind().json() + " cannot be decided: " + missing);
-            }
-        }
     }
 
     private void unseen(List<Findings> findings) {

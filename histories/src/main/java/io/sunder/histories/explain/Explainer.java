@@ -14,6 +14,7 @@ import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.Findings.RecordValue;
+import io.sunder.histories.verdict.Findings.Role;
 import io.sunder.histories.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -101,8 +102,10 @@ public final class Explainer {
 
     private static Explanation ofSubject(Path file, HistoryIndex historyIndex, Subject subject, List<Finding> first) {
         Set<RecordValue> values = new LinkedHashSet<>(values(historyIndex, subject));
-        CheckedHistory checked =
-                HistoryCheck.examine(file, historyIndex, finding -> concerns(finding, subject, values));
+        CheckedHistory checked = HistoryCheck.examine(
+                file,
+                historyIndex,
+                finding -> finding.role() != Role.CONSEQUENCE && concerns(finding, subject, values));
         Set<Finding> findings = new LinkedHashSet<>(first);
         findings.addAll(checked.matches());
         return trace(file, checked, subject, List.copyOf(findings));
@@ -192,7 +195,7 @@ public final class Explainer {
         if (only.isPresent()) {
             return finder.value(only.get().partition(), only.get().value());
         }
-        Predicate<Finding> refers = finding -> finding.example().events().contains(index);
+        Predicate<Finding> refers = new FindingChoice.Around(index)::matches;
         return commonSubject(
                 description, HistoryCheck.examine(file, historyIndex, refers).matches(), finder);
     }

@@ -2,10 +2,17 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.Findings.Finding;
+import io.sunder.histories.verdict.Findings.Role;
+import java.util.Comparator;
 
 /** Selects the finding to explain, or that a slice must reproduce. */
 public sealed interface FindingChoice {
+    /** The order of the candidates: violations first, and what breaks a guarantee before normal operation. */
+    Comparator<Finding> ORDER =
+            Comparator.comparing(Finding::anomalyClass).reversed().thenComparing(Finding::role);
+
     /** Returns whether a finding is a candidate. */
     boolean matches(Finding finding);
 
@@ -19,7 +26,8 @@ public sealed interface FindingChoice {
     record Around(long event) implements FindingChoice {
         @Override
         public boolean matches(Finding finding) {
-            return finding.example().events().contains(event);
+            return finding.role() != Role.CONSEQUENCE
+                    && finding.example().events().contains(event);
         }
 
         @Override
@@ -33,9 +41,9 @@ public sealed interface FindingChoice {
         }
     }
 
-    /** Selects the n-th finding of a kind. */
-    record OfKind(AnomalyKind kind, int number) implements FindingChoice {
-        public OfKind {
+    /** Selects the n-th finding of a kind, or the n-th that breaks a guarantee. */
+    record Named(AnomalySelector selector, int number) implements FindingChoice {
+        public Named {
             if (number < 1) {
                 throw new IllegalArgumentException("findings are counted from 1, found " + number);
             }
@@ -43,14 +51,19 @@ public sealed interface FindingChoice {
 
         @Override
         public boolean matches(Finding finding) {
-            return finding.kind() == kind;
+            return selector.includes(finding.kind())
+                    && (selector instanceof AnomalyKind || finding.role() != Role.NORMAL);
         }
 
         @Override
         public String notFoundMessage(String history, int candidates) {
             String limitNote =
                     candidates == CheckedHistory.MAX_MATCHES ? " (the maximum number that can be selected from)" : "";
-            return history + " has " + (candidates == 0 ? "no" : "only " + candidates) + " " + kind.json() + limitNote;
+            String what = selector instanceof AnomalyKind ? selector.json() : "finding that breaks " + selector.json();
+            return history + " has " + (candidates == 0 ? "no" : "only " + candidates) + " " + what + limitNote
+                    + (selector instanceof AnomalyKind && candidates == 0
+                            ? "; '" + selector.guarantee().json() + "' selects all related anomalies"
+                            : "");
         }
     }
 }

@@ -167,7 +167,11 @@ final class RecordTimeline {
             if (role.time() >= from
                     && role.time() <= to
                     && subject.offsets().longStream().anyMatch(offset -> role.logEnd() <= offset)) {
-                String text = ReplicaTimeline.election(partition, role).text();
+                String text = ReplicaTimeline.election(
+                                partition,
+                                historyIndex.cluster().partition(partition).leaderChanges(),
+                                role)
+                        .text();
                 sample.add(Event.OBSERVER, role.event(), role.time(), Kind.REPLICA, text);
             }
         }

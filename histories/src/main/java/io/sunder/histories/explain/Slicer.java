@@ -11,6 +11,7 @@ import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
+import io.sunder.histories.verdict.Findings.Role;
 import io.sunder.histories.verdict.Verdict;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +96,7 @@ public final class Slicer {
                     "a slice has no protocol trace, so it cannot reproduce a broken invariant; use 'sunder explain'",
                     false);
         }
-        candidates.sort(Comparator.comparing(Finding::anomalyClass).reversed());
+        candidates.sort(FindingChoice.ORDER);
         if (candidates.size() < choice.number()) {
             Verdict verdict = original.verdict();
             String available = verdict.findings().isEmpty()
@@ -204,6 +204,7 @@ public final class Slicer {
     private static boolean same(Finding one, Finding other) {
         return one.kind() == other.kind()
                 && one.anomalyClass() == other.anomalyClass()
+                && (one.role() == Role.CONSEQUENCE || other.role() != Role.CONSEQUENCE)
                 && one.example().partition().equals(other.example().partition())
                 && one.example().offset().equals(other.example().offset())
                 && one.example().value().equals(other.example().value());
@@ -212,7 +213,11 @@ public final class Slicer {
     /** Returns whether slicing introduced no violations: no kind occurs more often than in the whole history. */
     private static boolean hasNoNewViolations(Verdict slice, Verdict original) {
         return slice.violations().stream()
-                .allMatch(findings -> findings.count() <= original.count(findings.kind(), AnomalyClass.VIOLATION));
+                .allMatch(findings -> findings.count()
+                        <= original.breaches(findings.kind()).stream()
+                                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
+                                .mapToLong(Findings::count)
+                                .sum());
     }
 
     private void select(Path source, Parts parts, List<SliceOperation> extra, Path to) throws IOException {

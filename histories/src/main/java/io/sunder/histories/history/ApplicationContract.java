@@ -15,10 +15,15 @@ import tools.jackson.databind.node.ObjectNode;
  * @param writes the output topics; empty for a sink, which stores its results outside Kafka
  */
 public record ApplicationContract(
-        List<String> reads, List<String> writes, Guarantee guarantee, Order order, Compare compare, Expected expected) {
+        List<String> reads,
+        List<String> writes,
+        ProcessingGuarantee guarantee,
+        Order order,
+        Compare compare,
+        Expected expected) {
 
     /** How often the application may produce each result. */
-    public enum Guarantee {
+    public enum ProcessingGuarantee {
         EXACTLY_ONCE,
         AT_LEAST_ONCE;
 
@@ -87,7 +92,7 @@ public record ApplicationContract(
         return new ApplicationContract(
                 topics(node.path("reads")),
                 topics(node.path("writes")),
-                constant(node, "guarantee", Guarantee.EXACTLY_ONCE),
+                constant(node, "guarantee", ProcessingGuarantee.EXACTLY_ONCE),
                 constant(node, "order", Order.NONE),
                 constant(node, "compare", Compare.ALL),
                 constant(node, "expected", Expected.ONE_PER_INPUT));

@@ -7,9 +7,12 @@ import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.Contract.RetentionLimits;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -35,7 +38,31 @@ public final class ContractJson {
     private static final RetentionLimits NO_LIMITS = new RetentionLimits(
             RetentionLimits.NO_LIMIT, RetentionLimits.NO_LIMIT, RetentionLimits.DEFAULT_MAX_RECORD_BYTES);
 
+    /** The fields by the names of the Kafka settings that they stand for. */
+    public static final SortedMap<String, String> KAFKA_NAMES =
+            Collections.unmodifiableSortedMap(new TreeMap<>(Map.ofEntries(
+                    Map.entry("enable.idempotence", "idempotence"),
+                    Map.entry("isolation.level", "isolation"),
+                    Map.entry("unclean.leader.election.enable", "unclean-leader-election"),
+                    Map.entry("min.insync.replicas", "min-insync-replicas"),
+                    Map.entry("replication.factor", "replication-factor"),
+                    Map.entry("cleanup.policy", "cleanup-policy"),
+                    Map.entry("retention.ms", RETENTION_MS),
+                    Map.entry("retention.bytes", RETENTION_BYTES),
+                    Map.entry("delete.retention.ms", DELETE_RETENTION_MS),
+                    Map.entry("min.compaction.lag.ms", MIN_COMPACTION_LAG_MS),
+                    Map.entry("producer.id.expiration.ms", PRODUCER_ID_EXPIRATION_MS))));
+
     private ContractJson() {}
+
+    /** Returns a text such as {@code idempotence=false} with Kafka's name of the setting, and any other unchanged. */
+    public static String withKafkaName(String setting) {
+        return KAFKA_NAMES.entrySet().stream()
+                .filter(name -> setting.startsWith(name.getValue() + "="))
+                .map(name -> name.getKey() + setting.substring(name.getValue().length()))
+                .findFirst()
+                .orElse(setting);
+    }
 
     /**
      * Returns the JSON form: {@code {"acks":"all","idempotence":true,"isolation":"read_committed",
@@ -192,7 +219,7 @@ public final class ContractJson {
     }
 
     /**
-     * Converts contract fields from text to JSON. A field named {@code TOPIC:FIELD} applies to one topic, and is
+     * Converts contract fields, or the {@link #KAFKA_NAMES} of their settings, from text to JSON. A field named {@code TOPIC:FIELD} applies to one topic, and is
      * returned as {@code {"topics":{"TOPIC":{"FIELD":...}}}}.
      *
      * @throws IllegalArgumentException if a field is unknown or its value is invalid
@@ -203,7 +230,11 @@ public final class ContractJson {
             int colon = name.indexOf(':');
             ObjectNode owner =
                     colon < 1 ? node : node.withObjectProperty(TOPICS).withObjectProperty(name.substring(0, colon));
-            parseField(colon < 1 ? name : name.substring(colon + 1), value, owner);
+            String field = colon < 1 ? name : name.substring(colon + 1);
+            parseField(
+                    KAFKA_NAMES.getOrDefault(field, field),
+                    field.equals("acks") && value.equals("-1") ? "all" : value,
+                    owner);
         });
         return node;
     }

@@ -54,6 +54,11 @@ public final class ContractOverrides {
         return fields.isEmpty();
     }
 
+    /** Returns whether a field, such as {@code acks}, is replaced by a value. */
+    public boolean sets(String field, String value) {
+        return fields.path(field).asString("").equals(value);
+    }
+
     public ObjectNode toJson() {
         return fields.deepCopy();
     }
@@ -65,7 +70,7 @@ public final class ContractOverrides {
     }
 
     /** Returns the fields with their values as text, in which an int and a long of one value are equal. */
-    private Map<String, String> text() {
+    Map<String, String> text() {
         Map<String, String> text = new LinkedHashMap<>();
         fields.properties()
                 .forEach(field -> text.put(field.getKey(), field.getValue().asString("")));

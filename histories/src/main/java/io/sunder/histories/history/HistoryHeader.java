@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -25,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param seed the run's random seed
  * @param target the system under test, such as {@code kafka:4.4.0}
  * @param contract the guarantees of the effective configuration, for each topic that does not override them
- * @param claimed the fields that are checked in all topics, whatever their configuration guarantees
+ * @param claim what is checked in all topics, whatever their configuration guarantees
  * @param topics the run's topics
  * @param expectations the requirements for a valid verdict
  * @param started the wall-clock time that corresponds to time 0, if known
@@ -37,7 +38,7 @@ public record HistoryHeader(
         long seed,
         String target,
         Contract contract,
-        Optional<ContractOverrides> claimed,
+        Claim claim,
         List<HeaderTopic> topics,
         Expectations expectations,
         Optional<Instant> started,
@@ -57,12 +58,12 @@ public record HistoryHeader(
             long seed,
             String target,
             Contract contract,
-            Optional<ContractOverrides> claimed,
+            Claim claim,
             List<HeaderTopic> topics,
             Expectations expectations,
             Optional<Instant> started,
             Optional<Provenance> provenance) {
-        this(run, seed, target, contract, claimed, topics, expectations, started, provenance, Optional.empty());
+        this(run, seed, target, contract, claim, topics, expectations, started, provenance, Optional.empty());
     }
 
     /** Creates a header without a start time, whose claim replaces every field of the contract. */
@@ -79,7 +80,7 @@ public record HistoryHeader(
                 seed,
                 target,
                 contract,
-                claim.map(ContractOverrides::all),
+                new Claim(Set.of(), claim.map(ContractOverrides::all).orElse(ContractOverrides.NONE)),
                 topics,
                 expectations,
                 Optional.empty(),
@@ -89,37 +90,29 @@ public record HistoryHeader(
     /** Returns a copy with the given wall-clock time as time 0. */
     public HistoryHeader startedAt(Instant start) {
         return new HistoryHeader(
-                run,
-                seed,
-                target,
-                contract,
-                claimed,
-                topics,
-                expectations,
-                Optional.of(start),
-                provenance,
-                application);
+                run, seed, target, contract, claim, topics, expectations, Optional.of(start), provenance, application);
     }
 
     /** Returns a copy for a run that tests an application. */
     public HistoryHeader with(ApplicationContract tested) {
         return new HistoryHeader(
-                run, seed, target, contract, claimed, topics, expectations, started, provenance, Optional.of(tested));
+                run, seed, target, contract, claim, topics, expectations, started, provenance, Optional.of(tested));
     }
 
-    /** Returns the run's contract with the claimed fields replaced, or empty if nothing is claimed. */
-    public Optional<Contract> claim() {
-        return claimed.map(fields -> fields.applyTo(contract));
+    /** Returns a copy that also makes another claim. */
+    public HistoryHeader claiming(Claim more) {
+        return new HistoryHeader(
+                run, seed, target, contract, claim.and(more), topics, expectations, started, provenance, application);
     }
 
-    /** Returns the contract to check against: the claim if there is one, otherwise the effective contract. */
+    /** Returns the contract to check against: the effective one, with the claimed fields replaced. */
     public Contract judgedBy() {
-        return claim().orElse(contract);
+        return claim.settings().applyTo(contract);
     }
 
     /** Returns the contract to check a partition against: that of its topic, with the claimed fields replaced. */
     public Contract judgedBy(String partition) {
-        return claimed.orElse(ContractOverrides.NONE).applyTo(contract(partition));
+        return claim.settings().applyTo(contract(partition));
     }
 
     /** Returns the guarantees of the effective configuration for a partition, such as {@code orders-0}. */
@@ -148,7 +141,9 @@ public record HistoryHeader(
         node.put("target", target);
         started.ifPresent(start -> node.put("started", start.toString()));
         node.set("contract", ContractJson.write(contract));
-        claimed.ifPresent(fields -> node.set("claim", fields.toJson()));
+        if (!claim.isEmpty()) {
+            node.set("claim", claim.toJson());
+        }
         ArrayNode all = node.putArray("topics");
         for (HeaderTopic topic : topics) {
             ObjectNode entry = all.addObject()
@@ -187,7 +182,7 @@ public record HistoryHeader(
             throw new IllegalArgumentException("the header's format must be \"" + FORMAT + "\", found " + format);
         }
         Contract contract = contract(node);
-        Optional<ContractOverrides> claim = overrides(node, "claim");
+        Claim claim = node.hasNonNull("claim") ? Claim.ofJson(node.get("claim")) : Claim.NONE;
         return new HistoryHeader(
                 text(node, "run"),
                 number(node, "seed", 0),

@@ -25,8 +25,14 @@ public final class HistorySource {
     private final String name;
     private final Optional<Path> file;
     private final Optional<InputStream> stream;
+    private final Claim claim;
 
     private HistorySource(String where, String name, Optional<Path> file, Optional<InputStream> stream) {
+        this(where, name, file, stream, Claim.NONE);
+    }
+
+    private HistorySource(String where, String name, Optional<Path> file, Optional<InputStream> stream, Claim claim) {
+        this.claim = claim;
         this.where = where;
         this.name = name;
         this.file = file;
@@ -52,7 +58,17 @@ public final class HistorySource {
     /** Copies this stream to a file, and returns a source with the same names that can be read repeatedly. */
     public HistorySource copiedTo(Path copy) throws IOException {
         Files.copy(stream.orElseThrow(), copy, StandardCopyOption.REPLACE_EXISTING);
-        return new HistorySource(where, name, Optional.of(copy), Optional.empty());
+        return new HistorySource(where, name, Optional.of(copy), Optional.empty(), claim);
+    }
+
+    /** Returns this source, to be checked against a claim in addition to that of its header. */
+    public HistorySource claiming(Claim more) {
+        return new HistorySource(where, name, file, stream, claim.and(more));
+    }
+
+    /** Returns what {@link #claiming} has added. */
+    public Claim claim() {
+        return claim;
     }
 
     /** Returns the name for messages: the file path as given, or {@code standard input}. */

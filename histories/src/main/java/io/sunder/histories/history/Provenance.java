@@ -1,12 +1,8 @@
 package io.sunder.histories.history;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * What a run tested. It is written once, to the history header, and every result of the run repeats it. It contains no
@@ -19,7 +15,7 @@ import java.util.stream.Collectors;
  * @param client the client library that performed the workload's operations
  * @param builtInClient whether that is Sunder's own client, and not a client under test
  * @param defects the ids of the defects that were planted in the brokers
- * @param claims the contract fields that were checked although the configuration does not guarantee them
+ * @param claims the {@linkplain Claim#words words} of the scenario's claim
  * @param settings the settings that differ from Kafka's defaults
  * @param simulated whether the programs ran in the simulator, and not on real nodes
  */
@@ -31,7 +27,7 @@ public record Provenance(
         Software client,
         boolean builtInClient,
         List<String> defects,
-        Map<String, String> claims,
+        List<String> claims,
         List<ChangedSetting> settings,
         boolean simulated) {
     static final String SIMULATION = "simulation";
@@ -39,7 +35,7 @@ public record Provenance(
     public Provenance {
         upgrades = List.copyOf(upgrades);
         defects = List.copyOf(defects);
-        claims = Collections.unmodifiableMap(new TreeMap<>(claims));
+        claims = List.copyOf(claims);
         settings = List.copyOf(settings);
     }
 
@@ -92,8 +88,7 @@ public record Provenance(
         }
         parts.add("client " + client.describe());
         if (!claims.isEmpty()) {
-            parts.add(
-                    claims.entrySet().stream().map(Object::toString).collect(Collectors.joining(", ", "claims ", "")));
+            parts.add("claims " + String.join(", ", claims));
         }
         if (simulated) {
             parts.add("runtime " + SIMULATION);

@@ -4,9 +4,7 @@ import io.sunder.histories.history.Provenance.ChangedSetting;
 import io.sunder.histories.history.Provenance.Software;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -35,7 +33,10 @@ public final class ProvenanceJson {
                 .forEach(target -> node.withArrayProperty("upgrades").add(target));
         put(node.putObject("client"), provenance.client()).put("built-in", provenance.builtInClient());
         provenance.defects().forEach(node.putArray("defects")::add);
-        provenance.claims().forEach(node.putObject("claims")::put);
+        ObjectNode claims = node.putObject("claims");
+        provenance.claims().stream()
+                .map(word -> word.split("=", 2))
+                .forEach(parts -> claims.put(parts[0], parts.length == 1 ? "" : parts[1]));
         ObjectNode settings = node.putObject("settings");
         for (ChangedSetting setting : provenance.settings()) {
             ObjectNode entry = settings.withObjectProperty(setting.scope()).putObject(setting.name());
@@ -60,8 +61,13 @@ public final class ProvenanceJson {
         if (!node.path("broker").isObject()) {
             return Optional.empty();
         }
-        Map<String, String> claims = new TreeMap<>();
-        node.path("claims").forEachEntry((name, value) -> text(value).ifPresent(text -> claims.put(name, text)));
+        List<String> claims = new ArrayList<>();
+        node.path("claims")
+                .forEachEntry((name, value) -> claims.add(name
+                        + text(value)
+                                .filter(text -> !text.isEmpty())
+                                .map("="::concat)
+                                .orElse("")));
         return Optional.of(new Provenance(
                 text(node.path("sunder")).orElse(""),
                 text(node.path("about")).orElse(""),

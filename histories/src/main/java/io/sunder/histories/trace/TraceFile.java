@@ -7,9 +7,9 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import tools.jackson.databind.ObjectWriter;
 
 /**
@@ -31,12 +31,17 @@ public final class TraceFile {
 
     /** Returns the trace of a history file. */
     public static TraceFile of(Path history) {
-        String stem = String.valueOf(history.getFileName()).replaceFirst("(\\.jsonl)?(\\.zst|\\.gz)?$", "");
-        String name = stem.equals("history") ? "trace.jsonl" : stem + ".trace.jsonl";
-        return new TraceFile(Stream.of(".zst", "", ".gz")
-                .map(suffix -> history.resolveSibling(name + suffix))
+        return new TraceFile(names(String.valueOf(history.getFileName())).stream()
+                .map(history::resolveSibling)
                 .filter(Files::isRegularFile)
                 .findFirst());
+    }
+
+    /** Returns the names that the trace next to a history file can have, in order of precedence. */
+    public static List<String> names(String history) {
+        String stem = history.replaceFirst("(\\.jsonl)?(\\.zst|\\.gz)?$", "");
+        String name = stem.equals("history") ? "trace.jsonl" : stem + ".trace.jsonl";
+        return List.of(name + ".zst", name, name + ".gz");
     }
 
     /** Returns the trace of a history. A history that is read from a stream has none. */

@@ -1,5 +1,16 @@
 package io.sunder.histories.verdict;
 
+import static io.sunder.histories.history.Guarantee.ATOMICITY;
+import static io.sunder.histories.history.Guarantee.AVAILABILITY;
+import static io.sunder.histories.history.Guarantee.CONSISTENT_READS;
+import static io.sunder.histories.history.Guarantee.DURABILITY;
+import static io.sunder.histories.history.Guarantee.MONOTONIC_READS;
+import static io.sunder.histories.history.Guarantee.NO_DUPLICATES;
+import static io.sunder.histories.history.Guarantee.ORDER;
+import static io.sunder.histories.history.Guarantee.PROCESSING;
+import static io.sunder.histories.history.Guarantee.REPLICATION;
+
+import io.sunder.histories.history.Guarantee;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -8,111 +19,237 @@ import java.util.Optional;
 /**
  * The kinds of anomaly that the checkers detect, in the order in which reports list them.
  *
- * <p>A kind describes an observation. Whether that observation is a violation depends on the contract; see
+ * <p>A kind describes an observation. It breaks one {@link Guarantee}. Whether it is a violation depends on the contract; see
  * {@link AnomalyClass}. The {@code G} names follow Adya, "Weak Consistency" (1999). {@code docs/reference/anomalies.md}
  * lists the class of each kind under each contract.
  */
-public enum AnomalyKind {
-    PREMATURE_COMMIT("premature-commit", "a broker treated records as committed that a member of the ISR lacked"),
+public enum AnomalyKind implements AnomalySelector {
+    PREMATURE_COMMIT(
+            REPLICATION,
+            Subject.TRACE,
+            "premature-commit",
+            "a broker treated records as committed that a member of the ISR lacked"),
     UNDER_REPLICATED_ACK(
-            "under-replicated-ack", "a leader acknowledged records before min.insync.replicas replicas had them"),
-    PREMATURE_END_OFFSET("premature-end-offset", "a new leader treated its lagging high watermark as the end offset"),
-    STALLED_HIGH_WATERMARK("stalled-high-watermark", "a leader did not commit waiting records when its ISR shrank"),
-    PREMATURE_ISR_JOIN("premature-isr-join", "a replica joined the ISR without all committed records"),
-    INELIGIBLE_ISR_JOIN("ineligible-isr-join", "a broker joined the ISR while it was fenced, or by a stale request"),
-    INCOMPLETE_LEADER("incomplete-leader", "an elected leader lacked committed records"),
-    UNSAFE_TRUNCATION("unsafe-truncation", "a replica truncated records below a known high watermark"),
-    MISSED_TRUNCATION("missed-truncation", "a follower kept a part of its log that diverges from the leader's"),
-    WRONG_EPOCH_END("wrong-epoch-end", "a leader misinformed a follower about the end of a leader epoch"),
-    LOG_START_REGRESSION("log-start-regression", "a replica's log start offset fell without a crash"),
-    UNFENCED_FETCH("unfenced-fetch", "a leader served a follower that was in an earlier leader epoch"),
+            REPLICATION,
+            Subject.TRACE,
+            "under-replicated-ack",
+            "a leader acknowledged records before min.insync.replicas replicas had them"),
+    PREMATURE_END_OFFSET(
+            REPLICATION,
+            Subject.TRACE,
+            "premature-end-offset",
+            "a new leader treated its lagging high watermark as the end offset"),
+    STALLED_HIGH_WATERMARK(
+            AVAILABILITY,
+            Subject.TRACE,
+            "stalled-high-watermark",
+            "a leader did not commit waiting records when its ISR shrank"),
+    PREMATURE_ISR_JOIN(
+            REPLICATION, Subject.TRACE, "premature-isr-join", "a replica joined the ISR without all committed records"),
+    INELIGIBLE_ISR_JOIN(
+            REPLICATION,
+            Subject.TRACE,
+            "ineligible-isr-join",
+            "a broker joined the ISR while it was fenced, or by a stale request"),
+    INCOMPLETE_LEADER(REPLICATION, Subject.TRACE, "incomplete-leader", "an elected leader lacked committed records"),
+    UNSAFE_TRUNCATION(
+            REPLICATION,
+            Subject.TRACE,
+            "unsafe-truncation",
+            "a replica truncated records below a known high watermark"),
+    MISSED_TRUNCATION(
+            REPLICATION,
+            Subject.TRACE,
+            "missed-truncation",
+            "a follower kept a part of its log that diverges from the leader's"),
+    WRONG_EPOCH_END(
+            REPLICATION,
+            Subject.TRACE,
+            "wrong-epoch-end",
+            "a leader misinformed a follower about the end of a leader epoch"),
+    LOG_START_REGRESSION(
+            REPLICATION, Subject.TRACE, "log-start-regression", "a replica's log start offset fell without a crash"),
+    UNFENCED_FETCH(
+            REPLICATION,
+            Subject.TRACE,
+            "unfenced-fetch",
+            "a leader served a follower that was in an earlier leader epoch"),
     FORGOTTEN_PRODUCER_ID(
-            "forgotten-producer-id", "a coordinator rejected the id that replaced an exhausted producer id"),
-    DUAL_LEADERSHIP("dual-leadership", "two brokers acted as the leader in one leader epoch"),
-    LOST_WRITE("lost-write", "an acknowledged record is missing from the log"),
-    VANISHED_READ("vanished-read", "a record that was read is missing from a later complete read"),
-    INCONSISTENT_OFFSETS("inconsistent-offsets", "two different values have the same offset"),
-    DUPLICATE("duplicate", "the same value appears at two offsets"),
-    PHANTOM("phantom", "a value was read but never sent"),
-    G1A("G1a", "a value was read although its send failed or its transaction aborted"),
-    PRECOMMITTED_READ("precommitted-read", "a value was read before its transaction requested the commit"),
-    TORN_TXN("torn-txn", "some writes of a transaction are visible and others are missing"),
-    POLL_SKIP("poll-skip", "a consumer skipped a visible record between two polls"),
-    INT_POLL_SKIP("int-poll-skip", "a consumer skipped a visible record within one poll"),
-    NONMONOTONIC_POLL("nonmonotonic-poll", "a consumer's position moved backwards between two polls"),
-    INT_NONMONOTONIC_POLL("int-nonmonotonic-poll", "offsets decrease within one poll"),
-    LOST_COMMIT("lost-commit", "a group member started a partition below the group's committed offset"),
-    GROUP_SKIP("group-skip", "a group skipped a visible record, and none of its members received it"),
-    TWICE_PROCESSED("twice-processed", "two committed transactions of a group consumed the same record"),
-    LOST_PROCESSING("lost-processing", "a group's transactions skipped a record, and none of them consumed it"),
-    LOST_RESULT("lost-result", "an application finished an input, and its result is missing"),
-    DUPLICATE_RESULT("duplicate-result", "an application produced a result more often than expected"),
-    UNEXPECTED_RESULT("unexpected-result", "an application produced a result with an unexpected id or content"),
-    REORDERED_RESULT("reordered-result", "the results of one input key are not in the order of their inputs"),
-    COMMIT_AHEAD("commit-ahead", "a group committed an offset beyond the records that it had received"),
-    NONMONOTONIC_SEND("nonmonotonic-send", "the acknowledged offsets of one client decrease"),
-    INT_NONMONOTONIC_SEND("int-nonmonotonic-send", "offsets decrease within one operation that sent several records"),
-    INT_SEND_SKIP("int-send-skip", "another client's record lies between two records of one transaction"),
+            AVAILABILITY,
+            Subject.TRACE,
+            "forgotten-producer-id",
+            "a coordinator rejected the id that replaced an exhausted producer id"),
+    DUAL_LEADERSHIP(
+            REPLICATION, Subject.TRACE, "dual-leadership", "two brokers acted as the leader in one leader epoch"),
+    LOST_WRITE(DURABILITY, "lost-write", "an acknowledged record is missing from the log"),
+    VANISHED_READ(DURABILITY, "vanished-read", "a record that was read is missing from a later complete read"),
+    INCONSISTENT_OFFSETS(CONSISTENT_READS, "inconsistent-offsets", "two different values have the same offset"),
+    DUPLICATE(NO_DUPLICATES, "duplicate", "the same value appears at two offsets"),
+    PHANTOM(CONSISTENT_READS, "phantom", "a value was read but never sent"),
+    G1A(ATOMICITY, "G1a", "a value was read although its send failed or its transaction aborted"),
+    PRECOMMITTED_READ(ATOMICITY, "precommitted-read", "a value was read before its transaction requested the commit"),
+    TORN_TXN(ATOMICITY, "torn-txn", "some writes of a transaction are visible and others are missing"),
+    POLL_SKIP(CONSISTENT_READS, "poll-skip", "a consumer skipped a visible record between two polls"),
+    INT_POLL_SKIP(CONSISTENT_READS, "int-poll-skip", "a consumer skipped a visible record within one poll"),
+    NONMONOTONIC_POLL(MONOTONIC_READS, "nonmonotonic-poll", "a consumer's position moved backwards between two polls"),
+    INT_NONMONOTONIC_POLL(MONOTONIC_READS, "int-nonmonotonic-poll", "offsets decrease within one poll"),
+    LOST_COMMIT(PROCESSING, "lost-commit", "a group member started a partition below the group's committed offset"),
+    GROUP_SKIP(PROCESSING, "group-skip", "a group skipped a visible record, and none of its members received it"),
+    TWICE_PROCESSED(NO_DUPLICATES, "twice-processed", "two committed transactions of a group consumed the same record"),
+    LOST_PROCESSING(
+            PROCESSING, "lost-processing", "a group's transactions skipped a record, and none of them consumed it"),
+    LOST_RESULT(
+            PROCESSING,
+            Subject.APPLICATION,
+            "lost-result",
+            "an application finished an input, and its result is missing"),
+    DUPLICATE_RESULT(
+            NO_DUPLICATES,
+            Subject.APPLICATION,
+            "duplicate-result",
+            "an application produced a result more often than expected"),
+    UNEXPECTED_RESULT(
+            PROCESSING,
+            Subject.APPLICATION,
+            "unexpected-result",
+            "an application produced a result with an unexpected id or content"),
+    REORDERED_RESULT(
+            ORDER,
+            Subject.APPLICATION,
+            "reordered-result",
+            "the results of one input key are not in the order of their inputs"),
+    COMMIT_AHEAD(PROCESSING, "commit-ahead", "a group committed an offset beyond the records that it had received"),
+    NONMONOTONIC_SEND(ORDER, "nonmonotonic-send", "the acknowledged offsets of one client decrease"),
+    INT_NONMONOTONIC_SEND(
+            ORDER, "int-nonmonotonic-send", "offsets decrease within one operation that sent several records"),
+    INT_SEND_SKIP(ORDER, "int-send-skip", "another client's record lies between two records of one transaction"),
     REALTIME_REORDER(
-            "realtime-reorder", "a send received a smaller offset than a send that was acknowledged before it started"),
-    INCOMPLETE_FLUSH("incomplete-flush", "a flush returned before an earlier send of its producer had completed"),
-    END_OFFSET_REGRESSION("end-offset-regression", "the end offsets returned to one client decrease"),
-    STALE_END_OFFSET("stale-end-offset", "an end offset does not include a previously committed record"),
-    UNSTABLE_END_OFFSET("unstable-end-offset", "an end offset under read_committed lies beyond an open transaction"),
-    G0("G0", "a cycle of transactions with write-write dependencies only"),
-    G0_PROCESS("G0-process", "a G0 cycle that includes a process-order dependency"),
-    G0_REALTIME("G0-realtime", "a G0 cycle that includes a real-time dependency"),
-    G1C("G1c", "a cycle of transactions with write-read and possibly write-write dependencies"),
-    G1C_PROCESS("G1c-process", "a G1c cycle that includes a process-order dependency"),
-    G1C_REALTIME("G1c-realtime", "a G1c cycle that includes a real-time dependency"),
-    G_SINGLE("G-single", "a cycle of transactions in which one read missed a later write"),
-    G_SINGLE_PROCESS("G-single-process", "a G-single cycle that includes a process-order dependency"),
-    G_SINGLE_REALTIME("G-single-realtime", "a G-single cycle that includes a real-time dependency"),
-    G2("G2", "a cycle of transactions in which several reads missed later writes"),
-    G2_PROCESS("G2-process", "a G2 cycle that includes a process-order dependency"),
-    G2_REALTIME("G2-realtime", "a G2 cycle that includes a real-time dependency"),
-    HIGH_WATERMARK_REGRESSION("high-watermark-regression", "a replica's high watermark decreased without a restart"),
-    COMMITTED_TRUNCATION("committed-truncation", "a replica lost records that were below its high watermark"),
+            ORDER,
+            "realtime-reorder",
+            "a send received a smaller offset than a send that was acknowledged before it started"),
+    INCOMPLETE_FLUSH(
+            ORDER, "incomplete-flush", "a flush returned before an earlier send of its producer had completed"),
+    END_OFFSET_REGRESSION(MONOTONIC_READS, "end-offset-regression", "the end offsets returned to one client decrease"),
+    STALE_END_OFFSET(
+            CONSISTENT_READS, "stale-end-offset", "an end offset does not include a previously committed record"),
+    UNSTABLE_END_OFFSET(
+            ATOMICITY, "unstable-end-offset", "an end offset under read_committed lies beyond an open transaction"),
+    G0(ATOMICITY, "G0", "a cycle of transactions with write-write dependencies only"),
+    G0_PROCESS(ATOMICITY, "G0-process", "a G0 cycle that includes a process-order dependency"),
+    G0_REALTIME(ATOMICITY, "G0-realtime", "a G0 cycle that includes a real-time dependency"),
+    G1C(ATOMICITY, "G1c", "a cycle of transactions with write-read and possibly write-write dependencies"),
+    G1C_PROCESS(ATOMICITY, "G1c-process", "a G1c cycle that includes a process-order dependency"),
+    G1C_REALTIME(ATOMICITY, "G1c-realtime", "a G1c cycle that includes a real-time dependency"),
+    G_SINGLE(ATOMICITY, "G-single", "a cycle of transactions in which one read missed a later write"),
+    G_SINGLE_PROCESS(ATOMICITY, "G-single-process", "a G-single cycle that includes a process-order dependency"),
+    G_SINGLE_REALTIME(ATOMICITY, "G-single-realtime", "a G-single cycle that includes a real-time dependency"),
+    G2(ATOMICITY, "G2", "a cycle of transactions in which several reads missed later writes"),
+    G2_PROCESS(ATOMICITY, "G2-process", "a G2 cycle that includes a process-order dependency"),
+    G2_REALTIME(ATOMICITY, "G2-realtime", "a G2 cycle that includes a real-time dependency"),
+    HIGH_WATERMARK_REGRESSION(
+            REPLICATION, "high-watermark-regression", "a replica's high watermark decreased without a restart"),
+    COMMITTED_TRUNCATION(
+            DURABILITY, "committed-truncation", "a replica lost records that were below its high watermark"),
     REPLICA_DIVERGENCE(
+            REPLICATION,
             "replica-divergence",
             "a replica's committed records differ from another replica's, or from what clients saw"),
-    INCOMPLETE_ISR_MEMBER("incomplete-isr-member", "a member of the ISR lacks committed records"),
+    INCOMPLETE_ISR_MEMBER(REPLICATION, "incomplete-isr-member", "a member of the ISR lacks committed records"),
     ACK_BELOW_MIN_ISR(
-            "ack-below-min-isr", "a send with acks=all was acknowledged with fewer copies than min.insync.replicas"),
+            REPLICATION,
+            "ack-below-min-isr",
+            "a send with acks=all was acknowledged with fewer copies than min.insync.replicas"),
     COMMIT_BELOW_MIN_ISR(
-            "commit-below-min-isr", "the high watermark passed a record with fewer copies than min.insync.replicas"),
-    EPOCH_REGRESSION("epoch-regression", "the leader epochs in a replica's log decrease"),
-    EPOCH_FORK("epoch-fork", "one leader epoch has two leaders"),
-    LOST_METADATA("lost-metadata", "a broker's metadata lacks a committed change, although it has a later one"),
-    STALE_VOTERS("stale-voters", "the active controller uses another voter set than the one in its log"),
-    REMOVED_LEADER("removed-leader", "a controller kept leading after its removal from the voters was committed"),
+            REPLICATION,
+            "commit-below-min-isr",
+            "the high watermark passed a record with fewer copies than min.insync.replicas"),
+    EPOCH_REGRESSION(REPLICATION, "epoch-regression", "the leader epochs in a replica's log decrease"),
+    EPOCH_FORK(REPLICATION, "epoch-fork", "one leader epoch has two leaders"),
+    LOST_METADATA(
+            REPLICATION,
+            Subject.NODE,
+            "lost-metadata",
+            "a broker's metadata lacks a committed change, although it has a later one"),
+    STALE_VOTERS(
+            REPLICATION,
+            Subject.NODE,
+            "stale-voters",
+            "the active controller uses another voter set than the one in its log"),
+    REMOVED_LEADER(
+            REPLICATION,
+            Subject.NODE,
+            "removed-leader",
+            "a controller kept leading after its removal from the voters was committed"),
     STALLED_METADATA(
-            "stalled-metadata", "after the last heal, a node received no metadata changes while its peers did"),
+            AVAILABILITY,
+            Subject.NODE,
+            "stalled-metadata",
+            "after the last heal, a node received no metadata changes while its peers did"),
     METADATA_DIVERGENCE(
-            "metadata-divergence", "after the last heal, a broker's metadata kept differing from the metadata log"),
+            REPLICATION,
+            Subject.NODE,
+            "metadata-divergence",
+            "after the last heal, a broker's metadata kept differing from the metadata log"),
     MISPLACED_REPLICA(
+            REPLICATION,
+            Subject.NODE,
             "misplaced-replica",
             "after the last heal, a replica stayed in another log directory than the controller has recorded"),
-    OFFLINE_LOG_DIR("offline-log-dir", "a broker took a log directory offline although no fault explains it"),
-    NODE_EXIT("node-exit", "a node exited although Sunder did not terminate it"),
-    NO_PROGRESS("no-progress", "after the last heal, something stayed stalled while its peers were served"),
-    HANGING_TRANSACTION("hanging-transaction", "a transaction that has ended still holds back the last stable offset"),
-    UNAVAILABLE("unavailable", "a partition was unavailable for longer than the scenario permits"),
-    UNSEEN("unseen", "an acknowledged record was never consumed, and no consumer read past it"),
-    LEGAL_LOSS("legal-loss", "an acknowledged record was lost in a way that the contract allows"),
-    REDELIVERY("redelivery", "a record was redelivered in a way that the contract allows");
+    OFFLINE_LOG_DIR(
+            AVAILABILITY,
+            Subject.NODE,
+            "offline-log-dir",
+            "a broker took a log directory offline although no fault explains it"),
+    NODE_EXIT(AVAILABILITY, Subject.NODE, "node-exit", "a node exited although Sunder did not terminate it"),
+    NO_PROGRESS(
+            AVAILABILITY, "no-progress", "after the last heal, something stayed stalled while its peers were served"),
+    HANGING_TRANSACTION(
+            AVAILABILITY,
+            "hanging-transaction",
+            "a transaction that has ended still holds back the last stable offset"),
+    UNAVAILABLE(AVAILABILITY, "unavailable", "a partition was unavailable for longer than the scenario permits"),
+    UNSEEN(DURABILITY, "unseen", "an acknowledged record was never consumed, and no consumer read past it"),
+    LEGAL_LOSS(DURABILITY, "legal-loss", "an acknowledged record was lost in a way that the contract allows"),
+    REDELIVERY(NO_DUPLICATES, "redelivery", "a record was redelivered in a way that the contract allows");
 
+    /** Where the findings of a kind are located, and what proves them. */
+    private enum Subject {
+        PARTITION,
+        TRACE,
+        NODE,
+        APPLICATION
+    }
+
+    private final Guarantee guarantee;
+    private final Subject subject;
     private final String json;
     private final String description;
 
-    AnomalyKind(String json, String description) {
+    AnomalyKind(Guarantee guarantee, String json, String description) {
+        this(guarantee, Subject.PARTITION, json, description);
+    }
+
+    AnomalyKind(Guarantee guarantee, Subject subject, String json, String description) {
+        this.guarantee = guarantee;
+        this.subject = subject;
         this.json = json;
         this.description = description;
     }
 
     /** Returns the name used in files and on the command line, for example {@code lost-write}. */
+    @Override
     public String json() {
         return json;
+    }
+
+    @Override
+    public Guarantee guarantee() {
+        return guarantee;
+    }
+
+    @Override
+    public boolean includes(AnomalyKind kind) {
+        return kind == this;
     }
 
     /** Returns the kind whose {@link #json()} name equals the argument (case-sensitive), or empty if there is none. */
@@ -127,7 +264,7 @@ public enum AnomalyKind {
 
     /** Returns whether this kind is a replication invariant, which the protocol trace proves and not the history. */
     public boolean isInvariant() {
-        return EnumSet.range(PREMATURE_COMMIT, DUAL_LEADERSHIP).contains(this);
+        return subject == Subject.TRACE;
     }
 
     /** Returns whether this kind describes a record that was acknowledged and never read. */
@@ -135,14 +272,19 @@ public enum AnomalyKind {
         return this == LOST_WRITE || this == LEGAL_LOSS || this == UNSEEN;
     }
 
+    /** Returns whether this kind describes a record that clients no longer find, whether or not it had been read. */
+    public boolean isLoss() {
+        return this == LOST_WRITE || this == LEGAL_LOSS || this == VANISHED_READ;
+    }
+
     /** Returns whether findings of this kind name a node, such as {@code broker-2}, in place of a partition. */
     public boolean concernsNode() {
-        return EnumSet.range(LOST_METADATA, NODE_EXIT).contains(this);
+        return subject == Subject.NODE;
     }
 
     /** Returns whether this kind describes the results of an application. Each of its examples stands for one extent. */
     public boolean concernsApplication() {
-        return EnumSet.range(LOST_RESULT, REORDERED_RESULT).contains(this);
+        return subject == Subject.APPLICATION;
     }
 
     /** Returns whether a log truncation can cause this kind of anomaly. */

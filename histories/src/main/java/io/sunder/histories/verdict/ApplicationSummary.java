@@ -1,7 +1,8 @@
 package io.sunder.histories.verdict;
 
+import static io.sunder.histories.verdict.GuaranteeText.counted;
+
 import io.sunder.histories.history.ApplicationContract;
-import java.util.Locale;
 import java.util.OptionalLong;
 
 /**
@@ -23,9 +24,5 @@ public record ApplicationSummary(
                 + (restarts == 0 ? "" : " (" + counted(restarts, "restart") + ")") + ": "
                 + counted(inputs, "input") + " in " + String.join(" and ", contract.reads()) + ", "
                 + (results.isPresent() ? counted(results.getAsLong(), "result") + output : "results not read");
-    }
-
-    private static String counted(long count, String noun) {
-        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
     }
 }

@@ -1,5 +1,7 @@
 package io.sunder.histories.verdict;
 
+import static io.sunder.histories.verdict.GuaranteeText.counted;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -74,9 +76,14 @@ public record ClientCoverage(
             records = Collections.unmodifiableSortedMap(new TreeMap<>(records));
         }
 
+        /** Returns a text such as {@code 40 records in metrics}. */
+        public String subject() {
+            return records.isEmpty() ? "some writes" : counted(sum(records), "record") + " in " + topics(records);
+        }
+
         /** Returns a text such as {@code 40 records in metrics: they were sent with acks=0}. */
         public String describe() {
-            return records.isEmpty() ? why : count(sum(records), "record") + " in " + topics(records) + ": " + why;
+            return records.isEmpty() ? why : subject() + ": " + why;
         }
     }
 
@@ -96,7 +103,7 @@ public record ClientCoverage(
                     : "the writes of your clients were NOT checked on the wire";
         }
         long records = sum(checked);
-        return count(records, "acknowledged record") + " of your clients in " + topics(checked)
+        return counted(records, "acknowledged record") + " of your clients in " + topics(checked)
                 + (records == 1 ? " was" : " were") + " checked"
                 + (lost == 0 ? "" : String.format(Locale.ROOT, ", and %,d %s LOST", lost, lost == 1 ? "was" : "were"))
                 + (missedFaults ? "; NONE met a fault, since your clients wrote only after the last one" : "")
@@ -117,13 +124,9 @@ public record ClientCoverage(
         return records.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    private static String count(long count, String noun) {
-        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
-    }
-
     private static String topics(Map<String, Long> records) {
         int more = records.size() - MAX_LISTED_TOPICS;
         return records.keySet().stream().limit(MAX_LISTED_TOPICS).collect(Collectors.joining(", "))
-                + (more > 0 ? " and " + count(more, "more topic") : "");
+                + (more > 0 ? " and " + counted(more, "more topic") : "");
     }
 }

@@ -34,6 +34,11 @@ public record Extent(
      * @param last the highest offset, inclusive
      */
     public record OffsetRange(long first, long last) {
+        /** Returns the smallest range that contains this one and another. */
+        public OffsetRange span(OffsetRange other) {
+            return new OffsetRange(Math.min(first, other.first), Math.max(last, other.last));
+        }
+
         @Override
         public String toString() {
             return first == last ? Long.toString(first) : first + "-" + last;
@@ -93,8 +98,7 @@ public record Extent(
         }
         String number = String.format(Locale.ROOT, "%,d", count);
         if (kind.concernsApplication()) {
-            return number
-                    + describeResults(kind)
+            return describeResults(kind, count)
                     + (offsets.isEmpty() ? "" : ", for " + describeOffsets() + " of " + partition);
         }
         String records = (count == 1 ? " record of " : " records of ") + partition;
@@ -108,8 +112,9 @@ public record Extent(
         return offsets.isEmpty() ? summary : summary + ": " + describeOffsets();
     }
 
-    private String describeResults(AnomalyKind kind) {
-        return (count == 1 ? " result is " : " results are ")
+    static String describeResults(AnomalyKind kind, long count) {
+        return GuaranteeText.counted(count, "result")
+                + (count == 1 ? " is " : " are ")
                 + switch (kind) {
                     case LOST_RESULT -> "missing";
                     case DUPLICATE_RESULT -> count == 1 ? "a duplicate" : "duplicates";

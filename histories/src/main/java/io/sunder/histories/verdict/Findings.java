@@ -4,11 +4,15 @@ import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.RecordValue;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All anomalies of one kind and one class in a history. Every anomaly is counted, but only the first few are kept as
@@ -16,6 +20,7 @@ import java.util.TreeMap;
  *
  * @param kind the kind of anomaly
  * @param anomalyClass the severity under the contract
+ * @param role what the anomalies mean for the guarantee of their kind
  * @param count the total number of anomalies; at least the number of examples
  * @param byPartition the number of anomalies in each topic-partition, sorted by name
  * @param context for each fault or election, by its description, the number of sampled anomalies that occurred near it
@@ -27,20 +32,43 @@ import java.util.TreeMap;
 public record Findings(
         AnomalyKind kind,
         AnomalyClass anomalyClass,
+        Role role,
         long count,
         Map<String, Long> byPartition,
         Map<String, Long> context,
         long contextSampleSize,
         List<AnomalyExample> examples,
         List<Extent> extents) {
+    /** Broken invariants come first, by time, since the others may follow from them. Then by kind, most severe first. */
+    private static final Comparator<Findings> REPORT_ORDER = Comparator.comparingLong(Findings::firstFaultyStep)
+            .thenComparing(Findings::kind)
+            .thenComparing(Findings::anomalyClass, Comparator.reverseOrder())
+            .thenComparing(Findings::role);
+
+    /** What an anomaly means for the guarantee of its kind. */
+    public enum Role {
+        /** It breaks the guarantee, with or without permission. */
+        BREACH,
+        /** It breaks the guarantee, but follows from another anomaly, which is listed in its place. */
+        CONSEQUENCE,
+        /** It is, or may be, a part of normal operation, such as a record that retention has deleted. */
+        NORMAL
+    }
+
     /**
      * A single anomaly with its kind and class.
      *
      * @param kind the kind of anomaly
      * @param anomalyClass the severity under the contract
+     * @param role what the anomaly means for the guarantee of its kind
      * @param example the location, evidence and explanation
      */
-    public record Finding(AnomalyKind kind, AnomalyClass anomalyClass, AnomalyExample example) {}
+    public record Finding(AnomalyKind kind, AnomalyClass anomalyClass, Role role, AnomalyExample example) {
+        /** Creates a finding that breaks its guarantee. */
+        public Finding(AnomalyKind kind, AnomalyClass anomalyClass, AnomalyExample example) {
+            this(kind, anomalyClass, Role.BREACH, example);
+        }
+    }
 
     /**
      * The location and evidence of one anomaly.
@@ -51,8 +79,8 @@ public record Findings(
      * @param events the indexes of the history events that prove the anomaly, ascending; for a broken invariant,
      *     the last event before its faulty step
      * @param explanation a one-sentence description of the anomaly
-     * @param clause the contract clause that allows the anomaly, or the reason why it is only a note; always empty for
-     *     violations
+     * @param clause the contract clause that allows the anomaly, or the reason why it is only a note; empty for a
+     *     violation, unless only a claim forbids it
      * @param context a description of each fault and election that occurred near the anomaly
      * @param step the messages of the protocol trace that prove a broken invariant; empty for other anomalies
      */
@@ -124,5 +152,63 @@ public record Findings(
      * application stand for all of its anomalies, so only examples can be omitted. */
     public long omitted(int shown) {
         return (kind.concernsApplication() ? examples.size() : count) - Math.min(shown, examples.size());
+    }
+
+    /** Returns the examples as single findings. */
+    public Stream<Finding> each() {
+        return examples.stream().map(example -> new Finding(kind, anomalyClass, role, example));
+    }
+
+    /** Returns the same anomalies, classified otherwise. */
+    public Findings as(AnomalyKind newKind, AnomalyClass newClass, Role newRole) {
+        return new Findings(
+                newKind, newClass, newRole, count, byPartition, context, contextSampleSize, examples, extents);
+    }
+
+    /** Returns a copy with at most {@code maxExamples} examples. */
+    public Findings limited(int maxExamples) {
+        List<AnomalyExample> first = examples.subList(0, Math.min(maxExamples, examples.size()));
+        return new Findings(kind, anomalyClass, role, count, byPartition, context, contextSampleSize, first, extents);
+    }
+
+    /** Returns one entry for each kind, class and role, in report order. Examples and extents keep their order. */
+    public static List<Findings> merge(List<Findings> all) {
+        return merge(all, found -> List.of(found.kind, found.anomalyClass, found.role));
+    }
+
+    /** Returns one entry for each kind and class, with the first of its roles. The argument is in report order. */
+    public static List<Findings> mergeRoles(List<Findings> all) {
+        return merge(all, found -> List.of(found.kind, found.anomalyClass));
+    }
+
+    private static List<Findings> merge(List<Findings> all, Function<Findings, List<?>> key) {
+        return all.stream().collect(Collectors.groupingBy(key)).values().stream()
+                .map(same -> new Findings(
+                        same.get(0).kind,
+                        same.get(0).anomalyClass,
+                        same.get(0).role,
+                        same.stream().mapToLong(Findings::count).sum(),
+                        sum(same, Findings::byPartition),
+                        sum(same, Findings::context),
+                        same.stream().mapToLong(Findings::contextSampleSize).sum(),
+                        same.stream().flatMap(found -> found.examples.stream()).toList(),
+                        same.stream().flatMap(found -> found.extents.stream()).toList()))
+                .sorted(REPORT_ORDER)
+                .toList();
+    }
+
+    private static Map<String, Long> sum(List<Findings> all, Function<Findings, Map<String, Long>> counts) {
+        return all.stream()
+                .flatMap(found -> counts.apply(found).entrySet().stream())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum));
+    }
+
+    private long firstFaultyStep() {
+        return examples.stream()
+                .filter(example -> kind.isInvariant())
+                .flatMap(example -> example.step().stream())
+                .mapToLong(FaultyStep::sequence)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 }

@@ -1,5 +1,12 @@
 package io.sunder.histories.verdict;
 
+import static io.sunder.histories.history.Guarantee.AVAILABILITY;
+import static io.sunder.histories.history.Guarantee.DURABILITY;
+import static io.sunder.histories.history.Guarantee.NO_DUPLICATES;
+import static io.sunder.histories.history.Guarantee.PROCESSING;
+
+import io.sunder.histories.history.Guarantee;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -9,8 +16,18 @@ import java.util.Locale;
  *
  * @param kind the type of the reason
  * @param message a one-line description, for example {@code final read incomplete: orders-0 reached 40 of 64}
+ * @param guarantees the guarantees that it leaves undecided; none if they held in what little the run has tested
  */
-public record UnknownReason(Kind kind, String message) {
+public record UnknownReason(Kind kind, String message, List<Guarantee> guarantees) {
+    public UnknownReason {
+        guarantees = List.copyOf(guarantees);
+    }
+
+    /** Creates a reason that leaves the usual guarantees of its kind undecided. */
+    public UnknownReason(Kind kind, String message) {
+        this(kind, message, kind.guarantees);
+    }
+
     /** A group of kinds that call for the same response. */
     public enum Category {
         /** The run tested too little. This does not indicate a problem in the cluster or in Sunder. */
@@ -38,59 +55,65 @@ public record UnknownReason(Kind kind, String message) {
         /** The run did not reach a state that its scenario is about, such as the last epoch of a producer. */
         STATE_NOT_REACHED(Category.VACUOUS),
         /** No result was expected of the application, or it received no input before the last fault ended. */
-        APPLICATION_NOT_TESTED(Category.VACUOUS),
+        APPLICATION_NOT_TESTED(Category.VACUOUS, PROCESSING),
         /** The application did not finish its input after the last heal. */
-        APPLICATION_NOT_CAUGHT_UP(Category.CLUSTER),
+        APPLICATION_NOT_CAUGHT_UP(Category.CLUSTER, PROCESSING),
         /** The actual or the expected results of the application could not be obtained. */
-        RESULTS_UNAVAILABLE(Category.HARNESS),
+        RESULTS_UNAVAILABLE(Category.HARNESS, NO_DUPLICATES, PROCESSING),
         /** The run was stopped before the end of its schedule. */
         STOPPED_EARLY(Category.VACUOUS),
         /** The cluster did not become ready, so no workload ran. */
-        CLUSTER_NOT_READY(Category.CLUSTER),
+        CLUSTER_NOT_READY(Category.CLUSTER, AVAILABILITY),
         /** The cluster had not recovered when the final read started, or failed the requests that heal a fault. */
-        NOT_RECOVERED(Category.CLUSTER),
+        NOT_RECOVERED(Category.CLUSTER, AVAILABILITY),
         /** Fewer sends were acknowledged than the history's header requires (by default, one). */
-        TOO_FEW_ACKNOWLEDGED(Category.CLUSTER),
+        TOO_FEW_ACKNOWLEDGED(Category.CLUSTER, AVAILABILITY),
         /** No poll succeeded. */
         NO_SUCCESSFUL_POLL(Category.CLUSTER),
         /** No client fetched the end offsets after the last heal and then read from the beginning. */
-        NO_FINAL_READ(Category.CLUSTER),
+        NO_FINAL_READ(Category.CLUSTER, DURABILITY),
         /** The final read omitted a partition, or did not reach its end offset. */
-        INCOMPLETE_FINAL_READ(Category.CLUSTER),
+        INCOMPLETE_FINAL_READ(Category.CLUSTER, DURABILITY),
         /** A client read a partition again from the beginning, and did not reach records that were read earlier. */
-        INCOMPLETE_REREAD(Category.CLUSTER),
+        INCOMPLETE_REREAD(Category.CLUSTER, DURABILITY),
         /** A client or partition stalled after the last heal, but a timeout or the machine may explain that. */
-        STALLED(Category.CLUSTER),
+        STALLED(Category.CLUSTER, AVAILABILITY),
         /** A node was still starting, or a replica still advanced, when the wait for recovery reached its limit. */
-        STILL_RECOVERING(Category.MACHINE),
+        STILL_RECOVERING(Category.MACHINE, AVAILABILITY),
         /** The cluster recovered and was read, but clients stalled while leaders missed their heartbeats. */
-        MISSED_HEARTBEATS(Category.MACHINE),
+        MISSED_HEARTBEATS(Category.MACHINE, AVAILABILITY),
         /** A node exited, and the machine or an earlier fault may be the cause. */
-        NODE_EXITED(Category.MACHINE),
+        NODE_EXITED(Category.MACHINE, AVAILABILITY),
         /** The history file is truncated. */
-        HISTORY_TRUNCATED(Category.MISSING_EVIDENCE),
+        HISTORY_TRUNCATED(Category.MISSING_EVIDENCE, Guarantee.values()),
         /** The history has too few sends or polls, and contains operations that the checkers do not support. */
         UNSUPPORTED_OPERATIONS(Category.MISSING_EVIDENCE),
         /** The tool that wrote an imported log reported a problem itself. */
-        VERIFIER_ALARM(Category.CLUSTER),
+        VERIFIER_ALARM(Category.CLUSTER, Guarantee.values()),
         /** Acknowledged records were never consumed, and no consumer read past them. */
-        UNREAD_RECORDS(Category.MISSING_EVIDENCE),
+        UNREAD_RECORDS(Category.MISSING_EVIDENCE, DURABILITY),
         /** An anomaly is legal only if something happened, such as an election, that the history does not record. */
         UNDECIDED_ANOMALY(Category.MISSING_EVIDENCE),
         /** The user's own clients wrote records, or may have, that could not be checked. */
-        CLIENTS_NOT_CHECKED(Category.MISSING_EVIDENCE),
+        CLIENTS_NOT_CHECKED(Category.MISSING_EVIDENCE, DURABILITY, NO_DUPLICATES),
+        /** A guarantee is claimed, but the run has no evidence on which all of it could be checked. */
+        CLAIM_NOT_CHECKED(Category.MISSING_EVIDENCE),
         /** The history does not record the heal of a fault. */
         FAULT_NOT_HEALED(Category.HARNESS),
         /** Injecting or healing a fault failed. */
         FAULT_FAILED(Category.HARNESS),
         /** An external client program failed, or its output was invalid. */
-        CLIENT_FAILED(Category.HARNESS),
+        CLIENT_FAILED(Category.HARNESS, Guarantee.values()),
         /** A checker threw an exception. This is a bug in Sunder. */
         CHECKER_CRASHED(Category.HARNESS);
 
         private final Category category;
 
-        Kind(Category category) {
+        @SuppressWarnings("ImmutableEnumChecker") // the list is immutable
+        private final List<Guarantee> guarantees;
+
+        Kind(Category category, Guarantee... guarantees) {
+            this.guarantees = List.of(guarantees);
             this.category = category;
         }
 

@@ -1,32 +1,38 @@
 package io.sunder.histories.verdict;
 
+import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.LinkNames;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Findings.AnomalyExample;
+import io.sunder.histories.verdict.Findings.Finding;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The result of checking a history. A verdict depends only on the history and its trace, and is immutable.
  *
  * @param outcome invalid if any finding is a violation; otherwise unknown if {@code unknown} is not empty; otherwise
  *     valid
+ * @param guarantees what happened, and the status of each guarantee
  * @param history the name of the history file, without its directory
  * @param events the number of events in the history
  * @param operations completion counts by operation name ({@code send}, {@code poll} and so on)
  * @param contract the guarantees of the effective configuration; the strictest contract if the history has no header
- * @param claim a stricter contract that the scenario claims; if present, it was checked instead of {@code contract}
+ * @param claim what was demanded beyond {@code contract}
  * @param topicContracts the effective contracts that differ from {@code contract}, by topic name; a claim applies to
  *     them too
  * @param findings the anomalies by kind and class, in report order; every entry has a positive count
+ * @param breaches those that break a guarantee, and the consequences that {@code findings} leaves out, in report order
  * @param unknown the reasons why the history cannot be valid even without a violation; may also be non-empty for an
  *     invalid verdict
  * @param faults the faults of the run, in order of injection
@@ -42,13 +48,15 @@ import java.util.Set;
  */
 public record Verdict(
         Outcome outcome,
+        Guarantees guarantees,
         String history,
         long events,
         Map<String, CompletionCounts> operations,
         Contract contract,
-        Optional<Contract> claim,
+        Claim claim,
         Map<String, Contract> topicContracts,
         List<Findings> findings,
+        List<Findings> breaches,
         List<UnknownReason> unknown,
         List<FaultSummary> faults,
         Map<String, Availability> availability,
@@ -189,49 +197,13 @@ public record Verdict(
         operations = Collections.unmodifiableMap(new LinkedHashMap<>(operations));
         topicContracts = Collections.unmodifiableMap(new LinkedHashMap<>(topicContracts));
         findings = List.copyOf(findings);
+        breaches = List.copyOf(breaches);
         unknown = List.copyOf(unknown);
         faults = List.copyOf(faults);
         availability = Collections.unmodifiableMap(new LinkedHashMap<>(availability));
         warnings = List.copyOf(warnings);
         riskySettings = List.copyOf(riskySettings);
         cleanedRecords = Collections.unmodifiableMap(new LinkedHashMap<>(cleanedRecords));
-    }
-
-    /** Creates a verdict on topics without compaction or limited retention. */
-    public Verdict(
-            Outcome outcome,
-            String history,
-            long events,
-            Map<String, CompletionCounts> operations,
-            Contract contract,
-            Optional<Contract> claim,
-            Map<String, Contract> topicContracts,
-            List<Findings> findings,
-            List<UnknownReason> unknown,
-            List<FaultSummary> faults,
-            Map<String, Availability> availability,
-            long unavailableLimitMs,
-            List<String> warnings,
-            Optional<Provenance> provenance) {
-        this(
-                outcome,
-                history,
-                events,
-                operations,
-                contract,
-                claim,
-                topicContracts,
-                findings,
-                unknown,
-                faults,
-                availability,
-                unavailableLimitMs,
-                warnings,
-                provenance,
-                Map.of(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of());
     }
 
     /** Returns the guarantees of the effective configuration for a partition, such as {@code orders-0}. */
@@ -261,9 +233,62 @@ public record Verdict(
                 .toList();
     }
 
-    /** Returns the cause and the result of an invalid verdict; empty if no guarantee was violated. */
-    public Optional<Headline> headline() {
-        return Headline.of(violations());
+    /** Returns the findings that break a guarantee, or that are of a kind, with violations first. */
+    public List<Findings> breaches(AnomalySelector selector) {
+        return breaches.stream()
+                .filter(found -> selector.includes(found.kind()))
+                .sorted(Comparator.comparing(Findings::anomalyClass).reversed())
+                .toList();
+    }
+
+    /** Returns the findings that the headline begins with: a violation, or else an allowed loss or allowed duplicates. */
+    public Optional<Findings> leading() {
+        Comparator<Findings> order = Comparator.comparing(Findings::anomalyClass)
+                .reversed()
+                .thenComparing(found -> found.kind().guarantee());
+        return breaches.stream()
+                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION
+                        || (found.anomalyClass() == AnomalyClass.ALLOWED
+                                && found.kind().guarantee().isDamaging()))
+                .min(order);
+    }
+
+    /** Returns the violation with the earliest faulty step: a broken invariant, or an application's explained anomaly. */
+    public Optional<Finding> cause() {
+        return violations().stream()
+                .flatMap(Findings::each)
+                .filter(found -> found.example().step().isPresent())
+                .min(Comparator.comparingLong(
+                        found -> found.example().step().orElseThrow().sequence()));
+    }
+
+    /**
+     * Says why the {@link #leading} findings came about, in sentences without a final period. That is the first faulty
+     * step in one of their partitions, or else the election and the truncations, or else the first example.
+     */
+    public List<String> reasons() {
+        return leading().map(this::reasons).orElse(List.of());
+    }
+
+    private List<String> reasons(Findings leading) {
+        Optional<AnomalyExample> faulty = Stream.concat(violations().stream(), Stream.of(leading))
+                .flatMap(found -> found.examples().stream())
+                .filter(example -> example.step().stream()
+                        .anyMatch(step -> leading.extents().stream()
+                                .anyMatch(extent -> extent.partition().equals(example.partition())
+                                        && extent.detectedNanos() >= step.timeNanos())))
+                .min(Comparator.comparingLong(
+                        example -> example.step().orElseThrow().sequence()));
+        List<String> steps = leading.extents().stream()
+                .limit(1)
+                .flatMap(extent -> extent.causes().stream().map(Extent.Cause::text))
+                .toList();
+        return faulty.isEmpty() && !steps.isEmpty()
+                ? steps
+                : faulty.or(() -> leading.examples().stream().findFirst()).stream()
+                        .map(AnomalyExample::explanation)
+                        .filter(text -> !guarantees.headline().contains(text))
+                        .toList();
     }
 
     /** Returns the number of anomalies of a kind, in all classes. */
@@ -277,60 +302,6 @@ public record Verdict(
                 .filter(f -> f.anomalyClass() == anomalyClass)
                 .mapToLong(Findings::count)
                 .sum();
-    }
-
-    /** Returns a copy without the findings of the given kinds, with the outcome recomputed. */
-    public Verdict without(Set<AnomalyKind> kinds) {
-        List<Findings> remaining =
-                findings.stream().filter(f -> !kinds.contains(f.kind())).toList();
-        return with(remaining, unknown, clients);
-    }
-
-    /** Returns a copy with other findings, unknown reasons and coverage, with the outcome recomputed. */
-    public Verdict with(
-            List<Findings> newFindings, List<UnknownReason> newUnknown, Optional<ClientCoverage> newClients) {
-        return new Verdict(
-                Outcome.of(newFindings, newUnknown),
-                history,
-                events,
-                operations,
-                contract,
-                claim,
-                topicContracts,
-                newFindings,
-                newUnknown,
-                faults,
-                availability,
-                unavailableLimitMs,
-                warnings,
-                provenance,
-                cleanedRecords,
-                newClients,
-                application,
-                riskySettings);
-    }
-
-    /** Returns a copy with another application and other risky settings. */
-    public Verdict with(Optional<ApplicationSummary> newApplication, List<RiskySetting> newSettings) {
-        return new Verdict(
-                outcome,
-                history,
-                events,
-                operations,
-                contract,
-                claim,
-                topicContracts,
-                findings,
-                unknown,
-                faults,
-                availability,
-                unavailableLimitMs,
-                warnings,
-                provenance,
-                cleanedRecords,
-                clients,
-                newApplication,
-                newSettings);
     }
 
     /** Returns the verdict as one line of JSON, in the format {@code sunder-verdict/1}. */

@@ -33,7 +33,8 @@ public final class VerdictJson {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         node.put("format", FORMAT);
         node.put("verdict", verdict.outcome().json());
-        verdict.headline().ifPresent(headline -> node.put("headline", headline.describe()));
+        verdict.guarantees().write(node);
+        verdict.reasons().forEach(node.putArray("reasons")::add);
         verdict.clients().ifPresent(coverage -> clients(node.putObject("your-clients"), coverage));
         verdict.application().ifPresent(application -> application(node.putObject("application"), application));
         verdict.riskySettings()
@@ -44,7 +45,13 @@ public final class VerdictJson {
         ObjectNode operations = node.putObject("operations");
         verdict.operations().forEach((f, counts) -> operation(operations.putObject(f), counts));
         node.set("contract", ContractJson.write(verdict.contract()));
-        verdict.claim().ifPresent(claim -> node.set("claim", ContractJson.write(claim)));
+        if (!verdict.claim().isEmpty()) {
+            ObjectNode claim = ContractJson.write(verdict.claim().settings().applyTo(verdict.contract()));
+            verdict.claim()
+                    .guarantees()
+                    .forEach(guarantee -> claim.withArrayProperty("guarantees").add(guarantee.json()));
+            node.set("claim", claim);
+        }
         verdict.topicContracts()
                 .forEach((topic, contract) -> node.withObjectProperty("topic-contracts")
                         .set(

@@ -10,7 +10,6 @@ import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Verdict.Availability;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
-import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -57,38 +56,39 @@ public final class VerdictText {
 
     /** Renders a verdict as lines that each end in {@code \n}, with ANSI colours if {@code colours} is true. */
     public static String render(Verdict verdict, boolean colours) {
-        String outcome = new VerdictText(colours, 0)
-                .paint(BOLD + ";" + colour(verdict.outcome()), verdict.outcome().name());
-        return outcome + "  " + describe(verdict) + "\n" + details(verdict, colours, DEFAULT_EXAMPLES);
+        return summary(verdict, colours) + details(verdict, colours, DEFAULT_EXAMPLES);
     }
 
-    /** Returns what follows the outcome, such as {@code a.jsonl  (12 events): no guarantee was violated}. */
-    public static String describe(Verdict verdict) {
-        String summary = switch (verdict.outcome()) {
-            case VALID -> "no guarantee was violated";
-            case INVALID -> "a guarantee was violated";
-            case UNKNOWN -> "the evidence is insufficient";
-        };
-        return Printable.line(verdict.history()) + "  (" + grouped(verdict.events()) + " events): " + summary
-                + verdict.clients()
-                        .filter(coverage -> verdict.application().isEmpty()) // its results say more than its writes
-                        .map(coverage -> "; " + Printable.line(coverage.headline()))
-                        .orElse("");
+    /** Renders what happened, why, and the status of each guarantee. */
+    public static String summary(Verdict verdict, boolean colours) {
+        VerdictText rendering = new VerdictText(colours, 0);
+        rendering.appendEscaped(
+                rendering.paint(BOLD + ";" + colour(verdict), verdict.outcome().name()) + "  "
+                        + Printable.line(verdict.guarantees().headline()));
+
+        verdict.reasons().forEach(reason -> rendering.line("cause: " + reason));
+        verdict.guarantees()
+                .results()
+                .forEach(result -> rendering.line("  " + result.label() + "  " + result.describe()));
+        return rendering.text.toString();
     }
 
     /** Renders everything but the outcome, with at most {@code examples} examples of each kind and class. */
     public static String details(Verdict verdict, boolean colours, int examples) {
         VerdictText rendering = new VerdictText(colours, examples);
+        rendering.line("History: " + verdict.history() + " (" + grouped(verdict.events()) + " events)");
         rendering.operations(verdict);
-        verdict.claim()
-                .ifPresent(claim -> rendering.line("  checked against the claim " + guarantees(claim)
-                        + "; the configuration gives " + guarantees(verdict.contract())));
+        if (!verdict.claim().isEmpty()) {
+            rendering.line("  checked against the claim "
+                    + String.join(", ", verdict.claim().words()) + "; the configuration gives "
+                    + guarantees(verdict.contract()));
+        }
         rendering.topicContracts(verdict);
         verdict.application().ifPresent(application -> rendering.line("  " + application.describe()));
         rendering.findings(verdict.findings());
         verdict.riskySettings().forEach(setting -> rendering.line("Risky setting: " + setting.describe()));
         ClientSuspicion.of(verdict).ifPresent(suspicion -> rendering.line(suspicion.describe()));
-        verdict.clients().filter(coverage -> !coverage.limits().isEmpty()).ifPresent(rendering::clients);
+        verdict.clients().ifPresent(rendering::clients);
         rendering.unknown(verdict.unknownMessages());
         rendering.faults(verdict.faults());
         rendering.availability(verdict);
@@ -98,7 +98,6 @@ public final class VerdictText {
     }
 
     private void operations(Verdict verdict) {
-        // Warnings come first, because they may mean that the counts are incomplete.
         verdict.warnings().forEach(warning -> appendEscaped(paint(RED, "  warning: " + warning)));
         line("Operations (similar errors are counted together, and one of each is shown)");
         verdict.operations().forEach((f, counts) -> {
@@ -150,7 +149,9 @@ public final class VerdictText {
                     + paint(colour(found.anomalyClass()), found.anomalyClass().json()) + "  "
                     + found.kind().description());
             extents(found);
-            found.examples().stream().limit(examples).forEach(this::example);
+            found.examples().stream()
+                    .limit(examples)
+                    .forEach(example -> example(example, found.anomalyClass() == AnomalyClass.VIOLATION));
             if (found.omitted(examples) > 0) {
                 line("      ... and " + grouped(found.omitted(examples)) + " more; 'sunder check --limit 0' shows all");
                 distribution(found);
@@ -200,18 +201,20 @@ public final class VerdictText {
                 + more;
     }
 
-    private void example(AnomalyExample example) {
+    private void example(AnomalyExample example, boolean violation) {
         String events = example.events().stream().map(String::valueOf).collect(Collectors.joining(", "));
         line("    - " + example.explanation() + " [events " + events + "]");
-        example.clause().ifPresent(clause -> line("      allowed: " + clause));
+        example.clause()
+                .ifPresent(
+                        clause -> line("      " + (violation ? "allowed without the claim: " : "allowed: ") + clause));
         if (!example.context().isEmpty() && printedContexts.add(example.context())) {
             appendEscaped(paint(FAINT, "      context: " + String.join("; ", example.context())));
         }
     }
 
     private void clients(ClientCoverage coverage) {
-        line("Not checked");
-        coverage.limits().forEach(limit -> line("  - " + limit));
+        line("Clients: " + coverage.headline());
+        coverage.limits().forEach(limit -> line("  - not checked: " + limit));
     }
 
     private void unknown(List<String> reasons) {
@@ -322,9 +325,9 @@ public final class VerdictText {
         return colours ? "\u001B[" + code + "m" + Printable.line(content) + "\u001B[0m" : Printable.line(content);
     }
 
-    private static String colour(Outcome outcome) {
-        return switch (outcome) {
-            case VALID -> GREEN;
+    private static String colour(Verdict verdict) {
+        return switch (verdict.outcome()) {
+            case VALID -> verdict.guarantees().hasAllowedDamage() ? YELLOW : GREEN;
             case INVALID -> RED;
             case UNKNOWN -> YELLOW;
         };

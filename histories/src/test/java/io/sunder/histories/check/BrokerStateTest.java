@@ -2,8 +2,6 @@ package io.sunder.histories.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.sunder.histories.check.anomaly.ClusterHealth;
-import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.MetadataDifference;
 import io.sunder.histories.history.MetadataDifference.Aspect;
 import io.sunder.histories.history.QuorumEvent.MetadataComparison;
@@ -81,7 +79,7 @@ class BrokerStateTest {
     }
 
     private String judge(String history) {
-        ClusterHealth health = ClusterHealth.check(HistoryIndex.of(HistoryText.write(directory, history)));
+        HealthResult health = HealthResult.of(HistoryText.write(directory, history));
         return Stream.concat(
                         health.findings().stream()
                                 .map(found -> found.kind().json() + " "

@@ -2,8 +2,6 @@ package io.sunder.histories.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.sunder.histories.check.anomaly.ClusterHealth;
-import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.UnknownReason;
@@ -165,7 +163,7 @@ class ClusterHealthTest {
     }
 
     private String judge(String history) {
-        ClusterHealth health = ClusterHealth.check(HistoryIndex.of(HistoryText.write(directory, history)));
+        HealthResult health = HealthResult.of(HistoryText.write(directory, history));
         List<String> results = new ArrayList<>();
         health.findings()
                 .forEach(found -> results.add(

@@ -66,7 +66,7 @@ class ContractTest extends LossCases {
                         LOST),
                 loss(
                         "an unclean election was requested, but the claim forbids it",
-                        "acks=all claim.acks=all",
+                        "acks=all claim.unclean-leader-election=false",
                         REQUEST_UNCLEAN_ELECTION + UNCLEAN,
                         LOST),
                 loss("acks=1 with an unclean election", "acks=1 unclean-leader-election=true", UNCLEAN, LEGAL),

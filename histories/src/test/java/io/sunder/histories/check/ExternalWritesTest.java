@@ -23,7 +23,6 @@ import io.sunder.histories.trace.TracedBatch.Kind;
 import io.sunder.histories.trace.TransactionApi;
 import io.sunder.histories.trace.TransactionApi.Action;
 import io.sunder.histories.verdict.Verdict;
-import io.sunder.histories.verdict.VerdictText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,14 +72,13 @@ class ExternalWritesTest {
         Verdict verdict = check(plain(0, 7), plain(3, 8));
 
         assertEquals("valid: ", summary(verdict));
-        assertTrue(VerdictText.describe(verdict)
-                .endsWith("; 6 acknowledged records of your clients in orders were checked"));
+        assertTrue(coverage(verdict).endsWith("6 acknowledged records of your clients in orders were checked"));
         assertTrue(verdict.toJson().contains("\"checked\":{\"orders\":6}"));
     }
 
     @Test
     void aRunWithoutExternalWritesIsNoPlainValid() throws IOException {
-        assertTrue(VerdictText.describe(check()).contains("only Sunder's own clients were checked"));
+        assertTrue(coverage(check()).contains("only Sunder's own clients were checked"));
     }
 
     @Test
@@ -89,7 +87,7 @@ class ExternalWritesTest {
         trace.at(1100, 8);
         write(ALL, plain(0, 7), 2);
 
-        assertTrue(VerdictText.describe(check(plain(0, 7))).contains("were checked; NONE met a fault"));
+        assertTrue(coverage(check(plain(0, 7))).contains("were checked; NONE met a fault"));
     }
 
     @Test
@@ -107,7 +105,10 @@ class ExternalWritesTest {
                         + " 1.0 s before a follower had fetched them; leader 1 changed to 2 at 1.002 s; the final log"
                         + " does not have them",
                 verdict.clients().orElseThrow().firstLoss().orElseThrow());
-        assertTrue(VerdictText.describe(verdict).endsWith("were checked, and 6 were LOST"));
+        assertTrue(coverage(verdict).endsWith("were checked, and 6 were LOST"));
+        assertTrue(
+                verdict.guarantees().headline().startsWith("6 of 10 acknowledged records were lost (allowed: acks=1)"),
+                verdict.guarantees()::headline);
     }
 
     @Test
@@ -201,6 +202,25 @@ class ExternalWritesTest {
     }
 
     @Test
+    void aRetryWithoutIdempotenceIsAnAllowedDuplicate() throws IOException {
+        produce(ALL, plain(0, 7), 1);
+        write(ALL, plain(3, 7), 1);
+
+        Verdict verdict = check(plain(0, 7), plain(3, 7));
+
+        assertEquals("valid: duplicate allowed 3", summary(verdict));
+        assertEquals(List.of("enable.idempotence=false"), verdict.guarantees().allowedBy());
+    }
+
+    @Test
+    void equalBatchesThatWereBothAcknowledgedOnOneConnectionAreTwoSends() throws IOException {
+        write(ALL, plain(0, 7), 1);
+        write(ALL, plain(3, 7), 1);
+
+        assertEquals("valid: ", summary(check(plain(0, 7), plain(3, 7))));
+    }
+
+    @Test
     void aCommittedTransactionNeedsACommitMarker() throws IOException {
         TracedBatch batch = numbered(0, 0, Kind.TRANSACTIONAL);
         write(ALL, batch, 1);
@@ -281,7 +301,7 @@ class ExternalWritesTest {
     void missingEvidenceIsUnknownOnlyIfTheRunRequiresTheCheck() throws IOException {
         traced = false;
         assertEquals("valid: no-trace", summary(check()));
-        assertTrue(VerdictText.describe(check()).contains("NOT checked"));
+        assertTrue(coverage(check()).contains("NOT checked"));
         required = true;
         assertEquals("unknown: no-trace", summary(check()));
 
@@ -381,5 +401,9 @@ class ExternalWritesTest {
                 .unchecked()
                 .forEach(part -> parts.add(part.reason().json()));
         return verdict.outcome().json() + ": " + String.join(", ", parts);
+    }
+
+    private static String coverage(Verdict verdict) {
+        return verdict.clients().orElseThrow().headline();
     }
 }

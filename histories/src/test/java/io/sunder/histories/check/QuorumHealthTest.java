@@ -5,8 +5,6 @@ import static io.sunder.histories.history.EventType.INVOKE;
 import static io.sunder.histories.history.EventType.OK;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.sunder.histories.check.anomaly.ClusterHealth;
-import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.QuorumEvent;
 import io.sunder.histories.history.QuorumEvent.CommittedVoterSet;
@@ -134,7 +132,7 @@ class QuorumHealthTest {
     }
 
     private String judge(String history) {
-        ClusterHealth health = ClusterHealth.check(HistoryIndex.of(HistoryText.write(directory, history)));
+        HealthResult health = HealthResult.of(HistoryText.write(directory, history));
         return Stream.concat(
                         health.findings().stream()
                                 .map(found -> found.kind().json() + " "

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.histories.check.finding.Checker;
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.notation.HistoryText;
-import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.verdict.GuaranteeResult.Status;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.UnknownReason.Category;
 import io.sunder.histories.verdict.UnknownReason.Kind;
@@ -16,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -101,15 +105,21 @@ class UnknownVerdictsTest extends HistoryCases {
     @Test
     void aCrashedCheckerIsAHarnessFailure() {
         HistoryIndex history = HistoryIndex.of(HistoryText.write(directory, "1: send a 10 @ 0\n2: read a 0=10"));
-        CheckedPartitions crashed =
-                new CheckedPartitions(List.of(), List.of("the checker for cycles crashed"), List.of());
+        Report report = new Report(history, 1, Optional.empty());
+        Checker<String> broken = (subject, unused) -> {
+            throw new IllegalStateException(subject);
+        };
+        new Checkers.Entry<>("cycles", broken, List.of(Guarantee.ATOMICITY)).run("no edge", "", report);
 
-        Verdict verdict = HistoryCheck.verdict("history", history, crashed, TraceFile.none());
+        Verdict verdict = HistoryCheck.verdict("history", history, report.result());
 
         assertEquals(Verdict.Outcome.UNKNOWN, verdict.outcome());
+        assertEquals(
+                Status.UNDECIDED, verdict.guarantees().of(Guarantee.ATOMICITY).status());
         assertTrue(verdict.hasUnknown(Category.HARNESS));
         assertFalse(verdict.hasUnknown(Category.CLUSTER));
-        String expected = "\"unknown\":[\"the checker for cycles crashed\"],\"unknown-kinds\":[\"checker-crashed\"]";
+        String expected =
+                "\"unknown\":[\"the checker for cycles crashed: java.lang.IllegalStateException: no edge\"],\"unknown-kinds\":[\"checker-crashed\"]";
         assertTrue(verdict.toJson().contains(expected), verdict::toJson);
     }
 

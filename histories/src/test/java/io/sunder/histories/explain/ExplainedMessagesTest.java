@@ -9,6 +9,7 @@ import io.sunder.histories.trace.TraceBuilder;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +104,10 @@ class ExplainedMessagesTest {
     void explainsTheFirstViolationOfEveryExample() throws IOException {
         try (var examples = Files.newDirectoryStream(Path.of("examples"), "*.jsonl")) {
             for (Path example : examples) {
-                if (Histories.check(example).headline().isPresent()) {
+                if (Histories.check(example)
+                        .leading()
+                        .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
+                        .isPresent()) {
                     assertThat(Explainer.explain(example, FIRST).findings())
                             .as("%s", example)
                             .isNotEmpty();

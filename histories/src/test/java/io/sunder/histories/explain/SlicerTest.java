@@ -91,7 +91,7 @@ class SlicerTest {
                 7: read a 0=20 1=21 2=22 3=23
                 """);
 
-        HistorySlice slice = Slicer.cut(history, new FindingChoice.OfKind(AnomalyKind.NONMONOTONIC_POLL, 1), slice());
+        HistorySlice slice = Slicer.cut(history, new FindingChoice.Named(AnomalyKind.NONMONOTONIC_POLL, 1), slice());
 
         assertEquals(
                 slice.finding().example().explanation(),
@@ -133,7 +133,7 @@ class SlicerTest {
         int sliced = 0;
         for (Findings findings : whole.findings()) {
             for (AnomalyExample example : findings.examples()) {
-                FindingChoice choice = new FindingChoice.OfKind(findings.kind(), number(whole, findings, example));
+                FindingChoice choice = new FindingChoice.Named(findings.kind(), number(whole, findings, example));
                 HistorySlice slice = Slicer.cut(file, choice, slice());
                 String about = context + findings.kind() + " " + example.explanation();
                 assertEquals(findings.kind(), slice.reproduced().kind(), about);
@@ -212,7 +212,7 @@ class SlicerTest {
 
     @Test
     void aLossAmongThousandsFitsOnAPage() throws IOException {
-        HistorySlice slice = Slicer.cut(largeWithALoss(), new FindingChoice.OfKind(AnomalyKind.LOST_WRITE, 1), slice());
+        HistorySlice slice = Slicer.cut(largeWithALoss(), new FindingChoice.Named(AnomalyKind.LOST_WRITE, 1), slice());
 
         assertTrue(slice.verdict().events() < 30, slice.verdict()::toPrettyJson);
         assertEquals(1, slice.verdict().count(AnomalyKind.LOST_WRITE, AnomalyClass.VIOLATION));
@@ -226,7 +226,7 @@ class SlicerTest {
 
     @Test
     void canBeSlicedAgain() throws IOException {
-        Slicer.cut(largeWithALoss(), new FindingChoice.OfKind(AnomalyKind.LOST_WRITE, 1), slice());
+        Slicer.cut(largeWithALoss(), new FindingChoice.Named(AnomalyKind.LOST_WRITE, 1), slice());
         Path again = folder.resolve("again.jsonl.zst");
 
         HistorySlice slice = Slicer.cut(slice(), new FindingChoice.Around(4739), again);
@@ -243,7 +243,7 @@ class SlicerTest {
         assertTrue(event.getMessage().contains("refers to event 3; it has 1 lost-write"), event.getMessage());
         SliceException second = assertThrows(
                 SliceException.class,
-                () -> Slicer.cut(file, new FindingChoice.OfKind(AnomalyKind.LOST_WRITE, 2), slice()));
+                () -> Slicer.cut(file, new FindingChoice.Named(AnomalyKind.LOST_WRITE, 2), slice()));
         assertTrue(second.getMessage().contains("has only 1 lost-write"), second.getMessage());
         assertTrue(second.noSuchFinding());
     }

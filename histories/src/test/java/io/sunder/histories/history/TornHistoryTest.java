@@ -85,7 +85,7 @@ class TornHistoryTest {
         assertTrue(torn.toJson().contains("\"warnings\":[\"line "), torn::toJson);
         String[] text = VerdictText.render(torn, false).split("\n", -1);
         assertTrue(text[0].startsWith("UNKNOWN"), text[0]);
-        assertTrue(text[1].startsWith("  warning: line "), text[1]);
+        assertTrue(text[1].contains("undecided    the history is truncated: line "), text[1]);
     }
 
     @Test

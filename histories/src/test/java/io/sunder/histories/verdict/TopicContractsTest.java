@@ -3,6 +3,7 @@ package io.sunder.histories.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Contract;
 import java.util.List;
 import java.util.Map;
@@ -14,19 +15,25 @@ class TopicContractsTest {
     private static final Contract AUDIT = Contract.strictest().withEligibleLeaderReplicas(false);
     private static final Verdict VERDICT = new Verdict(
             Verdict.Outcome.VALID,
+            Guarantees.NONE,
             "history.jsonl",
             0,
             Map.of(),
             Contract.strictest(),
-            Optional.empty(),
+            Claim.NONE,
             Map.of("audit", AUDIT),
+            List.of(),
             List.of(),
             List.of(),
             List.of(),
             Map.of(),
             1000,
             List.of(),
-            Optional.empty());
+            Optional.empty(),
+            Map.of(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of());
 
     @Test
     void aPartitionHasTheContractOfItsTopic() {

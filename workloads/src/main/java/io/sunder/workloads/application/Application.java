@@ -2,7 +2,7 @@ package io.sunder.workloads.application;
 
 import io.sunder.histories.history.ApplicationContract;
 import io.sunder.histories.history.ApplicationContract.Compare;
-import io.sunder.histories.history.ApplicationContract.Guarantee;
+import io.sunder.histories.history.ApplicationContract.ProcessingGuarantee;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ public record Application(
         Program program,
         List<Input> inputs,
         Output output,
-        Guarantee guarantee,
+        ProcessingGuarantee guarantee,
         IdLocation id,
         boolean orderedPerKey,
         Expected expected,

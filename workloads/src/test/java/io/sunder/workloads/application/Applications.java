@@ -1,7 +1,7 @@
 package io.sunder.workloads.application;
 
 import io.sunder.histories.history.ApplicationContract.Compare;
-import io.sunder.histories.history.ApplicationContract.Guarantee;
+import io.sunder.histories.history.ApplicationContract.ProcessingGuarantee;
 import io.sunder.workloads.application.Application.Expected;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +21,7 @@ final class Applications {
                 new Application.Program(Optional.of("true"), Optional.empty(), Map.of(), Path.of("/"), 1),
                 List.of(inputs),
                 new Application.Output.Topics(List.of("out")),
-                Guarantee.EXACTLY_ONCE,
+                ProcessingGuarantee.EXACTLY_ONCE,
                 IdLocation.parse(id),
                 false,
                 expected,

@@ -1,12 +1,12 @@
 package io.sunder.harness.junit;
 
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.GuaranteeResult;
+import io.sunder.histories.verdict.GuaranteeResult.Status;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
-import java.util.EnumSet;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.assertj.core.api.AbstractAssert;
 
 /**
@@ -16,15 +16,6 @@ import org.assertj.core.api.AbstractAssert;
  * assertions do not.
  */
 public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> {
-    /**
-     * The anomalies that indicate a lost record. A record that was read before its loss is reported as a vanished read,
-     * or as inconsistent offsets if another record took its offset.
-     */
-    private static final Set<AnomalyKind> LOSSES = EnumSet.of(
-            AnomalyKind.LOST_WRITE,
-            AnomalyKind.LEGAL_LOSS,
-            AnomalyKind.VANISHED_READ,
-            AnomalyKind.INCONSISTENT_OFFSETS);
 
     HistoryAssert(History history) {
         super(history, HistoryAssert.class);
@@ -61,16 +52,32 @@ public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> 
      * incomplete, or because those clients used acks=0 or TLS.
      */
     public HistoryAssert hasNoLostWrites() {
+        return upholds(Guarantee.DURABILITY);
+    }
+
+    /**
+     * Verifies that a guarantee was checked completely and held. Fails if it was broken, even where the settings allow
+     * that, and if the run was inconclusive.
+     */
+    public HistoryAssert upholds(Guarantee guarantee) {
         isNotNull();
-        String lost = verdict().findings().stream()
-                .filter(found -> LOSSES.contains(found.kind()))
-                .map(found -> found.kind().json() + " " + found.count())
-                .collect(Collectors.joining(", "));
-        if (!lost.isEmpty()) {
-            fail("expected no lost writes, but there are: " + lost);
+        GuaranteeResult result = verdict().guarantees().of(guarantee);
+        if (result.status() != Status.HELD) {
+            fail("expected " + guarantee.json() + " to hold, but it is "
+                    + result.status().json());
+        } else if (!result.gaps().isEmpty() || !verdict().unknown().isEmpty()) {
+            fail("expected " + guarantee.json() + " to hold, but the run was inconclusive");
         }
-        if (!verdict().unknown().isEmpty()) {
-            fail("expected no lost writes, but the run was inconclusive");
+        return this;
+    }
+
+    /** Verifies that a guarantee was broken, whether that is a violation or allowed. */
+    public HistoryAssert breaks(Guarantee guarantee) {
+        isNotNull();
+        GuaranteeResult result = verdict().guarantees().of(guarantee);
+        if (!result.isBroken()) {
+            fail("expected " + guarantee.json() + " to be broken, but it is "
+                    + result.status().json());
         }
         return this;
     }
@@ -78,7 +85,7 @@ public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> 
     /** Verifies that at least one anomaly of this kind was found, whether it is a violation or allowed. */
     public HistoryAssert has(AnomalyKind kind) {
         isNotNull();
-        if (verdict().count(kind) == 0) {
+        if (verdict().count(kind) == 0 && verdict().breaches(kind).isEmpty()) {
             fail("expected " + kind.json() + ", but there is none");
         }
         return this;
@@ -91,7 +98,8 @@ public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> 
     private void fail(String problem) {
         failWithMessage(
                 "%s",
-                problem + "\n" + VerdictText.render(verdict(), false).indent(2)
+                problem + ": " + verdict().guarantees().headline() + "\n"
+                        + VerdictText.render(verdict(), false).indent(2)
                         + FailureNote.of(actual.directory())
                         + "\nto check it again: sunder check "
                         + actual.directory().resolve(verdict().history()));

@@ -1,7 +1,9 @@
 package io.sunder.harness.junit;
 
 import io.sunder.harness.run.RunSettings;
+import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.histories.verdict.VerdictText;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Locale;
@@ -142,7 +144,17 @@ final class SunderExtension
                 new HistoryAssert(run.finish())
                         .hasOutcome(Outcome.valueOf(run.expected().toUpperCase(Locale.ROOT)));
             }
+            publish(run.finish().verdict(), context);
             run.directory().ifPresent(passed -> passed.delete());
+        }
+    }
+
+    /** A test that passes still says what was not checked. An allowed loss is also printed, since few tools show entries. */
+    private static void publish(Verdict verdict, ExtensionContext context) {
+        String summary = VerdictText.summary(verdict, false);
+        context.publishReportEntry("sunder.result", summary);
+        if (verdict.guarantees().hasAllowedDamage()) {
+            System.err.print("sunder: warning: " + context.getDisplayName() + ": " + summary);
         }
     }
 }

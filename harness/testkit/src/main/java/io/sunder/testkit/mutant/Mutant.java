@@ -52,7 +52,7 @@ public final class Mutant {
         this.directory = directory;
         this.name = entries.text("name");
         this.anomalies = entries.required("breaks").list().stream()
-                .flatMap(guarantee -> guarantee.constant(Guarantee.class).anomalies().stream())
+                .flatMap(guarantee -> guarantee.constant(AnomalyFamily.class).anomalies().stream())
                 .collect(Collectors.toUnmodifiableSet());
         String method = entries.text("in");
         int dot = method.lastIndexOf('.');

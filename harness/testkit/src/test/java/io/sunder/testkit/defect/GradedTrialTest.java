@@ -35,6 +35,7 @@ class GradedTrialTest {
         Verdict base = example("healed-partition");
         return new Verdict(
                 unknown.isEmpty() ? Outcome.VALID : Outcome.UNKNOWN,
+                base.guarantees(),
                 base.history(),
                 base.events(),
                 base.operations(),
@@ -42,12 +43,17 @@ class GradedTrialTest {
                 base.claim(),
                 base.topicContracts(),
                 base.findings(),
+                base.findings(),
                 unknown,
                 base.faults(),
                 Map.of("orders-0", availability),
                 base.unavailableLimitMs(),
                 base.warnings(),
-                Optional.empty());
+                Optional.empty(),
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
     }
 
     private static GradedTrial graded(String anomaly, boolean affected, Verdict verdict) {

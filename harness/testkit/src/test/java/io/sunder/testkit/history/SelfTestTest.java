@@ -12,6 +12,7 @@ import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.testkit.history.ConfusionMatrix.KindRow;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ class SelfTestTest {
     private static Verdict with(Verdict verdict, Outcome outcome, List<Findings> findings) {
         return new Verdict(
                 outcome,
+                verdict.guarantees(),
                 verdict.history(),
                 verdict.events(),
                 verdict.operations(),
@@ -46,12 +48,17 @@ class SelfTestTest {
                 verdict.claim(),
                 verdict.topicContracts(),
                 findings,
+                findings,
                 verdict.unknown(),
                 verdict.faults(),
                 verdict.availability(),
                 verdict.unavailableLimitMs(),
                 verdict.warnings(),
-                Optional.empty());
+                Optional.empty(),
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
     }
 
     private static Verdict blind(Verdict verdict) {

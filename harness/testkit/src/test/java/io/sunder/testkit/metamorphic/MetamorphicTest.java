@@ -118,7 +118,7 @@ class MetamorphicTest {
                                     "%s has a violation without the observer: %s",
                                     subject.name(), SafetyVerdict.of(verdict))
                             .isFalse();
-                } else if (SafetyVerdict.of(subject.verdict().without(OBSERVED)).hasViolation()) {
+                } else if (SafetyVerdict.without(subject.verdict(), OBSERVED).hasViolation()) {
                     softly.assertThat(verdict.outcome())
                             .as("%s with %s", subject.name(), SafetyVerdict.of(subject.verdict()))
                             .isNotEqualTo(Outcome.VALID);

@@ -24,7 +24,12 @@ record SafetyVerdict(List<Count> counts) {
     }
 
     static SafetyVerdict of(Verdict verdict) {
-        return new SafetyVerdict(verdict.without(PROGRESS).findings().stream()
+        return without(verdict, Set.of());
+    }
+
+    static SafetyVerdict without(Verdict verdict, Set<AnomalyKind> ignored) {
+        return new SafetyVerdict(verdict.findings().stream()
+                .filter(findings -> !PROGRESS.contains(findings.kind()) && !ignored.contains(findings.kind()))
                 .filter(findings -> findings.anomalyClass() == AnomalyClass.VIOLATION
                         || findings.anomalyClass() == AnomalyClass.UNDECIDED)
                 .map(Count::of)

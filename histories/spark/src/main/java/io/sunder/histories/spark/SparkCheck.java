@@ -1,4 +1,10 @@
 package io.sunder.histories.spark;
+import org.apache.hadoop.fs.FileSystem;
+import java.io.InputStream;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.Files;
+import java.util.Optional;
+import io.sunder.histories.history.Claim;
 
 import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.check.MultiPassCheck.Pass;
@@ -59,8 +65,8 @@ final class SparkCheck {
         int examples = maxExamples;
         Path scratch = new Path(shared, "_packed-" + UUID.randomUUID());
         List<FilePiece> pieces = FilePiece.of(history, spark.hadoopConfiguration(), pieceBytes);
-        try {
-            List<PackedPiece> packed = stage(
+ Optional<java.nio.file.Path> trace = localTrace(history);
+ try { List<PackedPiece> packed = stage(
                     "parsing " + history,
                     pieces,
                     PackedPiece.class,
@@ -68,8 +74,7 @@ final class SparkCheck {
             Broadcast<String> ordered = spark.broadcast(JSON.writeValueAsString(FilePiece.inOrder(pieces, packed)));
             MultiPassCheck passes = passes(ordered, hadoop, examples);
             return passes.verdict(
-                    history.getName(),
-                    TraceFile.none(),
+                    history.getName(), trace.map(TraceFile::at).orElseGet(TraceFile::none),
                     passes.plan(passBytes(), spark.defaultParallelism()),
                     round -> stage(
                             String.format(
@@ -82,15 +87,31 @@ final class SparkCheck {
                                     .run(JSON.readValue(pass, Pass.class), TraceFile.none())));
         } finally {
             scratch.getFileSystem(spark.hadoopConfiguration()).delete(scratch, true);
+            trace.ifPresent(copy -> copy.toFile().delete());
         }
+    }
+
+    /** Copies the trace next to a history to the driver, which checks the invariants and the writes of external clients. */
+    private Optional<java.nio.file.Path> localTrace(Path history) throws IOException {
+        FileSystem files = history.getFileSystem(spark.hadoopConfiguration());
+        for (String name : TraceFile.names(history.getName())) {
+            Path trace = new Path(history.getParent(), name);
+            if (files.exists(trace)) {
+                java.nio.file.Path copy = Files.createTempFile("sunder-", name);
+                try (InputStream in = files.open(trace)) {
+                    Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
+                }
+                return Optional.of(copy);
+            }
+        }
+        return Optional.empty();
     }
 
     private static MultiPassCheck passes(
             Broadcast<String> pieces, Broadcast<SerializableConfiguration> hadoop, int examples) {
         return new MultiPassCheck(
                 List.of(JSON.readValue(pieces.value(), PackedPiece[].class)),
-                packed -> new Path(packed).getFileSystem(hadoop.value().value()).open(new Path(packed)),
-                examples);
+                packed -> new Path(packed).getFileSystem(hadoop.value().value()).open(new Path(packed)), examples, Claim.NONE);
     }
 
     /** Returns the memory budget of a pass: half of a task's share of the heap. */

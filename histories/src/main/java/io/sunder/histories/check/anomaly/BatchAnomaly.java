@@ -16,7 +16,7 @@ public record BatchAnomaly(ProducedBatch batch, Type type, Ruling ruling, long o
         MISSING,
         /** The commit of its transaction was acknowledged, but an abort marker follows it. */
         ABORTED,
-        /** The batch is idempotent, and the log has it twice. */
+        /** The log has the batch twice. */
         DUPLICATED
     }
 
@@ -27,17 +27,14 @@ public record BatchAnomaly(ProducedBatch batch, Type type, Ruling ruling, long o
 
     /** Returns the kind under which the verdict lists it. */
     public AnomalyKind kind() {
-        if (!isLoss()) {
-            return AnomalyKind.DUPLICATE;
-        }
-        return ruling.isPermitted() ? AnomalyKind.LEGAL_LOSS : AnomalyKind.LOST_WRITE;
+        return isLoss() ? LostWrites.kind(ruling) : AnomalyKind.DUPLICATE;
     }
 
     /** Returns whether the next anomaly is the same as this one, at the following offsets. */
     boolean isContinuedBy(BatchAnomaly next) {
         return type == next.type
                 && ruling.equals(next.ruling)
-                && otherOffset == next.otherOffset
+                && (otherOffset == next.otherOffset || !batch.identity().isIdempotent())
                 && batch.partition().equals(next.batch.partition())
                 && batch.client().equals(next.batch.client())
                 && batch.acks() == next.batch.acks()

@@ -118,6 +118,7 @@ final class BatchRange {
         return new Findings(
                 anomaly.kind(),
                 anomaly.ruling().anomalyClass(),
+                anomaly.ruling().role(),
                 count,
                 Map.of(first.partition(), count),
                 context.stream().distinct().collect(Collectors.toMap(Function.identity(), any -> count)),
@@ -140,8 +141,10 @@ final class BatchRange {
                         " in a transaction whose commit was acknowledged, but the marker at offset "
                                 + anomaly.otherOffset() + " aborts " + them;
                     case DUPLICATED ->
-                        " as an idempotent producer, but the log has the same batch also at offset "
-                                + anomaly.otherOffset();
+                        (first.identity().isIdempotent()
+                                        ? " as an idempotent producer, but"
+                                        : " without idempotence, and")
+                                + " the log has the same batch also at offset " + anomaly.otherOffset();
                 };
     }
 

@@ -87,7 +87,11 @@ final class CoordinatorState {
                         fetch.offset(),
                         Gaps.Kind.BETWEEN_POLLS,
                         fetch.event())
-                .or(() -> partition.rules().shares().archiving(partition.scope().shareFetches(), row, fetch.event()));
+                .or(() -> partition
+                        .rules()
+                        .shares()
+                        .archiving(partition.scope().shareFetches(), row, fetch.event())
+                        .asNormal());
     }
 
     private String returned(long offset, long event) {

@@ -2,6 +2,7 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
@@ -12,7 +13,6 @@ import io.sunder.histories.history.Event;
 import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.Optional;
-import java.util.function.IntFunction;
 
 /**
  * Detects reads of values that should not be visible, with one finding per value. {@code phantom}: the value was never
@@ -34,14 +34,13 @@ public final class DirtyReads {
         this.found = found;
     }
 
-    public static PartitionFindings check(PartitionCheck partition) {
-        DirtyReads check = new DirtyReads(new PartitionFindings(partition));
+    public static void check(PartitionCheck partition, Report report) {
+        DirtyReads check = new DirtyReads(new PartitionFindings(partition, report));
         for (int row = 0; row < check.records.size(); row++) {
             if (check.records.wasRead(row) && check.isFirstReadCopy(row)) {
                 check.read(row);
             }
         }
-        return check.found;
     }
 
     private boolean isFirstReadCopy(int row) {
@@ -178,7 +177,8 @@ public final class DirtyReads {
     }
 
     /** Checks the reads of transactions that requested their commit before the writer did. */
-    public static void amongTransactions(HistoryIndex history, IntFunction<PartitionFindings> partitions) {
+    public static void amongTransactions(PartitionCheck.Scope scope, Report report) {
+        HistoryIndex history = scope.history();
         Transactions transactions = history.transactions();
         for (int read = 0; transactions.commitsTimed() && read < transactions.reads(); read++) {
             int row = transactions.readRow(read);
@@ -191,7 +191,8 @@ public final class DirtyReads {
                     && transactions.commitInvoked(reader) < transactions.commitInvoked(writer)
                     && reader != writer;
             if (early && !transactions.aborted(writer) && !transactions.single(writer)) {
-                DirtyReads check = new DirtyReads(partitions.apply(transactions.readPartition(read)));
+                DirtyReads check = new DirtyReads(
+                        new PartitionFindings(scope.partition(transactions.readPartition(read)), report));
                 boolean alreadyReported = check.records.readTooEarly(row)
                         || check.partition.reportedRecords().readEarly(row)
                         || check.found.reportedRecords().readEarly(row);

@@ -3,6 +3,7 @@ package io.sunder.histories.check.anomaly;
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.EndOffsets;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
@@ -25,19 +26,18 @@ public final class EndOffsetOrder {
     /** The ruling on the regression, if any, by the event of its response. */
     private final Map<Long, Ruling> regressions = new HashMap<>();
 
-    private EndOffsetOrder(PartitionCheck partition) {
+    private EndOffsetOrder(PartitionCheck partition, Report report) {
         this.partition = partition;
         this.records = partition.records();
-        this.found = new PartitionFindings(partition);
+        this.found = new PartitionFindings(partition, report);
     }
 
-    public static PartitionFindings check(PartitionCheck partition) {
-        EndOffsetOrder check = new EndOffsetOrder(partition);
+    public static void check(PartitionCheck partition, Report report) {
+        EndOffsetOrder check = new EndOffsetOrder(partition, report);
         partition.index().endOffsets().regressions().forEach(check::regression);
         for (EndOffsets.Response response : partition.index().endOffsets().belowKnownOffsets()) {
             partition.rules().endOffsets().shortfall(response).ifPresent(shortfall -> check.stale(response, shortfall));
         }
-        return check.found;
     }
 
     /** Returns whether a reported loss explains an end offset. Only a violation can stand for a forbidden end offset. */
@@ -56,33 +56,35 @@ public final class EndOffsetOrder {
         EndOffsets.Response response = regression.response();
         Ruling ruling = partition.rules().endOffsets().regression(regression);
         regressions.put(response.event(), ruling);
-        if (isConsequence(ruling, response.endOffset(), previous.endOffset())) {
-            return;
-        }
-        found.addAnomaly(
+        found.add(
                 AnomalyKind.END_OFFSET_REGRESSION,
                 ruling,
+                isConsequence(ruling, response.endOffset(), previous.endOffset()),
                 () -> found.evidence(
-                        response.endOffset(),
-                        Records.NONE,
-                        CONSUMER.named(response.process()) + " received end offset " + previous.endOffset() + " of "
-                                + partition.name() + " (" + partition.at(previous.event())
-                                + ") and later the smaller end offset " + response.endOffset() + " ("
-                                + partition.at(response.event()) + ")",
-                        previous.event(),
-                        response.event()));
+                                response.endOffset(),
+                                Records.NONE,
+                                CONSUMER.named(response.process()) + " received end offset " + previous.endOffset()
+                                        + " of "
+                                        + partition.name() + " (" + partition.at(previous.event())
+                                        + ") and later the smaller end offset " + response.endOffset() + " ("
+                                        + partition.at(response.event()) + ")",
+                                previous.event(),
+                                response.event())
+                        .upTo(previous.endOffset() - 1));
     }
 
     private void stale(EndOffsets.Response response, EndOffsetBounds.Shortfall shortfall) {
         Ruling regression = regressions.get(response.event());
         boolean reported = regression != null && !shortfall.ruling().isStricterThan(regression);
-        if (!reported
-                && !isConsequence(
-                        shortfall.ruling(),
-                        response.endOffset(),
-                        shortfall.commitment().endOffset())) {
-            found.addAnomaly(
-                    AnomalyKind.STALE_END_OFFSET, shortfall.ruling(), () -> evidence(response, shortfall.commitment()));
+        if (!reported) {
+            found.add(
+                    AnomalyKind.STALE_END_OFFSET,
+                    shortfall.ruling(),
+                    isConsequence(
+                            shortfall.ruling(),
+                            response.endOffset(),
+                            shortfall.commitment().endOffset()),
+                    () -> evidence(response, shortfall.commitment()));
         }
     }
 

@@ -8,6 +8,7 @@ import io.sunder.histories.check.index.ProducedBatch.Identity;
 import io.sunder.histories.check.index.ProducedBatches;
 import io.sunder.histories.check.rule.PartitionEvidence;
 import io.sunder.histories.check.rule.PartitionRules;
+import io.sunder.histories.check.rule.Retries;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.history.Contract;
@@ -94,9 +95,7 @@ final class ExternalPartition {
                 weakest = weakest.orWeaker(ContractOverrides.ofJson(fields).applyTo(last));
             }
         }
-        return header.flatMap(HistoryHeader::claimed)
-                .orElse(ContractOverrides.NONE)
-                .applyTo(weakest);
+        return history.claim().settings().applyTo(weakest);
     }
 
     /**
@@ -160,7 +159,9 @@ final class ExternalPartition {
                 .map(copy -> new BatchAnomaly(
                         batch,
                         BatchAnomaly.Type.DUPLICATED,
-                        rules.retries().duplicate(row, readEvent),
+                        batch.identity().isIdempotent()
+                                ? rules.retries().duplicate(row, readEvent)
+                                : Retries.WITHOUT_IDEMPOTENCE,
                         copy.baseOffset()));
     }
 
@@ -197,12 +198,25 @@ final class ExternalPartition {
                         .isEmpty();
     }
 
-    /** Returns another copy of an idempotent batch. Of two copies that were both acknowledged, the later reports it. */
+    /** Returns another copy of a batch that a retry has written. Of two acknowledged copies, the later reports it. */
     private Optional<TracedBatch> duplicate(ProducedBatch batch) {
+        ProducedBatches.Writes writes = trace.writes().get(name);
         return copies.getOrDefault(batch.identity(), List.of()).stream()
-                .filter(copy -> batch.identity().isIdempotent() && copy.baseOffset() != batch.baseOffset())
-                .filter(copy -> copy.baseOffset() < batch.baseOffset()
-                        || !trace.writes().get(name).wasAcknowledged(batch.identity(), copy.baseOffset()))
+                .filter(copy -> copy.baseOffset() != batch.baseOffset())
+                .filter(copy -> writes.acknowledged(batch.identity(), copy.baseOffset())
+                        .map(other -> copy.baseOffset() < batch.baseOffset() && mayBeRetryOf(other, batch))
+                        .orElse(true))
                 .findFirst();
+    }
+
+    /**
+     * Without idempotence, two sends of the same content in one millisecond give equal batches. A client retries a batch
+     * that the broker has acknowledged only if it has closed that connection before it read the response.
+     */
+    private static boolean mayBeRetryOf(ProducedBatch earlier, ProducedBatch batch) {
+        return batch.identity().isIdempotent()
+                || (earlier.client().equals(batch.client())
+                        && earlier.acknowledgement().connection()
+                                != batch.acknowledgement().connection());
     }
 }

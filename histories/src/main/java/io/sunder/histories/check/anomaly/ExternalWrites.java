@@ -1,10 +1,15 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
+import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.ExternalLogs;
 import io.sunder.histories.check.index.ExternalRecords;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.ProducedBatch;
 import io.sunder.histories.check.index.ProducedBatches;
+import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.trace.ExternalRead;
@@ -17,6 +22,8 @@ import io.sunder.histories.verdict.ClientCoverage.Reason;
 import io.sunder.histories.verdict.ClientCoverage.Unchecked;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.GuaranteeText;
+import io.sunder.histories.verdict.RecordCounts;
 import io.sunder.histories.verdict.UnknownReason;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -28,26 +35,16 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Checks the writes of external clients, which only the protocol trace shows. An acknowledged batch must be in the final
- * log at its offsets, an idempotent batch must be there only once, and a commit marker must follow the batches of a
+ * log at its offsets, a batch must be there only once unless its producer is not idempotent, and a commit marker must follow the batches of a
  * transaction whose commit was acknowledged.
  *
  * <p>A client can have any id, so its writes are recognized by their partition: the history has no sends to it.
  */
 public final class ExternalWrites {
-    /**
-     * The result of the check.
-     *
-     * @param anomalies the lost and duplicated batches, by partition
-     * @param findings one entry for each range of consecutive batches in {@code anomalies}
-     */
-    public record Result(
-            List<BatchAnomaly> anomalies,
-            List<Findings> findings,
-            List<UnknownReason> unknown,
-            ClientCoverage coverage) {}
 
     private final HistoryIndex history;
     private final ExternalRead read;
@@ -67,16 +64,22 @@ public final class ExternalWrites {
         this.recordedPartitions = recordedPartitions;
     }
 
-    /**
-     * Checks a run. The result is empty, and the trace is not read, unless the run had external clients.
-     *
-     * @param recordedPartitions the partitions to which the history has sends
-     * @throws io.sunder.histories.history.HistoryException if the trace is damaged
-     */
-    public static Optional<Result> check(HistoryIndex history, TraceFile trace, Set<String> recordedPartitions) {
-        return history.externalLogs()
-                .start()
-                .map(start -> new ExternalWrites(history, start, recordedPartitions).check(trace));
+    /** Checks a run. The trace is not read unless the run had external clients. */
+    public static void check(RunEvidence run, Report report) {
+        Set<String> withSends = run.partitions().partitions().stream()
+                .filter(partition -> partition.availability().isPresent())
+                .map(PartitionSummary::name)
+                .collect(Collectors.toSet());
+        try {
+            run.history()
+                    .externalLogs()
+                    .start()
+                    .ifPresent(start -> new ExternalWrites(run.history(), start, withSends).check(run.trace(), report));
+        } catch (HistoryException e) {
+            report.add(new UnknownReason(
+                    UnknownReason.Kind.CLIENTS_NOT_CHECKED,
+                    "the writes of your clients cannot be checked: " + e.getMessage()));
+        }
     }
 
     private boolean isExternal(TraceMessage request, String partition) {
@@ -91,7 +94,7 @@ public final class ExternalWrites {
         return !own;
     }
 
-    private Result check(TraceFile trace) {
+    private void check(TraceFile trace, Report report) {
         TraceSummary summary = trace.read(batches);
         batches.writes().forEach(this::check);
         List<BatchRange> ranges = BatchRange.of(history, anomalies);
@@ -113,12 +116,45 @@ public final class ExternalWrites {
                 unchecked(summary),
                 missedFaults(),
                 history.header().flatMap(HistoryHeader::application).isPresent());
-        List<UnknownReason> unknown = coverage.unchecked().stream()
+        findings.forEach(report::add);
+        report(coverage, report);
+    }
+
+    private void report(ClientCoverage coverage, Report report) {
+        long undecided = sum(Reason.UNREAD) + sum(Reason.NO_MARKER);
+        long compared = checked.values().stream().mapToLong(Long::longValue).sum();
+        report.add(new RecordCounts(compared + sum(Reason.DELETED) + undecided, coverage.lost(), 0, undecided));
+        for (Guarantee guarantee : List.of(Guarantee.DURABILITY, Guarantee.NO_DUPLICATES)) {
+            if (compared > 0) {
+                report.tested(guarantee, GuaranteeText.counted(compared, "record") + " of your clients");
+            }
+            coverage.unchecked().stream()
+                    .filter(part -> isGap(part.reason()))
+                    .forEach(part -> report.untested(guarantee, part.subject(), part.why()));
+        }
+        coverage.unchecked().stream()
                 .filter(part -> preventsValid(part.reason()))
-                .map(part ->
-                        new UnknownReason(UnknownReason.Kind.CLIENTS_NOT_CHECKED, "not checked: " + part.describe()))
-                .toList();
-        return new Result(List.copyOf(anomalies), findings, unknown, coverage);
+                .forEach(part -> report.add(
+                        new UnknownReason(UnknownReason.Kind.CLIENTS_NOT_CHECKED, "not checked: " + part.describe())));
+        if (isRelevant(coverage)) {
+            report.add(coverage);
+        }
+    }
+
+    private long sum(Reason reason) {
+        return unchecked.getOrDefault(reason, new TreeMap<>()).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    /**
+     * The check of an application's results says more than that of its writes, unless writes were lost or could not be
+     * checked. A transaction that a killed instance did not commit is expected, and has no writes that must survive.
+     */
+    private static boolean isRelevant(ClientCoverage coverage) {
+        return !coverage.processingChecked()
+                || coverage.lost() > 0
+                || coverage.unchecked().stream().anyMatch(part -> part.reason() != Reason.NOT_COMMITTED);
     }
 
     /** A fault can also destroy an earlier write, so only writes after its end have missed it. */
@@ -207,12 +243,19 @@ public final class ExternalWrites {
         };
     }
 
-    /** Returns whether a run with such writes is unknown. The others had no guarantee, or are checked elsewhere. */
-    private boolean preventsValid(Reason reason) {
+    /** Returns whether such writes should have been checked. The others had no guarantee, or are checked elsewhere. */
+    private static boolean isGap(Reason reason) {
         return switch (reason) {
-            case UNREAD, NO_MARKER, WORKLOAD_TOPIC -> true;
-            case NO_TRACE, INCOMPLETE_TRACE, ACKS_0 -> read.required();
+            case UNREAD, NO_MARKER, WORKLOAD_TOPIC, NO_TRACE, INCOMPLETE_TRACE, ACKS_0 -> true;
             case IN_HISTORY, NOT_COMMITTED, DELETED, AFTER_FINAL_READ -> false;
         };
+    }
+
+    /** Returns whether a run with such writes is unknown. */
+    private boolean preventsValid(Reason reason) {
+        return isGap(reason)
+                && (read.required()
+                        || Set.of(Reason.UNREAD, Reason.NO_MARKER, Reason.WORKLOAD_TOPIC)
+                                .contains(reason));
     }
 }

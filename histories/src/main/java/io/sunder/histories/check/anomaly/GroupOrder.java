@@ -3,6 +3,7 @@ package io.sunder.histories.check.anomaly;
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Commits;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.GroupProgress;
@@ -41,15 +42,14 @@ public final class GroupOrder {
         this.progress = progress;
     }
 
-    public static PartitionFindings check(PartitionCheck partition) {
-        PartitionFindings found = new PartitionFindings(partition);
+    public static void check(PartitionCheck partition, Report report) {
+        PartitionFindings found = new PartitionFindings(partition, report);
         for (GroupProgress progress : partition.index().groups()) {
             GroupOrder order = new GroupOrder(found, progress);
             progress.moves().forEach(order::moved);
             progress.commitsAhead().forEach(order::ahead);
             new CoordinatorState(found, progress).check();
         }
-        return found;
     }
 
     private void moved(Move move) {
@@ -64,7 +64,8 @@ public final class GroupOrder {
                 checkRegression(move, row, true);
             }
         } else if (below && (rebalanced || back)) {
-            lostCommit(move, row);
+            lostCommit(move, row, rebalanced);
+
         } else if (back) {
             checkRegression(move, row, rebalanced);
         } else {
@@ -114,19 +115,20 @@ public final class GroupOrder {
                 || first(ahead.from(), ahead.committed(), false) != Records.NONE;
     }
 
-    private void lostCommit(Move move, int row) {
+    private void lostCommit(Move move, int row, boolean rebalanced) {
         lostCommitEvents.add(move.event());
         Commits.Floor commit = move.committed().orElseThrow();
-        if (Processing.processedTwiceFrom(partition.transactions(), progress, move)) {
-            return;
-        }
         String text = describeMember(move) + " started " + partition.name() + " at offset " + move.to() + " ("
                 + partition.at(move.event()) + "), although the group had committed " + commit.acknowledged() + " ("
                 + partition.at(commit.event()) + ")";
-        found.addAnomaly(
+        found.add(
                 AnomalyKind.LOST_COMMIT,
                 commitLoss(commit, move),
+                Processing.processedTwiceFrom(partition.transactions(), progress, move),
                 () -> found.evidence(move.to(), row, text, commit.event(), move.event()));
+        if (!rebalanced) {
+            found.addConsequence(AnomalyKind.NONMONOTONIC_POLL, commitLoss(commit, move), () -> backwards(move, row));
+        }
     }
 
     /** Either the commit was lost, or the committed position was truncated and the member followed the truncation (KIP-320). */
@@ -143,19 +145,22 @@ public final class GroupOrder {
     }
 
     private void checkRegression(Move move, int row, boolean rebalanced) {
-        if (partition.hasViolation(row)) {
-            return;
-        }
-        if (rebalanced) {
+        if (!rebalanced) {
+            wentBack(
+                    move,
+                    row,
+                    partition.hasViolation(row)
+                            || Processing.processedTwiceFrom(partition.transactions(), progress, move));
+        } else if (!partition.hasViolation(row)) {
             redelivered(move, row);
-            return;
         }
-        if (Processing.processedTwiceFrom(partition.transactions(), progress, move)) {
-            return;
-        }
-        found.addAnomaly(
+    }
+
+    private void wentBack(Move move, int row, boolean consequence) {
+        found.add(
                 AnomalyKind.NONMONOTONIC_POLL,
                 partition.losses().ofPosition(move.from(), move.fromEvent(), move.event()),
+                consequence,
                 () -> backwards(move, row));
     }
 

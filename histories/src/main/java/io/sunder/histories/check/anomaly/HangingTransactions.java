@@ -1,5 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.progress.StableOffsetProgress;
 import io.sunder.histories.check.progress.StableOffsetProgress.EndOffset;
@@ -35,16 +36,15 @@ public final class HangingTransactions {
         this.progress = partition.history().progress().stableOffsets();
     }
 
-    public static PartitionFindings check(PartitionCheck partition) {
+    public static void check(PartitionCheck partition, Report report) {
         HangingTransactions checker = new HangingTransactions(partition);
-        PartitionFindings found = new PartitionFindings(partition);
+        PartitionFindings found = new PartitionFindings(partition, report);
         for (Hanging open : checker.find()) {
             found.addAnomaly(
                     AnomalyKind.HANGING_TRANSACTION,
                     checker.lossOfMarker(open.offset, open.lastEvent),
                     () -> found.evidence(open.offset, open.row, open.text, open.firstEvent, open.lastEvent));
         }
-        return found;
     }
 
     /** Returns the ruling on each hanging transaction that hides all records from an offset on. */

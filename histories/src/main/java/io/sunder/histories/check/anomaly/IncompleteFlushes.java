@@ -1,5 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Flushes.Flush;
 import io.sunder.histories.check.index.Flushes.Overtaken;
 import io.sunder.histories.check.index.Records;
@@ -13,8 +14,8 @@ import io.sunder.histories.verdict.AnomalyKind;
 public final class IncompleteFlushes {
     private IncompleteFlushes() {}
 
-    public static PartitionFindings check(PartitionCheck partition) {
-        PartitionFindings found = new PartitionFindings(partition);
+    public static void check(PartitionCheck partition, Report report) {
+        PartitionFindings found = new PartitionFindings(partition, report);
         Records records = partition.records();
         for (Overtaken send : partition.history().flushes().overtaken(partition.number())) {
             int row = send.row();
@@ -35,6 +36,5 @@ public final class IncompleteFlushes {
                             flush.completed(),
                             records.completed(row)));
         }
-        return found;
     }
 }

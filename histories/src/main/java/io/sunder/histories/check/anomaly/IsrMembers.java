@@ -1,5 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.LogEnd;
 import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
@@ -20,15 +21,15 @@ import java.util.stream.Stream;
 public final class IsrMembers {
     private IsrMembers() {}
 
-    public static PartitionFindings check(PartitionCheck partition) {
-        PartitionFindings found = new PartitionFindings(partition);
+    public static void check(PartitionCheck partition, Report report) {
+        PartitionFindings found = new PartitionFindings(partition, report);
         PartitionTimeline timeline = partition.timeline();
         if (timeline.phases().isEmpty() || !timeline.isCurrent()) {
-            return found;
+            return;
         }
         Stream<LogEnd> polled = timeline.replicaReports().stream()
                 .filter(ReplicaReport::isPolled)
-                .map(report -> new LogEnd(report.broker(), report.logEnd(), report.asOfEvent(), report.event()));
+                .map(poll -> new LogEnd(poll.broker(), poll.logEnd(), poll.asOfEvent(), poll.event()));
         Set<List<Long>> reported = new HashSet<>();
         Stream.concat(partition.index().replicas().logEnds().stream(), polled)
                 .forEach(log -> partition
@@ -39,7 +40,6 @@ public final class IsrMembers {
                                 isIncomplete(partition, log, commitment) && !isReportedLost(partition, log))
                         .filter(commitment -> reported.add(List.of((long) log.replica(), log.endOffset())))
                         .ifPresent(commitment -> report(found, log, commitment)));
-        return found;
     }
 
     /**

@@ -3,6 +3,7 @@ package io.sunder.histories.check.anomaly;
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -42,33 +43,31 @@ public final class LostWrites {
 
     private record Skip(int gap, Ruling deletion, Ruling ruling) {}
 
-    private LostWrites(PartitionCheck partition, boolean ofDuplicates) {
+    private LostWrites(PartitionCheck partition, Report report, boolean ofDuplicates) {
         this.partition = partition;
         this.records = partition.records();
         this.gaps = partition.index().gaps();
-        this.found = new PartitionFindings(partition);
+        this.found = new PartitionFindings(partition, report);
         this.heldBack = new HeldBackRecords(found);
         this.ofDuplicates = ofDuplicates;
     }
 
     /** Checks the values that were observed at one offset only. */
-    public static PartitionFindings check(PartitionCheck partition) {
-        LostWrites check = new LostWrites(partition, false);
+    public static void check(PartitionCheck partition, Report report) {
+        LostWrites check = new LostWrites(partition, report, false);
         long requestedEvent = partition.history().faults().topicDeletionEvent(partition.name());
         partition.timeline().deletedEvent().stream()
                 .filter(missingEvent -> missingEvent < requestedEvent)
                 .findFirst()
                 .ifPresentOrElse(check::lostWithTopic, check::unread);
-        return check.found;
     }
 
     /** Checks the acknowledged copies of values that were read at another offset. Only forbidden losses are reported. */
-    public static PartitionFindings checkDuplicated(PartitionCheck partition) {
-        LostWrites check = new LostWrites(partition, true);
+    public static void checkDuplicated(PartitionCheck partition, Report report) {
+        LostWrites check = new LostWrites(partition, report, true);
         if (!check.records.secondOffsets().isEmpty()) {
             check.unread();
         }
-        return check.found;
     }
 
     /** Reports all records of a topic that disappeared unexpectedly as lost, even those that were read. */
@@ -157,7 +156,8 @@ public final class LostWrites {
         } else if (partition.history().wasDeletedOnRequest(partition.number())) {
             found.addAnomaly(
                     AnomalyKind.LEGAL_LOSS,
-                    Ruling.permitted("recreate-topic: the topic was deleted on request"),
+                    Ruling.permitted("recreate-topic: the topic was deleted on request")
+                            .asNormal(),
                     () -> evidence(row, ", but no consumer read it before its topic was deleted", Records.NONE));
         } else if (!ofDuplicates) {
             found.note(
@@ -260,17 +260,19 @@ public final class LostWrites {
 
     private void report(int row, Ruling deletion, Ruling ruling, long detectedEvent, String detail) {
         found.markMissing(row, deletion, ruling);
-        if (isPhantomElsewhere(records.value(row)) || (ofDuplicates && ruling.isPermitted())) {
+        if (ofDuplicates && ruling.isPermitted()) {
             return;
         }
-        if (partition.scope().visible().seen(records.operation(row))) {
-            found.missing().add(new MissingRecord(partition, row, ruling, detectedEvent, detail));
-        } else {
-            found.addAnomaly(
-                    ruling.isPermitted() ? AnomalyKind.LEGAL_LOSS : AnomalyKind.LOST_WRITE,
-                    ruling,
-                    () -> evidence(row, detail, detectedEvent));
+        boolean misrouted = isPhantomElsewhere(records.value(row));
+        boolean torn = !misrouted && partition.scope().visible().seen(records.operation(row));
+        if (torn) {
+            partition.scope().missing().add(new MissingRecord(partition.number(), row, ruling, detectedEvent, detail));
         }
+        found.add(kind(ruling), ruling, misrouted || torn, () -> evidence(row, detail, detectedEvent));
+    }
+
+    static AnomalyKind kind(Ruling ruling) {
+        return ruling.isPermitted() ? AnomalyKind.LEGAL_LOSS : AnomalyKind.LOST_WRITE;
     }
 
     /** Returns whether the value was read in another partition to which it was not sent, which is a violation of its own. */
@@ -288,6 +290,13 @@ public final class LostWrites {
     }
 
     private AnomalyEvidence evidence(int row, String detail, long detectedEvent) {
+        return evidence(found, row, detail, detectedEvent);
+    }
+
+    /** Describes the acknowledgement of a record, followed by the detail that shows it missing. */
+    static AnomalyEvidence evidence(PartitionFindings found, int row, String detail, long detectedEvent) {
+        PartitionCheck partition = found.partition();
+        Records records = partition.records();
         long offset = records.offset(row);
         String where = offset == Event.UNKNOWN_OFFSET ? "at an unknown offset" : "at offset " + offset;
         String text = "value " + partition.value(row) + " was acknowledged " + where + " of " + partition.name() + " ("

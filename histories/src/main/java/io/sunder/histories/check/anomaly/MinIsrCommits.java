@@ -1,5 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
 import io.sunder.histories.check.rule.Ruling;
@@ -25,15 +26,15 @@ import java.util.TreeMap;
 public final class MinIsrCommits {
     private MinIsrCommits() {}
 
-    public static PartitionFindings check(PartitionCheck partition) {
-        PartitionFindings found = new PartitionFindings(partition);
+    public static void check(PartitionCheck partition, Report report) {
+        PartitionFindings found = new PartitionFindings(partition, report);
         int minimum = partition.contract().effectiveMinIsr();
         // Too few replicas at the time of a send only select its record. The proof is the number of replicas that can
         // have had the record, or the ISRs that a leader can have used.
         NavigableMap<Long, Boolean> smallIsr = smallIsrFrom(partition.timeline(), minimum);
         NavigableMap<Long, Boolean> fewRunning = fewRunningFrom(partition, minimum);
         if (!smallIsr.containsValue(true) && !fewRunning.containsValue(true)) {
-            return found;
+            return;
         }
         Records records = partition.records();
         for (int row = 0; row < records.size(); row++) {
@@ -43,7 +44,6 @@ public final class MinIsrCommits {
                 check(found, row, minimum);
             }
         }
-        return found;
     }
 
     /** Returns, by the event from which on it holds, whether the ISR was observed below the minimum. */

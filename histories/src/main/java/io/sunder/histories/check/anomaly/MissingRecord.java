@@ -5,7 +5,8 @@ import io.sunder.histories.check.rule.Ruling;
 /**
  * A missing record of a transaction that had another record read.
  *
+ * @param partition the number of its partition
  * @param detectedEvent index of the event that reveals the loss
  * @param detail a description of the evidence, starting with a comma
  */
-public record MissingRecord(PartitionCheck partition, int row, Ruling ruling, long detectedEvent, String detail) {}
+public record MissingRecord(int partition, int row, Ruling ruling, long detectedEvent, String detail) {}

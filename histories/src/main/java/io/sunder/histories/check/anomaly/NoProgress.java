@@ -1,5 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.ReadDelay.Wait;
 import io.sunder.histories.check.index.Records;
@@ -22,8 +23,8 @@ import java.util.stream.IntStream;
 public final class NoProgress {
     private NoProgress() {}
 
-    public static PartitionFindings check(PartitionCheck partition) {
-        PartitionFindings found = new PartitionFindings(partition);
+    public static void check(PartitionCheck partition, Report report) {
+        PartitionFindings found = new PartitionFindings(partition, report);
         for (StalledService stall : partition.history().stalls(partition.number())) {
             if (stall.isViolation()) {
                 found.addAnomaly(
@@ -46,7 +47,6 @@ public final class NoProgress {
                     unavailable(found, limitMs);
                     delayedReads(found, limitMs);
                 });
-        return found;
     }
 
     /** A group cannot start from offsets that a hanging transaction has committed. */

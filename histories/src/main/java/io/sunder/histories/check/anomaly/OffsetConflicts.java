@@ -3,12 +3,14 @@ package io.sunder.histories.check.anomaly;
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import it.unimi.dsi.fastutil.ints.IntList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -26,24 +28,25 @@ import java.util.stream.IntStream;
  * reader. There is one finding per value. A truncation excuses it only if it removed one of the copies.
  */
 public final class OffsetConflicts {
+    private static final Ruling AFTER_LOSS = Ruling.permitted("the next record takes the offset of one that was lost");
+
     private final PartitionCheck partition;
     private final Records records;
     private final PartitionFindings found;
 
-    private OffsetConflicts(PartitionCheck partition) {
+    private OffsetConflicts(PartitionCheck partition, Report report) {
         this.partition = partition;
         this.records = partition.records();
-        this.found = new PartitionFindings(partition);
+        this.found = new PartitionFindings(partition, report);
     }
 
-    public static PartitionFindings check(PartitionCheck partition) {
-        OffsetConflicts check = new OffsetConflicts(partition);
+    public static void check(PartitionCheck partition, Report report) {
+        OffsetConflicts check = new OffsetConflicts(partition, report);
         check.records.conflicts().forEach(check::conflict);
         partition.index().readTwice().forEach(check::readTwice);
         Map<Integer, List<Records.SecondOffset>> byValue = check.records.secondOffsets().stream()
                 .collect(Collectors.groupingBy(Records.SecondOffset::row, LinkedHashMap::new, Collectors.toList()));
         byValue.values().forEach(check::duplicate);
-        return check.found;
     }
 
     /** Only one record can have stayed at the offset. It is the one whose loss would be hardest to explain. */
@@ -54,6 +57,7 @@ public final class OffsetConflicts {
                 .filter(row -> !partition.reportedRecords().lost(row))
                 .toList();
         if (rows.size() < 2) {
+            conflictWithLostRecord(first.offset());
             return;
         }
         long detectedEvent = rows.stream().mapToLong(records::firstSeen).max().orElseThrow();
@@ -72,13 +76,36 @@ public final class OffsetConflicts {
         strictestFirst.stream()
                 .skip(1)
                 .filter(row -> !ruling.isForbidden())
-                .forEach(row -> found.reportedRecords().addMissing(row, false));
+                .forEach(row -> replaced(row, ruling, detectedEvent));
         int a = strictestFirst.get(0);
         int b = strictestFirst.get(1);
         Records.Conflict conflict = rows.indexOf(a) < rows.indexOf(b)
                 ? new Records.Conflict(first.offset(), a, b, records.firstSeen(b))
                 : new Records.Conflict(first.offset(), b, a, records.firstSeen(a));
         found.addAnomaly(AnomalyKind.INCONSISTENT_OFFSETS, ruling, () -> evidence(conflict));
+    }
+
+    private void replaced(int row, Ruling ruling, long detectedEvent) {
+        found.reportedRecords().addMissing(row, AnomalyClass.VIOLATION);
+        if (records.isAcknowledgedOccurrence(row)) {
+            found.addConsequence(
+                    LostWrites.kind(ruling),
+                    ruling,
+                    () -> LostWrites.evidence(found, row, ", but another record has that offset", detectedEvent));
+        }
+    }
+
+    /** The loss is listed. Readers have disagreed nevertheless, if they received both the lost record and another. */
+    private void conflictWithLostRecord(long offset) {
+        int[] read = records.rowsAt(offset).intStream().filter(records::wasRead).toArray();
+        if (read.length > 1) {
+            boolean forbidden = IntStream.of(read).anyMatch(partition::hasViolation);
+            Records.Conflict conflict = new Records.Conflict(offset, read[0], read[1], records.firstSeen(read[1]));
+            found.addConsequence(
+                    AnomalyKind.INCONSISTENT_OFFSETS,
+                    forbidden ? Ruling.FORBIDDEN : AFTER_LOSS,
+                    () -> evidence(conflict));
+        }
     }
 
     private long acknowledged(int row) {
@@ -123,16 +150,19 @@ public final class OffsetConflicts {
                 .duplicate(row, second.event())
                 .or(() -> removalOfCopies(rows, detectedEvent));
         ReportedRecords conflicts = found.reportedRecords();
-        if (rows.intStream()
+        boolean consequence = rows.intStream()
                 .anyMatch(copy -> conflicts.hasViolation(copy)
                         || partition.reportedRecords().hasViolation(copy)
-                        || (ruling.isPermitted() && conflicts.lost(copy)))) {
-            return;
+                        || (ruling.isPermitted() && conflicts.lost(copy)));
+        if (!consequence) {
+            rows.forEach(copy -> conflicts.add(copy, ruling.anomalyClass()));
+        } else if (rows.intStream().filter(records::wasRead).count() < 2) {
+            return; // the first copy was lost before anyone had read it
         }
-        rows.forEach(copy -> conflicts.add(copy, ruling.anomalyClass()));
-        found.addAnomaly(
+        found.add(
                 AnomalyKind.DUPLICATE,
                 ruling,
+                consequence,
                 () -> found.evidence(
                                 records.offset(second.copy()),
                                 row,

@@ -3,7 +3,6 @@ package io.sunder.histories.check.anomaly;
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.finding.FindingContext;
-import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
@@ -24,13 +23,18 @@ import io.sunder.histories.history.Event;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Findings.RecordValue;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The checkers' view of one partition: its evidence, its rules, and the records that already have a finding. */
@@ -42,24 +46,62 @@ public final class PartitionCheck {
     private final PartitionRules rules;
     private @Nullable EarliestSeen earliestSeen;
 
-    /**
-     * The state shared by the checks of all partitions of a history.
-     *
-     * @param reports creates empty reports
-     */
-    public record Scope(
-            HistoryIndex history,
-            FindingContext context,
-            VisibleTransactions visible,
-            ShareFetches shareFetches,
-            Supplier<Report> reports) {
-        public Scope(HistoryIndex history, TraceFile trace, Supplier<Report> reports) {
-            this(
-                    history,
-                    new FindingContext(history),
-                    new VisibleTransactions(history),
-                    new ShareFetches(trace),
-                    reports);
+    private ReportedRecords newlyReported = new ReportedRecords();
+
+    /** The state that the checks of all partitions of a history share, and what the checkers of transactions examine. */
+    public static final class Scope {
+        private final HistoryIndex history;
+        private final FindingContext context;
+        private final VisibleTransactions visible;
+        private final ShareFetches shareFetches;
+        private final List<ReportedRecords> reportedRecords;
+        private final Queue<MissingRecord> missing = new ConcurrentLinkedQueue<>();
+        private final Map<Integer, PartitionCheck> opened = new HashMap<>();
+
+        public Scope(HistoryIndex history, TraceFile trace) {
+            this.history = history;
+            this.context = new FindingContext(history);
+            this.visible = new VisibleTransactions(history);
+            this.shareFetches = new ShareFetches(trace);
+            this.reportedRecords = Stream.generate(ReportedRecords::new)
+                    .limit(history.partitionCount())
+                    .toList();
+        }
+
+        HistoryIndex history() {
+            return history;
+        }
+
+        FindingContext context() {
+            return context;
+        }
+
+        VisibleTransactions visible() {
+            return visible;
+        }
+
+        ShareFetches shareFetches() {
+            return shareFetches;
+        }
+
+        /** Returns the records that have a finding, by partition. */
+        List<ReportedRecords> reportedRecords() {
+            return reportedRecords;
+        }
+
+        /** Returns the missing records of transactions that had other records read, in no particular order. */
+        Queue<MissingRecord> missing() {
+            return missing;
+        }
+
+        /** Opens a partition for a checker of transactions. These run on one thread. */
+        PartitionCheck partition(int number) {
+            return opened.computeIfAbsent(number, unused -> new PartitionCheck(this, number));
+        }
+
+        /** Calls {@link PartitionCheck#endCheck} for the partitions that were opened. */
+        public void endCheck() {
+            opened.values().forEach(PartitionCheck::endCheck);
         }
     }
 
@@ -67,15 +109,15 @@ public final class PartitionCheck {
     record RuledRecord(int row, Ruling ruling, int count) {}
 
     /** Creates the view of the partition with the given id, with the records that earlier checkers reported. */
-    public PartitionCheck(Scope scope, int number, ReportedRecords reportedRecords) {
+    public PartitionCheck(Scope scope, int number) {
         this.scope = scope;
         this.number = number;
-        this.reportedRecords = reportedRecords;
+        this.reportedRecords = scope.reportedRecords.get(number);
         this.evidence = PartitionEvidence.of(scope.history, number);
         this.rules = PartitionRules.of(evidence);
     }
 
-    HistoryIndex history() {
+    public HistoryIndex history() {
         return scope.history;
     }
 
@@ -83,7 +125,7 @@ public final class PartitionCheck {
         return scope;
     }
 
-    int number() {
+    public int number() {
         return number;
     }
 
@@ -131,6 +173,17 @@ public final class PartitionCheck {
 
     ReportedRecords reportedRecords() {
         return reportedRecords;
+    }
+
+    /** Returns the records that the running checker has reported. */
+    ReportedRecords newlyReported() {
+        return newlyReported;
+    }
+
+    /** Ends the work of a checker: the later ones see the records that it has reported. */
+    public void endCheck() {
+        reportedRecords.add(newlyReported);
+        newlyReported = new ReportedRecords();
     }
 
     /** Returns whether a row exists and has been reported as a violation, or will be reported as a phantom. */

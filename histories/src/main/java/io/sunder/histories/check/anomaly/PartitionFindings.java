@@ -10,27 +10,19 @@ import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.RecordValue;
-import java.util.ArrayList;
+import io.sunder.histories.verdict.Findings.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
-/** The output of one checker for one partition: its findings, and the records that they cover. */
-public final class PartitionFindings {
+/** Adds the findings of a checker in one partition to a report, and marks the records that they cover. */
+final class PartitionFindings {
     private final PartitionCheck partition;
     private final Report report;
-    private final ReportedRecords reportedRecords = new ReportedRecords();
-    private final List<MissingRecord> missing = new ArrayList<>(0);
 
-    /** Creates an empty result with its own report. */
-    public PartitionFindings(PartitionCheck partition) {
-        this(partition, partition.scope().reports().get());
-    }
-
-    /** Creates a result that adds its findings to a shared report. */
-    public PartitionFindings(PartitionCheck partition, Report report) {
+    PartitionFindings(PartitionCheck partition, Report report) {
         this.partition = partition;
         this.report = report;
     }
@@ -39,18 +31,9 @@ public final class PartitionFindings {
         return partition;
     }
 
-    public Report report() {
-        return report;
-    }
-
-    /** Returns the records that need no further finding. */
-    public ReportedRecords reportedRecords() {
-        return reportedRecords;
-    }
-
-    /** Returns the missing records of transactions that had other records read. */
-    public List<MissingRecord> missing() {
-        return missing;
+    /** Returns the records that this checker has reported, and that need no further finding. */
+    ReportedRecords reportedRecords() {
+        return partition.newlyReported();
     }
 
     /**
@@ -75,24 +58,43 @@ public final class PartitionFindings {
 
     /** Adds an anomaly, whose class follows from the ruling. */
     void addAnomaly(AnomalyKind kind, Ruling ruling, Supplier<AnomalyEvidence> evidence) {
-        add(kind, ruling.anomalyClass(), ruling.clause(), evidence);
+        add(kind, ruling.anomalyClass(), ruling.role(), ruling.clause(), evidence);
+    }
+
+    /** Adds an anomaly that follows from another one. It is not listed beside that, but still breaks its guarantee. */
+    void addConsequence(AnomalyKind kind, Ruling ruling, Supplier<AnomalyEvidence> evidence) {
+        if (ruling.role() == Role.BREACH) {
+            add(kind, ruling.anomalyClass(), Role.CONSEQUENCE, ruling.clause(), evidence);
+        }
+    }
+
+    /** Adds an anomaly, as a consequence if another finding stands for it. */
+    void add(AnomalyKind kind, Ruling ruling, boolean consequence, Supplier<AnomalyEvidence> evidence) {
+        if (consequence) {
+            addConsequence(kind, ruling, evidence);
+        } else {
+            addAnomaly(kind, ruling, evidence);
+        }
     }
 
     /** Marks a record as missing. It was deleted if the cleanup policy explains that, and otherwise lost. */
     void markMissing(int row, Ruling deletion, Ruling ruling) {
-        reportedRecords.addMissing(row, !deletion.isForbidden());
-        reportedRecords.add(row, ruling.anomalyClass());
+        reportedRecords().addMissing(row, deletion.anomalyClass());
+        reportedRecords().add(row, ruling.anomalyClass());
     }
 
     /** Adds an informational finding. */
     void note(AnomalyKind kind, Optional<String> reason, Supplier<AnomalyEvidence> evidence) {
-        add(kind, AnomalyClass.NOTE, reason, evidence);
+        add(kind, AnomalyClass.NOTE, Role.NORMAL, reason, evidence);
     }
 
     private void add(
-            AnomalyKind kind, AnomalyClass anomalyClass, Optional<String> clause, Supplier<AnomalyEvidence> evidence) {
-        report.add(kind, anomalyClass, partition.name(), () -> example(clause, evidence.get()));
-        report.addLocation(kind, anomalyClass, partition.name(), evidence);
+            AnomalyKind kind,
+            AnomalyClass anomalyClass,
+            Role role,
+            Optional<String> clause,
+            Supplier<AnomalyEvidence> evidence) {
+        report.add(kind, anomalyClass, role, partition.name(), () -> example(clause, evidence.get()), evidence);
     }
 
     private AnomalyExample example(Optional<String> clause, AnomalyEvidence evidence) {

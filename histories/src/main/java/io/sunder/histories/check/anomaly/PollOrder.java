@@ -3,6 +3,7 @@ package io.sunder.histories.check.anomaly;
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
@@ -24,15 +25,15 @@ public final class PollOrder {
     private final Gaps gaps;
     private final PartitionFindings found;
 
-    private PollOrder(PartitionCheck partition) {
+    private PollOrder(PartitionCheck partition, Report report) {
         this.partition = partition;
         this.records = partition.records();
         this.gaps = partition.index().gaps();
-        this.found = new PartitionFindings(partition);
+        this.found = new PartitionFindings(partition, report);
     }
 
-    public static PartitionFindings check(PartitionCheck partition) {
-        PollOrder check = new PollOrder(partition);
+    public static void check(PartitionCheck partition, Report report) {
+        PollOrder check = new PollOrder(partition, report);
         for (int gap = 0; gap < check.gaps.size(); gap++) {
             check.skippedIn(gap);
             if (!partition.history().recordsSends()) {
@@ -41,12 +42,11 @@ public final class PollOrder {
         }
         for (PartitionIndex.PollRegression step : partition.index().pollRegressions()) {
             boolean ofGroup = step.ofGroup() && !step.withinPoll();
-            if (!ofGroup && !partition.hasViolation(step.row())) {
+            if (!ofGroup) {
                 check.regression(step);
             }
         }
         partition.index().truncatedReads().forEach(check::truncation);
-        return check.found;
     }
 
     /**
@@ -136,19 +136,22 @@ public final class PollOrder {
     }
 
     private void regression(PartitionIndex.PollRegression step) {
+        boolean consequence = partition.hasViolation(step.row());
         if (step.withinPoll()) {
-            found.addAnomaly(
+            found.add(
                     AnomalyKind.INT_NONMONOTONIC_POLL,
                     Ruling.FORBIDDEN,
+                    consequence,
                     () -> regression(step, "", " within one poll"));
             return;
         }
-        found.addAnomaly(
+        found.add(
                 AnomalyKind.NONMONOTONIC_POLL,
                 partition
                         .losses()
                         .ofPolledPosition(
                                 step.process(), step.previousOffset() + 1, step.previousEvent(), step.event()),
+                consequence,
                 () -> regression(step, " (" + partition.at(step.previousEvent()) + ")", ""));
     }
 
@@ -167,13 +170,15 @@ public final class PollOrder {
                 partition
                         .losses()
                         .ofPolledPosition(read.process(), read.lastOffset() + 1, read.lastEvent(), read.event()),
-                () -> found.evidence(offset, Records.NONE, text, read.lastEvent(), read.event()));
+                () -> found.evidence(offset, Records.NONE, text, read.lastEvent(), read.event())
+                        .upTo(Math.max(offset, read.lastOffset())));
     }
 
     private AnomalyEvidence regression(PartitionIndex.PollRegression step, String first, String then) {
         String text =
                 CONSUMER.named(step.process()) + " read offset " + step.previousOffset() + " of " + partition.name()
                         + first + " and then offset " + step.offset() + then + " (" + partition.at(step.event()) + ")";
-        return found.evidence(step.offset(), step.row(), text, step.previousEvent(), step.event());
+        return found.evidence(step.offset(), step.row(), text, step.previousEvent(), step.event())
+                .upTo(step.previousOffset());
     }
 }

@@ -2,6 +2,7 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.PRODUCER;
 
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.GroupProgress;
@@ -44,7 +45,9 @@ public final class Processing {
         this.history = history;
     }
 
-    public static void check(HistoryIndex history, IntFunction<PartitionFindings> partitions) {
+    public static void check(PartitionCheck.Scope scope, Report report) {
+        HistoryIndex history = scope.history();
+        IntFunction<PartitionFindings> partitions = number -> new PartitionFindings(scope.partition(number), report);
         Processing processing = new Processing(history);
         processing.collectOutputs(partitions);
         for (int partition = 0; partition < history.partitionCount(); partition++) {

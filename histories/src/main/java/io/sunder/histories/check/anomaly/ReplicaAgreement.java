@@ -1,5 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.LostRecords;
 import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
@@ -39,8 +40,8 @@ public final class ReplicaAgreement {
         this.compacts = contract.cleanupPolicy() == CleanupPolicy.COMPACT;
     }
 
-    public static PartitionFindings check(PartitionCheck partition) {
-        PartitionFindings found = new PartitionFindings(partition);
+    public static void check(PartitionCheck partition, Report report) {
+        PartitionFindings found = new PartitionFindings(partition, report);
         long healedEvent = lastHealEvent(partition);
         ReplicaAgreement agreement = new ReplicaAgreement(found);
         List<ObservedLog> distinctLogs = new ArrayList<>();
@@ -56,7 +57,6 @@ public final class ReplicaAgreement {
         partition.index().replicas().logs().stream()
                 .filter(log -> !agreement.hasViolation)
                 .forEach(agreement::compareWithClients);
-        return found;
     }
 
     /** Returns the end of the last fault that affected the partition or a replica that was read. */

@@ -1,6 +1,7 @@
 package io.sunder.histories.check.anomaly;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.EpochDrop;
 import io.sunder.histories.check.index.ReplicaIndex.HighWatermarkDrop;
@@ -25,8 +26,8 @@ public final class ReplicaRegressions {
      * Detects {@code high-watermark-regression}. A restarted node starts from its last checkpoint, so that is not a
      * finding. A follower adopts its leader's high watermark, and a new leader's may lag briefly, so a regression after a leader change is only a note.
      */
-    public static PartitionFindings highWatermarks(PartitionCheck partition) {
-        PartitionFindings found = new PartitionFindings(partition);
+    public static void highWatermarks(PartitionCheck partition, Report report) {
+        PartitionFindings found = new PartitionFindings(partition, report);
         for (HighWatermarkDrop drop : partition.index().replicas().highWatermarkDrops()) {
             boolean restarted = partition
                             .evidence()
@@ -37,7 +38,6 @@ public final class ReplicaRegressions {
                 reportDrop(found, drop);
             }
         }
-        return found;
     }
 
     private static void reportDrop(PartitionFindings found, HighWatermarkDrop drop) {
@@ -49,7 +49,7 @@ public final class ReplicaRegressions {
         if (!truncated.isPermitted() && lag.isPermitted()) {
             found.note(kind, lag.clause(), () -> evidence(found, drop));
         } else {
-            found.addAnomaly(kind, truncated.or(() -> lag), () -> evidence(found, drop));
+            found.addAnomaly(kind, truncated.or(lag::asNormal), () -> evidence(found, drop));
         }
     }
 
@@ -73,8 +73,8 @@ public final class ReplicaRegressions {
      * is one finding per replica and read. Compaction removes records but never changes them. A node with a disk fault
      * lacks its data until it has replicated it again.
      */
-    public static PartitionFindings truncations(PartitionCheck partition) {
-        PartitionFindings found = new PartitionFindings(partition);
+    public static void truncations(PartitionCheck partition, Report report) {
+        PartitionFindings found = new PartitionFindings(partition, report);
         for (LostRecords truncation : partition.index().replicas().lostRecords()) {
             int first = firstUncompacted(partition, truncation);
             if (first < truncation.count()) {
@@ -84,7 +84,6 @@ public final class ReplicaRegressions {
                         () -> evidence(found, truncation, first));
             }
         }
-        return found;
     }
 
     /**
@@ -111,7 +110,7 @@ public final class ReplicaRegressions {
     static Ruling ruling(PartitionCheck partition, LostRecords lost) {
         int first = firstUncompacted(partition, lost);
         if (first == lost.count()) {
-            return Ruling.permitted("cleanup-policy=compact");
+            return Ruling.permitted("cleanup-policy=compact").asNormal();
         }
         long offset = lost.offsets().getLong(first);
         OptionalInt row = partition
@@ -130,7 +129,8 @@ public final class ReplicaRegressions {
                 .diskFault(lost.replica(), lost.observedAt(), lost.event())
                 .filter(fault -> !lost.replaced())
                 .map(fault -> Ruling.permitted("fault " + fault.id() + " (" + fault.kind()
-                        + ") destroyed it on this replica's disk, and the other replicas have it"))
+                                + ") destroyed it on this replica's disk, and the other replicas have it")
+                        .asNormal())
                 .orElse(Ruling.FORBIDDEN));
     }
 
@@ -155,8 +155,8 @@ public final class ReplicaRegressions {
      * Detects {@code epoch-regression}, where the leader epochs in a replica's log decrease, and {@code epoch-fork},
      * where the observer saw two leaders in one epoch. The controller assigns epochs, so no contract allows either.
      */
-    public static PartitionFindings epochs(PartitionCheck partition) {
-        PartitionFindings found = new PartitionFindings(partition);
+    public static void epochs(PartitionCheck partition, Report report) {
+        PartitionFindings found = new PartitionFindings(partition, report);
         for (EpochDrop drop : partition.index().replicas().epochDrops()) {
             found.addAnomaly(
                     AnomalyKind.EPOCH_REGRESSION,
@@ -183,6 +183,5 @@ public final class ReplicaRegressions {
                             fork.event(),
                             fork.otherEvent()));
         }
-        return found;
     }
 }

@@ -3,6 +3,7 @@ package io.sunder.histories.check.anomaly;
 import static io.sunder.histories.history.ClientRole.PRODUCER;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.RisingOffsets;
 import io.sunder.histories.check.rule.Ruling;
@@ -39,14 +40,14 @@ public final class SendOrder {
     private final PartitionFindings found;
     private @Nullable RisingOffsets endOffsets;
 
-    private SendOrder(PartitionCheck partition) {
+    private SendOrder(PartitionCheck partition, Report report) {
         this.partition = partition;
         this.records = partition.records();
-        this.found = new PartitionFindings(partition);
+        this.found = new PartitionFindings(partition, report);
     }
 
-    public static PartitionFindings check(PartitionCheck partition) {
-        SendOrder check = new SendOrder(partition);
+    public static void check(PartitionCheck partition, Report report) {
+        SendOrder check = new SendOrder(partition, report);
         if (partition.index().sendsOutOfOrder()) {
             check.acrossOperations();
         }
@@ -56,7 +57,6 @@ public final class SendOrder {
         if (partition.index().sendAttributes().hasProducers()) {
             check.withinProducers();
         }
-        return check.found;
     }
 
     private static Long2IntOpenHashMap rows() {

@@ -10,7 +10,6 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -32,25 +31,27 @@ public final class TornTransactions {
     }
 
     /** Reports the missing records of all partitions, in transaction order. The strictest ruling on a transaction counts. */
-    public static void check(PartitionCheck.Scope scope, List<MissingRecord> missing, Report report) {
+    public static void check(PartitionCheck.Scope scope, Report report) {
         Comparator<MissingRecord> order = Comparator.comparing(
                         (MissingRecord one) -> one.ruling().answer(), Comparator.reverseOrder())
-                .thenComparing(one -> one.partition().name())
+                .thenComparing(one -> scope.partition(one.partition()).name())
                 .thenComparingInt(MissingRecord::row);
         Map<Integer, MissingRecord> worst = new TreeMap<>();
-        for (MissingRecord one : missing) {
+        for (MissingRecord one : scope.missing()) {
             worst.merge(
-                    one.partition().records().operation(one.row()), one, (a, b) -> order.compare(a, b) <= 0 ? a : b);
+                    scope.partition(one.partition()).records().operation(one.row()),
+                    one,
+                    (a, b) -> order.compare(a, b) <= 0 ? a : b);
         }
         TornTransactions torn = new TornTransactions(scope);
         worst.forEach((transaction, one) -> {
-            PartitionFindings found = new PartitionFindings(one.partition(), report);
+            PartitionFindings found = new PartitionFindings(scope.partition(one.partition()), report);
             found.addAnomaly(AnomalyKind.TORN_TXN, one.ruling(), () -> torn.evidence(transaction, one, found));
         });
     }
 
     private AnomalyEvidence evidence(int transaction, MissingRecord missing, PartitionFindings found) {
-        PartitionCheck partition = missing.partition();
+        PartitionCheck partition = found.partition();
         PartitionIndex seen = history.partition(visible.partition(transaction));
         Records records = partition.records();
         long offset = records.offset(missing.row()) >= 0

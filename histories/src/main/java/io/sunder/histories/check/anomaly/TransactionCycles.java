@@ -11,7 +11,6 @@ import io.sunder.histories.check.anomaly.Dependencies.RecordRef;
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.FindingContext;
 import io.sunder.histories.check.finding.Report;
-import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.graph.CycleFinder;
 import io.sunder.histories.check.graph.CycleFinder.CycleStep;
 import io.sunder.histories.check.graph.Graph;
@@ -27,6 +26,7 @@ import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.RecordValue;
+import io.sunder.histories.verdict.Findings.Role;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -82,8 +82,8 @@ public final class TransactionCycles {
     }
 
     /** Finds and reports all cycles, ignoring the records of each partition that already have a finding. */
-    public static void check(PartitionCheck.Scope scope, List<ReportedRecords> reportedRecords, Report report) {
-        new TransactionCycles(scope, new Dependencies(scope.history(), reportedRecords), report).check();
+    public static void check(PartitionCheck.Scope scope, Report report) {
+        new TransactionCycles(scope, new Dependencies(scope.history(), scope.reportedRecords()), report).check();
     }
 
     private void check() {
@@ -146,11 +146,12 @@ public final class TransactionCycles {
                 ? AnomalyClass.NOTE
                 : clause.isPresent() ? AnomalyClass.ALLOWED : AnomalyClass.VIOLATION;
         AnomalyExample example = example(cycle, clause);
-        report.add(kind(cycle, misses), anomalyClass, example.partition(), () -> example);
-        report.addLocation(
+        report.add(
                 kind(cycle, misses),
                 anomalyClass,
+                noteReason.isPresent() ? Role.NORMAL : Role.BREACH,
                 example.partition(),
+                () -> example,
                 () -> new AnomalyEvidence(
                         example.offset().orElse(Event.UNKNOWN_OFFSET),
                         OptionalLong.empty(),

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.Records;
@@ -26,19 +27,18 @@ public final class UnknownOutcomes {
     private final PartitionFindings found;
     private final HeldBackRecords heldBack;
 
-    private UnknownOutcomes(PartitionCheck partition) {
+    private UnknownOutcomes(PartitionCheck partition, Report report) {
         this.partition = partition;
         this.records = partition.records();
-        this.found = new PartitionFindings(partition);
+        this.found = new PartitionFindings(partition, report);
         this.heldBack = new HeldBackRecords(found);
     }
 
-    public static PartitionFindings check(PartitionCheck partition) {
-        UnknownOutcomes check = new UnknownOutcomes(partition);
+    public static void check(PartitionCheck partition, Report report) {
+        UnknownOutcomes check = new UnknownOutcomes(partition, report);
         if (partition.records().hasOperations() && partition.contract().isolation() == Isolation.READ_COMMITTED) {
             check.check();
         }
-        return check.found;
     }
 
     private void check() {
@@ -176,6 +176,6 @@ public final class UnknownOutcomes {
         Ruling deletion = partition.rules().cleanup().deletion(row, kind, detectedEvent);
         Ruling ruling = deletion.or(() -> partition.losses().ofVisibleRecord(row, detectedEvent));
         found.markMissing(row, deletion, ruling);
-        found.missing().add(new MissingRecord(partition, row, ruling, detectedEvent, detail));
+        partition.scope().missing().add(new MissingRecord(partition.number(), row, ruling, detectedEvent, detail));
     }
 }

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.RisingOffsets;
 import io.sunder.histories.check.rule.Ruling;
@@ -18,12 +19,12 @@ import java.util.Optional;
 public final class UnstableEndOffsets {
     private UnstableEndOffsets() {}
 
-    public static PartitionFindings check(PartitionCheck partition) {
-        PartitionFindings found = new PartitionFindings(partition);
+    public static void check(PartitionCheck partition, Report report) {
+        PartitionFindings found = new PartitionFindings(partition, report);
         if (!partition.index().hasTransactions()
                 || !partition.transactions().commitsTimed()
                 || partition.contract().isolation() != Isolation.READ_COMMITTED) {
-            return found;
+            return;
         }
         Records records = partition.records();
         RisingOffsets endOffsets = partition.index().endOffsets().requestedSince(EventIndex.NONE);
@@ -42,7 +43,6 @@ public final class UnstableEndOffsets {
                 }
             }
         }
-        return found;
     }
 
     /** Returns whether the record has no other violation, and is the only one ever seen at its offset. */

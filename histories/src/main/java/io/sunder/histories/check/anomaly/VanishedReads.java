@@ -1,5 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.Records;
@@ -29,33 +30,31 @@ public final class VanishedReads {
 
     private record Proof(Ruling deletion, Ruling ruling, long detectedEvent, Supplier<String> detail) {}
 
-    private VanishedReads(PartitionCheck partition) {
+    private VanishedReads(PartitionCheck partition, Report report) {
         this.partition = partition;
         this.records = partition.records();
         this.gaps = partition.index().gaps();
-        this.found = new PartitionFindings(partition);
+        this.found = new PartitionFindings(partition, report);
         skippedBy.defaultReturnValue(Records.NONE);
     }
 
     /** Reports the records that were skipped, or that lie beyond the end of the final read. */
-    public static PartitionFindings check(PartitionCheck partition) {
-        VanishedReads check = new VanishedReads(partition);
+    public static void check(PartitionCheck partition, Report report) {
+        VanishedReads check = new VanishedReads(partition, report);
         for (int gap = 0; gap < check.gaps.size(); gap++) {
             check.checkGap(gap);
         }
         check.skips.forEach(check::report);
         partition.finalRead().ifPresent(check::checkBeyondLogEnd);
-        return check.found;
     }
 
     /** Reports the records that were acknowledged and read, and whose offset held another value in the final read. */
-    public static PartitionFindings checkReplaced(PartitionCheck partition) {
-        VanishedReads check = new VanishedReads(partition);
+    public static void checkReplaced(PartitionCheck partition, Report report) {
+        VanishedReads check = new VanishedReads(partition, report);
         partition
                 .finalRead()
                 .ifPresent(
                         read -> check.records.conflicts().forEach(conflict -> check.replaced(conflict.offset(), read)));
-        return check.found;
     }
 
     private boolean isUnreported(int row) {

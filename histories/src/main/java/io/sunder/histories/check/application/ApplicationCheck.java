@@ -1,5 +1,7 @@
 package io.sunder.histories.check.application;
 
+import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.ApplicationTimeline;
 import io.sunder.histories.check.timeline.ApplicationTimeline.Recorded;
@@ -12,6 +14,7 @@ import io.sunder.histories.history.ApplicationEvent.InstanceChanged;
 import io.sunder.histories.history.ApplicationEvent.InstanceState;
 import io.sunder.histories.history.ApplicationEvent.ResultSet;
 import io.sunder.histories.history.ApplicationResult;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.InstanceNames;
@@ -21,11 +24,10 @@ import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.ApplicationSummary;
 import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.UnknownReason.Kind;
-import io.sunder.histories.verdict.Verdict;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -52,31 +54,27 @@ public final class ApplicationCheck {
         this.trace = new ApplicationTrace(contract, timeline);
     }
 
-    /** Returns a verdict with the results of this check added. The trace is read only if the user has clients in the run. */
-    public static Verdict addTo(Verdict verdict, HistoryIndex history, TraceFile file) {
+    /** Checks a run. The trace is read only if the user has clients in it. */
+    public static void check(RunEvidence run, Report report) {
+        HistoryIndex history = run.history();
         Optional<ApplicationContract> contract = history.header().flatMap(HistoryHeader::application);
         Optional<String> ownPrefix =
                 history.externalLogs().start().map(start -> start.read().ownClientPrefix());
         if (contract.isEmpty() && ownPrefix.isEmpty()) {
-            return verdict;
+            return;
         }
         RiskySettings risks = new RiskySettings(
                 contract,
                 request -> InstanceNames.number(request.from()).isPresent()
                         || (contract.isEmpty() && !request.clientId().startsWith(ownPrefix.orElseThrow())));
-        try {
-            if (contract.isEmpty()) {
-                read(file, risks);
-                return verdict.with(Optional.empty(), risks.found());
-            }
+        if (contract.isEmpty()) {
+            read(run.trace(), risks);
+        } else {
             ApplicationCheck check = new ApplicationCheck(history, contract.get());
-            boolean complete = read(file, risks.andThen(check.trace)) && !check.trace.hasGap();
-            return check.addTo(verdict, complete).with(Optional.of(check.summary()), risks.found());
-        } catch (RuntimeException e) {
-            UnknownReason crash =
-                    new UnknownReason(Kind.CHECKER_CRASHED, "the checker for the application crashed: " + e);
-            return verdict.with(verdict.findings(), concat(verdict.unknown(), List.of(crash)), verdict.clients());
+            check.compare(read(run.trace(), risks.andThen(check.trace)) && !check.trace.hasGap(), report);
+            report.add(check.summary());
         }
+        risks.found().forEach(report::add);
     }
 
     /** Returns whether the trace is complete. The check of the invariants reports a damaged one. */
@@ -88,31 +86,24 @@ public final class ApplicationCheck {
         }
     }
 
-    private Verdict addTo(Verdict verdict, boolean completeTrace) {
+    private void compare(boolean completeTrace, Report report) {
         Optional<List<Recorded<ApplicationResult>>> actual = results(ResultSet.ACTUAL);
         Optional<List<ApplicationResult>> expected = expected();
-        List<Findings> findings = List.of();
         long pending = 0;
         if (actual.isPresent() && expected.isPresent()) {
             ResultComparison comparison = new ResultComparison(history, contract, inputs, expected.get(), actual.get());
-            findings = findings(comparison, actual.get());
+            findings(comparison, actual.get()).forEach(report::add);
             pending = comparison.pending();
             requireTested(expected.get().isEmpty(), completeTrace);
+            report.tested(
+                    Guarantee.PROCESSING, GuaranteeText.counted(actual.get().size(), "result"));
         }
         requireCaughtUp(pending);
-        findings.stream()
-                .filter(found -> found.anomalyClass() == AnomalyClass.UNDECIDED)
-                .forEach(found -> unknown.add(new UnknownReason(
-                        Kind.UNDECIDED_ANOMALY,
-                        found.count() + " " + found.kind().json() + " cannot be decided: "
-                                + found.examples().get(0).clause().orElseThrow())));
         // A slice omits evidence, and a cluster that never became ready has a more specific reason.
-        boolean explained = !history.expectations().complete()
-                || !history.faults().notes().neverReady().isEmpty();
-        List<Findings> all = concat(verdict.findings(), findings).stream()
-                .sorted(Comparator.comparing(Findings::kind))
-                .toList();
-        return verdict.with(all, concat(verdict.unknown(), explained ? List.of() : unknown), verdict.clients());
+        if (history.expectations().complete()
+                && history.faults().notes().neverReady().isEmpty()) {
+            unknown.forEach(report::add);
+        }
     }
 
     private Optional<List<ApplicationResult>> expected() {

@@ -8,7 +8,7 @@ import io.sunder.histories.check.timeline.ApplicationTimeline.Recorded;
 import io.sunder.histories.history.ApplicationContract;
 import io.sunder.histories.history.ApplicationContract.Compare;
 import io.sunder.histories.history.ApplicationContract.Expected;
-import io.sunder.histories.history.ApplicationContract.Guarantee;
+import io.sunder.histories.history.ApplicationContract.ProcessingGuarantee;
 import io.sunder.histories.history.ApplicationEvent.CatchUp;
 import io.sunder.histories.history.ApplicationResult;
 import io.sunder.histories.history.ApplicationResult.Position;
@@ -209,7 +209,7 @@ final class ResultComparison {
 
     private void duplicated(
             Optional<String> id, Optional<Input> input, List<Recorded<ApplicationResult>> copies, long extra) {
-        Ruling ruling = contract.guarantee() == Guarantee.AT_LEAST_ONCE
+        Ruling ruling = contract.guarantee() == ProcessingGuarantee.AT_LEAST_ONCE
                 ? Ruling.permitted("the application guarantees at-least-once processing")
                 : ruling(doubtAboutAggregate(input)
                         .or(() -> input.filter(one ->
@@ -271,7 +271,7 @@ final class ResultComparison {
     }
 
     private static Ruling ruling(Optional<String> doubt) {
-        return doubt.map(Ruling::undecided).orElse(Ruling.FORBIDDEN);
+        return doubt.map(Ruling::undecided).orElse(Ruling.FORBIDDEN).asNormal();
     }
 
     private static String subject(Optional<String> id, Optional<Input> input) {

@@ -80,6 +80,7 @@ final class ResultFindings {
         return new Findings(
                 same.get(0).key.kind,
                 same.get(0).key.anomalyClass,
+                same.get(0).anomalies.get(0).ruling().role(),
                 count,
                 same.stream()
                         .collect(Collectors.groupingBy(

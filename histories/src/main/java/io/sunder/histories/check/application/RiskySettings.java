@@ -1,7 +1,7 @@
 package io.sunder.histories.check.application;
 
 import io.sunder.histories.history.ApplicationContract;
-import io.sunder.histories.history.ApplicationContract.Guarantee;
+import io.sunder.histories.history.ApplicationContract.ProcessingGuarantee;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.GroupApi;
@@ -80,7 +80,7 @@ final class RiskySettings implements Consumer<TraceEntry> {
     /** A sink cannot use Kafka's transactions for its results. */
     private boolean needsTransactions(Predicate<ApplicationContract> concerned) {
         return application
-                .filter(contract -> contract.guarantee() == Guarantee.EXACTLY_ONCE && !contract.isSink())
+                .filter(contract -> contract.guarantee() == ProcessingGuarantee.EXACTLY_ONCE && !contract.isSink())
                 .filter(concerned)
                 .isPresent();
     }

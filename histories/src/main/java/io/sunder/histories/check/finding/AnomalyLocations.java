@@ -2,6 +2,7 @@ package io.sunder.histories.check.finding;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.LogTruncation;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
@@ -123,7 +124,8 @@ public final class AnomalyLocations {
         Records records =
                 history.partition(history.partitionIds().id(partition)).records();
         Causes causes = new Causes(
-                partition, kind.canResultFromTruncation() ? history.cluster().replicas() : new ReplicaTimeline());
+                history.cluster().partition(partition),
+                kind.canResultFromTruncation() ? history.cluster().replicas() : new ReplicaTimeline());
         Map<Optional<Cause>, ExtentBuilder> builders = new LinkedHashMap<>();
         for (int i = 0; i < offsets.size(); i++) {
             long writtenNanos = history.times().time(writtenEvent(i, records));
@@ -202,7 +204,8 @@ public final class AnomalyLocations {
 
         private final Map<ReplicaReport, Cause> elections = new LinkedHashMap<>();
 
-        Causes(String partition, ReplicaTimeline timeline) {
+        Causes(PartitionTimeline leaders, ReplicaTimeline timeline) {
+            String partition = leaders.name();
             this.roles = timeline.roles(partition);
             this.cuts = timeline.truncations(partition);
 
@@ -210,7 +213,8 @@ public final class AnomalyLocations {
                     .forEach(report -> reports.computeIfAbsent(report.broker(), broker -> new TreeMap<>())
                             .put(report.time(), report));
             timeline.elections(partition)
-                    .forEach(start -> elections.put(start, ReplicaTimeline.election(partition, start)));
+                    .forEach(start ->
+                            elections.put(start, ReplicaTimeline.election(partition, leaders.leaderChanges(), start)));
         }
 
         Optional<Cause> decisive(long offset, long writtenNanos, long detectedNanos) {

@@ -1,23 +1,37 @@
 package io.sunder.histories.check.finding;
 
+import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
+import io.sunder.histories.check.finding.CheckResult.Tested;
+import io.sunder.histories.check.finding.CheckResult.Untested;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.ApplicationSummary;
+import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
+import io.sunder.histories.verdict.Findings.Role;
+import io.sunder.histories.verdict.GuaranteeResult.Gap;
+import io.sunder.histories.verdict.RecordCounts;
+import io.sunder.histories.verdict.RiskySetting;
+import io.sunder.histories.verdict.UnknownReason;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Counts findings, and keeps the first examples of each kind and class. The text of further findings is built only for
- * the context sample, or if a filter needs it.
+ * Receives the output of {@link Checker}s, and applies the claim to their findings. It counts all findings and keeps the
+ * first examples. The text of further ones is built only for the context sample, or if a filter needs it. Not
+ * thread-safe.
  */
 public final class Report {
     /** Maximum number of findings of one kind and class whose context is sampled. Building their text is expensive. */
@@ -25,6 +39,8 @@ public final class Report {
 
     /** Maximum number of matching findings to keep. Further ones are only counted. */
     public static final int MAX_MATCHES = 1_000;
+
+    private record Key(AnomalyKind kind, AnomalyClass anomalyClass, Role role) {}
 
     private static final class Cell {
         private long count;
@@ -35,66 +51,124 @@ public final class Report {
         private final Map<String, AnomalyLocations> locations = new TreeMap<>();
     }
 
-    private final Map<AnomalyKind, Map<AnomalyClass, Cell>> cells = new EnumMap<>(AnomalyKind.class);
-    private final List<Finding> matches = new ArrayList<>();
+    private final HistoryIndex history;
     private final int maxExamples;
-    private final boolean filtering;
-    private final Predicate<Finding> filter;
+    private final Optional<Predicate<Finding>> filter;
+    private final Map<Key, Cell> cells = new LinkedHashMap<>();
+    private final List<Findings> grouped = new ArrayList<>();
+    private final List<Finding> matches = new ArrayList<>();
+    private final List<UnknownReason> unknown = new ArrayList<>();
+    private final List<Tested> tested = new ArrayList<>();
+    private final List<Untested> untested = new ArrayList<>();
+    private final List<PartitionSummary> partitions = new ArrayList<>();
+    private final List<RiskySetting> riskySettings = new ArrayList<>();
+    private RecordCounts records = RecordCounts.NONE;
+    private Optional<ClientCoverage> clients = Optional.empty();
+    private Optional<ApplicationSummary> application = Optional.empty();
 
-    /** Creates a report without a filter that keeps up to {@code maxExamples} examples of each kind and class. */
-    public Report(int maxExamples) {
+    /**
+     * Creates an empty report.
+     *
+     * @param maxExamples the number of examples to keep of each kind and class
+     * @param filter selects further findings to keep, as {@link #matches}
+     */
+    public Report(HistoryIndex history, int maxExamples, Optional<Predicate<Finding>> filter) {
+        this.history = history;
         this.maxExamples = maxExamples;
-        filtering = false;
-        filter = finding -> false;
-    }
-
-    /** Creates a report that also keeps up to {@link #MAX_MATCHES} findings that match the filter. */
-    public Report(Predicate<Finding> filter) {
-        maxExamples = Findings.DEFAULT_EXAMPLES;
-        filtering = true;
         this.filter = filter;
     }
 
-    /** Adds a finding in a partition. */
-    public void add(AnomalyKind kind, AnomalyClass anomalyClass, String partition, Supplier<AnomalyExample> example) {
-        Cell cell = cell(kind, anomalyClass);
+    /** Adds one finding in a partition. */
+    public void add(
+            AnomalyKind kind,
+            AnomalyClass anomalyClass,
+            Role role,
+            String partition,
+            Supplier<AnomalyExample> example,
+            Supplier<AnomalyEvidence> location) {
+        Key key = claimed(kind, anomalyClass, role);
+        Cell cell = cells.computeIfAbsent(key, unused -> new Cell());
         cell.count++;
         cell.byPartition.merge(partition, 1L, Long::sum);
         boolean room = cell.examples.size() < maxExamples;
-        if (room || filtering || cell.contextSampleSize < MAX_CONTEXT_SAMPLE) {
+        if (room || filter.isPresent() || cell.contextSampleSize < MAX_CONTEXT_SAMPLE) {
             AnomalyExample built = example.get();
             cell.contextSampleSize++;
             built.context().forEach(description -> cell.context.merge(description, 1L, Long::sum));
             if (room) {
                 cell.examples.add(built);
             }
-            keepIfMatching(new Finding(kind, anomalyClass, built));
+            keepIfMatching(new Finding(key.kind, key.anomalyClass, role, built));
         }
-    }
-
-    /** Records the location of an added finding, unless it is a note. */
-    public void addLocation(
-            AnomalyKind kind, AnomalyClass anomalyClass, String partition, Supplier<AnomalyEvidence> evidence) {
         if (anomalyClass != AnomalyClass.NOTE) {
-            cell(kind, anomalyClass)
-                    .locations
-                    .computeIfAbsent(partition, name -> new AnomalyLocations(kind, anomalyClass, name))
-                    .add(evidence.get());
+            cell.locations
+                    .computeIfAbsent(partition, name -> new AnomalyLocations(key.kind, key.anomalyClass, name))
+                    .add(location.get());
         }
     }
 
-    public List<AnomalyLocations> locations() {
-        return cells.values().stream()
-                .flatMap(classes -> classes.values().stream())
-                .flatMap(cell -> cell.locations.values().stream())
-                .toList();
+    /** Adds findings that their checker has grouped into extents. All of their examples are kept. */
+    public void add(Findings found) {
+        Key key = claimed(found.kind(), found.anomalyClass(), found.role());
+        Findings classified = found.as(key.kind, key.anomalyClass, key.role);
+        grouped.add(classified);
+        classified.each().forEach(this::keepIfMatching);
     }
 
-    /** Keeps a finding if it matches the filter, without counting it. */
-    public void keepIfMatching(Finding finding) {
-        if (matches.size() < MAX_MATCHES && filter.test(finding)) {
+    /** Whatever breaks a claimed guarantee is a violation, even if the settings permit it or may do so. */
+    private Key claimed(AnomalyKind kind, AnomalyClass anomalyClass, Role role) {
+        return role != Role.NORMAL && history.claim().guarantees().contains(kind.guarantee())
+                ? new Key(kind == AnomalyKind.LEGAL_LOSS ? AnomalyKind.LOST_WRITE : kind, AnomalyClass.VIOLATION, role)
+                : new Key(kind, anomalyClass, role);
+    }
+
+    private void keepIfMatching(Finding finding) {
+        if (matches.size() < MAX_MATCHES && filter.isPresent() && filter.get().test(finding)) {
             matches.add(finding);
         }
+    }
+
+    /** Adds a reason why the verdict cannot be valid. */
+    public void add(UnknownReason reason) {
+        unknown.add(reason);
+    }
+
+    /** Adds what became of some acknowledged records. */
+    public void add(RecordCounts counts) {
+        records = records.plus(counts);
+    }
+
+    public void add(PartitionSummary partition) {
+        partitions.add(partition);
+    }
+
+    public void add(ClientCoverage coverage) {
+        clients = Optional.of(coverage);
+    }
+
+    public void add(ApplicationSummary summary) {
+        application = Optional.of(summary);
+    }
+
+    public void add(RiskySetting setting) {
+        riskySettings.add(setting);
+    }
+
+    /** Records that a guarantee was checked on some evidence, such as {@code 3,715 polls}. */
+    public void tested(Guarantee guarantee, String evidence) {
+        tested.add(new Tested(guarantee, evidence));
+    }
+
+    /** Records that a part of a guarantee was not checked; see {@link Gap}. */
+    public void untested(Guarantee guarantee, String what, String why) {
+        untested.add(new Untested(guarantee, new Gap(what, why)));
+    }
+
+    /** Returns the locations of the single findings, other than notes and consequences. */
+    public Stream<AnomalyLocations> locations() {
+        return cells.entrySet().stream()
+                .filter(entry -> entry.getKey().role != Role.CONSEQUENCE)
+                .flatMap(entry -> entry.getValue().locations.values().stream());
     }
 
     /** Returns the findings that matched the filter. */
@@ -102,49 +176,30 @@ public final class Report {
         return matches;
     }
 
-    /** Appends the findings of another report. */
-    public void addAll(Report other) {
-        other.cells.forEach((kind, classes) -> classes.forEach((anomalyClass, found) -> {
-            Cell cell = cell(kind, anomalyClass);
-            cell.count += found.count;
-            cell.contextSampleSize += found.contextSampleSize;
-            found.byPartition.forEach((partition, count) -> cell.byPartition.merge(partition, count, Long::sum));
-            found.context.forEach((description, count) -> cell.context.merge(description, count, Long::sum));
-            found.locations.forEach(
-                    (partition, more) -> cell.locations.merge(partition, more, AnomalyLocations::merge));
-            int room = maxExamples - cell.examples.size();
-            cell.examples.addAll(found.examples.subList(0, Math.min(room, found.examples.size())));
-        }));
-        int room = MAX_MATCHES - matches.size();
-        matches.addAll(other.matches.subList(0, Math.min(room, other.matches.size())));
-    }
-
-    private Cell cell(AnomalyKind kind, AnomalyClass anomalyClass) {
-        return cells.computeIfAbsent(kind, k -> new EnumMap<>(AnomalyClass.class))
-                .computeIfAbsent(anomalyClass, c -> new Cell());
-    }
-
-    /** Returns the findings by kind, with the most severe class first. */
-    public List<Findings> findings(HistoryIndex history) {
-        List<Findings> findings = new ArrayList<>();
-        cells.forEach((kind, classes) -> {
-            List<AnomalyClass> found = new ArrayList<>(classes.keySet());
-            found.sort((a, b) -> b.compareTo(a));
-            for (AnomalyClass anomalyClass : found) {
-                Cell cell = cell(kind, anomalyClass);
-                findings.add(new Findings(
-                        kind,
-                        anomalyClass,
-                        cell.count,
-                        cell.byPartition,
-                        cell.context,
-                        cell.contextSampleSize,
-                        cell.examples,
-                        cell.locations.values().stream()
-                                .flatMap(locations -> locations.extents(history).stream())
-                                .toList()));
-            }
-        });
-        return findings;
+    /** Returns everything that was reported. */
+    public CheckResult result() {
+        List<Findings> findings = new ArrayList<>(grouped);
+        cells.forEach((key, cell) -> findings.add(new Findings(
+                key.kind,
+                key.anomalyClass,
+                key.role,
+                cell.count,
+                cell.byPartition,
+                cell.context,
+                cell.contextSampleSize,
+                cell.examples,
+                cell.locations.values().stream()
+                        .flatMap(locations -> locations.extents(history).stream())
+                        .toList())));
+        return new CheckResult(
+                Findings.merge(findings),
+                unknown,
+                tested,
+                untested,
+                records,
+                partitions,
+                clients,
+                application,
+                riskySettings);
     }
 }

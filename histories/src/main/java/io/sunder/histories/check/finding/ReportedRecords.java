@@ -25,6 +25,7 @@ public final class ReportedRecords {
     private final BitSet violations = new BitSet(0);
     private final BitSet missing = new BitSet(0);
     private final BitSet deleted = new BitSet(0);
+    private final BitSet doubtful = new BitSet(0);
     private final BitSet misplaced = new BitSet(0);
     private final BitSet readEarly = new BitSet(0);
     private final Map<GroupProgress, OffsetRanges> skipped = new HashMap<>(0);
@@ -61,10 +62,19 @@ public final class ReportedRecords {
         return skipped.containsKey(group) && skipped.get(group).has(offset);
     }
 
-    public void addMissing(int row, boolean byPolicy) {
+    /** Returns whether the record is missing, and the evidence does not show whether the cleanup policy explains that. */
+    public boolean mayBeLost(int row) {
+        return doubtful.get(row);
+    }
+
+    /** Marks a record as missing. {@code deletion} is the class that its removal by the cleanup policy would have. */
+    public void addMissing(int row, AnomalyClass deletion) {
         missing.set(row);
-        if (byPolicy) {
+        if (deletion != AnomalyClass.VIOLATION) {
             deleted.set(row);
+        }
+        if (deletion == AnomalyClass.UNDECIDED) {
+            doubtful.set(row);
         }
     }
 
@@ -86,6 +96,7 @@ public final class ReportedRecords {
         violations.or(more.violations);
         missing.or(more.missing);
         deleted.or(more.deleted);
+        doubtful.or(more.doubtful);
         misplaced.or(more.misplaced);
         readEarly.or(more.readEarly);
         skipped.putAll(more.skipped); // only one checker reports groups

@@ -8,6 +8,7 @@ import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults;
+import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
@@ -59,7 +60,11 @@ public final class HistoryIndex implements HistoryVisitor {
 
     private ReadSummary summary = new ReadSummary(0, Optional.empty(), List.of());
 
-    private HistoryIndex() {}
+    private Claim claim;
+
+    private HistoryIndex(Claim claim) {
+        this.claim = claim;
+    }
 
     /**
      * Reads and indexes a history.
@@ -76,12 +81,12 @@ public final class HistoryIndex implements HistoryVisitor {
      * @throws io.sunder.histories.history.HistoryException if the history is missing, unreadable or malformed
      */
     public static HistoryIndex of(HistorySource source) {
-        return of(index -> HistoryReader.read(source, index.partitionIds, index.values, index));
+        return of(source.claim(), index -> HistoryReader.read(source, index.partitionIds, index.values, index));
     }
 
     /** Builds an index from another source of events; {@code reading} must pass all events to the given index. */
-    public static HistoryIndex of(Function<HistoryIndex, ReadSummary> reading) {
-        HistoryIndex index = new HistoryIndex();
+    public static HistoryIndex of(Claim claim, Function<HistoryIndex, ReadSummary> reading) {
+        HistoryIndex index = new HistoryIndex(claim);
         index.summary = reading.apply(index);
         index.cluster.anomalousPartitions().forEach(partition -> index.partition(index.partitionIds.id(partition)));
         index.byPartition.forEach(partition -> partition.windows().end(index.times.lastTime()));
@@ -110,7 +115,9 @@ public final class HistoryIndex implements HistoryVisitor {
     }
 
     @Override
-    public void header(HistoryHeader found) {
+    public void header(HistoryHeader recorded) {
+        HistoryHeader found = recorded.claiming(claim);
+        claim = found.claim();
         header = Optional.of(found);
         progress.header(found);
         cluster.onHeader(found);
@@ -225,12 +232,24 @@ public final class HistoryIndex implements HistoryVisitor {
 
     /** Returns the contract against which the history is checked. */
     public Contract contract() {
-        return header.map(HistoryHeader::judgedBy).orElseGet(Contract::strictest);
+        return header.map(HistoryHeader::judgedBy)
+                .orElseGet(() -> claim.settings().applyTo(Contract.strictest()));
     }
 
     /** Returns the contract against which a partition is checked. */
     public Contract contract(String partition) {
-        return header.map(found -> found.judgedBy(partition)).orElseGet(Contract::strictest);
+        return header.map(found -> found.judgedBy(partition))
+                .orElseGet(() -> claim.settings().applyTo(Contract.strictest()));
+    }
+
+    /** Returns the claim of the header and of the user. */
+    public Claim claim() {
+        return claim;
+    }
+
+    /** Returns whether only a complete final read shows that no record was lost. An imported history has none. */
+    public boolean requiresFinalRead() {
+        return header.filter(found -> found.expectations().finalRead()).isPresent();
     }
 
     /** Returns the header's expectations, or the defaults. */

@@ -50,9 +50,9 @@ public final class ProducedBatches implements Consumer<TraceEntry> {
             return firstAttempts.containsKey(identity);
         }
 
-        /** Returns whether a batch with this identity was acknowledged at an offset. */
-        public boolean wasAcknowledged(Identity identity, long baseOffset) {
-            return acknowledged.containsKey(new Place(identity, baseOffset));
+        /** Returns the batch with this identity that was acknowledged at an offset, if there is one. */
+        public Optional<ProducedBatch> acknowledged(Identity identity, long baseOffset) {
+            return Optional.ofNullable(acknowledged.get(new Place(identity, baseOffset)));
         }
 
         /** Returns the number of records that were sent with acks=0. */

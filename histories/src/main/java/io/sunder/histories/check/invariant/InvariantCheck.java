@@ -1,7 +1,10 @@
 package io.sunder.histories.check.invariant;
 
 import io.sunder.histories.check.finding.FindingContext;
+import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceMessage;
@@ -11,96 +14,82 @@ import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
+import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.verdict.UnknownReason;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/**
- * The result of checking the replication invariants on the trace of a history.
- *
- * @param findings the violations by kind, in the order of their first faulty steps. Each violation is an example,
- *     because a partition has at most three
- * @param unknown the reason why the trace could not be checked, if there is one
- * @param warnings what was not checked, because the run recorded no trace, or the trace is incomplete
- */
-public record InvariantCheck(List<Findings> findings, List<UnknownReason> unknown, List<String> warnings) {
-    /**
-     * Checks a trace.
-     *
-     * @param history provides the contracts, and the faults that excuse a loss of data
-     * @param violations the violations that the history shows without the trace
-     */
-    public static InvariantCheck of(HistoryIndex history, List<Findings> violations, TraceFile trace) {
-        TraceMonitor monitor = new TraceMonitor(history);
-        List<UnknownReason> unknown = new ArrayList<>();
-        Optional<TraceSummary> summary = Optional.empty();
+/** Checks the replication invariants on the protocol trace. The history provides the contracts and the faults. */
+public final class InvariantCheck {
+    private static final String INVARIANTS = "the invariants";
+
+    private InvariantCheck() {}
+
+    /** Reports each violation as an example, because a partition has at most three, and what was not checked. */
+    public static void check(RunEvidence run, Report report) {
+        TraceMonitor monitor = new TraceMonitor(run.history());
         try {
-            summary = Optional.of(trace.read(monitor));
+            reportCoverage(run.trace(), run.trace().read(monitor), monitor, report);
         } catch (HistoryException e) {
-            unknown.add(new UnknownReason(
-                    UnknownReason.Kind.HISTORY_TRUNCATED, "the protocol trace is damaged: " + e.getMessage()));
-        } catch (RuntimeException e) {
-            unknown.add(new UnknownReason(
-                    UnknownReason.Kind.CHECKER_CRASHED, "the checker for replication invariants crashed: " + e));
+            report.add(new UnknownReason(
+                    UnknownReason.Kind.HISTORY_TRUNCATED,
+                    "the protocol trace is damaged: " + e.getMessage(),
+                    List.of(Guarantee.REPLICATION)));
         }
-        Set<String> unavailable = violations.stream()
+        Set<String> unavailable = run.partitions().findings().stream()
                 .filter(found -> found.kind() == AnomalyKind.UNAVAILABLE)
                 .flatMap(found -> found.byPartition().keySet().stream())
                 .collect(Collectors.toSet());
-        Map<AnomalyKind, List<BrokenInvariant>> byKind = monitor.violations(unavailable).stream()
-                .collect(Collectors.groupingBy(BrokenInvariant::kind, LinkedHashMap::new, Collectors.toList()));
-        return new InvariantCheck(
-                byKind.values().stream()
-                        .map(ofKind -> findings(history, ofKind))
-                        .toList(),
-                List.copyOf(unknown),
-                Stream.of(notRecorded(trace, summary), uncheckedPart(monitor, summary), uncheckedPartitions(monitor))
-                        .flatMap(Optional::stream)
-                        .toList());
+        monitor.violations(unavailable).forEach(broken -> report.add(findings(run.history(), broken)));
     }
 
-    /** A run that records nothing leaves a trace file with the reason. A plain history has no file, and no warning. */
-    private static Optional<String> notRecorded(TraceFile trace, Optional<TraceSummary> summary) {
-        return summary.filter(end -> trace.path().isPresent() && end.status() == TraceSummary.Status.ABSENT)
-                .map(end -> "replication invariants not checked: " + end.reason());
+    /** Replication holds only if the invariants were checked in all partitions, until the end of the run. */
+    private static void reportCoverage(TraceFile trace, TraceSummary summary, TraceMonitor monitor, Report report) {
+        Optional<String> missing = whyIncomplete(trace, summary, monitor).or(() -> unexplainedFetch(monitor));
+        if (missing.isPresent()) {
+            report.untested(Guarantee.REPLICATION, INVARIANTS, missing.get());
+        } else if (monitor.followerFetches() > 0) {
+            report.tested(Guarantee.REPLICATION, GuaranteeText.counted(summary.messages(), "message"));
+        }
     }
 
-    private static Optional<String> uncheckedPart(TraceMonitor monitor, Optional<TraceSummary> summary) {
+    private static Optional<String> whyIncomplete(TraceFile trace, TraceSummary summary, TraceMonitor monitor) {
+        if (summary.status() == TraceSummary.Status.ABSENT) {
+            return Optional.of(
+                    "there is no protocol trace" + (trace.path().isPresent() ? ": " + summary.reason() : ""));
+        }
         return monitor.gap()
-                .map(gap -> Extent.seconds(gap.timeNanos()) + ", where the trace has a gap: " + gap.detail())
-                .or(() -> summary.filter(end -> end.status() == TraceSummary.Status.TRUNCATED)
-                        .map(end -> Extent.seconds(end.endNanos()) + ", where the trace ends: " + end.reason()))
-                .filter(unused -> monitor.mayApply())
-                .map(until -> "the replication invariants were checked only until " + until);
+                .map(gap -> "the trace has a gap from " + Extent.seconds(gap.timeNanos()) + " on: " + gap.detail())
+                .or(() -> Optional.of(summary)
+                        .filter(end -> end.status() == TraceSummary.Status.TRUNCATED)
+                        .map(end -> "the trace ends at " + Extent.seconds(end.endNanos()) + ": " + end.reason()));
     }
 
-    private static Optional<String> uncheckedPartitions(TraceMonitor monitor) {
+    private static Optional<String> unexplainedFetch(TraceMonitor monitor) {
         Map<String, TraceMessage> fetches = monitor.unexplainedFetches();
         return fetches.values().stream()
                 .min(Comparator.comparingLong(TraceMessage::sequence))
-                .map(first -> "the replication invariants of " + String.join(", ", fetches.keySet())
-                        + " were checked only until " + Extent.seconds(first.timeNanos())
-                        + ", where a follower fetched in a leader epoch that the trace does not show");
+                .map(first -> "from " + Extent.seconds(first.timeNanos()) + " on, a follower of "
+                        + String.join(", ", fetches.keySet())
+                        + " fetched in a leader epoch that the trace does not show");
     }
 
-    private static Findings findings(HistoryIndex history, List<BrokenInvariant> violations) {
+    private static Findings findings(HistoryIndex history, BrokenInvariant broken) {
         return new Findings(
-                violations.get(0).kind(),
+                broken.kind(),
                 AnomalyClass.VIOLATION,
-                violations.size(),
-                violations.stream().collect(Collectors.groupingBy(BrokenInvariant::partition, Collectors.counting())),
+                Findings.Role.BREACH,
+                1,
+                Map.of(broken.partition(), 1L),
                 Map.of(),
-                violations.size(),
-                violations.stream().map(found -> example(history, found)).toList(),
-                violations.stream().map(InvariantCheck::extent).toList());
+                1,
+                List.of(example(history, broken)),
+                List.of(extent(broken)));
     }
 
     private static AnomalyExample example(HistoryIndex history, BrokenInvariant found) {

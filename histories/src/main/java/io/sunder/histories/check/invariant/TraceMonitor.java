@@ -14,7 +14,6 @@ import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.ProduceApi;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceGap;
-import io.sunder.histories.trace.TraceGap.Kind;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceMessage.Handling;
 import io.sunder.histories.trace.TransactionApi;
@@ -53,8 +52,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private final Map<String, Integer> incarnations = new HashMap<>();
     private final Map<Long, TraceMessage> requests = new LinkedHashMap<>();
     private Optional<TraceGap> gap = Optional.empty();
-    private boolean followersFetch;
-    private boolean mayApply;
+    private long followerFetches;
 
     TraceMonitor(HistoryIndex history) {
         this.run = new RunFacts(history);
@@ -72,19 +70,16 @@ final class TraceMonitor implements Consumer<TraceEntry> {
         Stream<BrokenInvariant> ofPartitions = Stream.concat(deletedPartitions.stream(), partitions.values().stream())
                 .flatMap(partition -> partition.violations(unavailable));
         return Stream.concat(ofPartitions, rotations.violation().stream())
-                .filter(unused -> followersFetch)
+                .filter(unused -> followerFetches > 0)
                 .sorted(Comparator.comparingLong(
                                 (BrokenInvariant found) -> found.step().sequence())
                         .thenComparing(BrokenInvariant::partition))
                 .toList();
     }
 
-    /**
-     * Returns whether the target may replicate as Kafka does: it has a KRaft metadata log, or a frame of the Kafka
-     * protocol between its nodes could not be parsed. An incomplete trace can end before any follower has fetched.
-     */
-    boolean mayApply() {
-        return mayApply;
+    /** Returns the number of checked fetches of followers, by partition. There are none without a KRaft metadata log. */
+    long followerFetches() {
+        return followerFetches;
     }
 
     /** Returns, for each partition whose check it ended, the fetch in a leader epoch that the trace does not show. */
@@ -102,10 +97,6 @@ final class TraceMonitor implements Consumer<TraceEntry> {
 
     @Override
     public void accept(TraceEntry entry) {
-        mayApply |= entry instanceof MetadataChange
-                || (entry instanceof TraceGap missing
-                        && !missing.involvesClient()
-                        && missing.kind() != Kind.CONNECTION);
         // A history that is still being written may lack the faults that explain a later entry.
         if (gap.isPresent() || entry.eventsBefore() > events) {
             return;
@@ -163,7 +154,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
         MessageBody body = request.body();
         if (body instanceof FetchApi.Request fetch && isFollower(request, fetch.replicaId())) {
             forEach(fetch.partitions(), (partition, position) -> {
-                followersFetch = true;
+                followerFetches++;
                 partition.onFollowerFetch(request, fetch, position);
             });
         } else if (body instanceof AlterPartitionApi.Request alter) {

@@ -33,7 +33,8 @@ public final class Cleanup {
                         ? Ruling.FORBIDDEN
                         : requested
                                 .ofOffset(Math.max(records.offset(row), records.claimedOffset(row)), detectedEvent)
-                                .or(() -> retention.ofRecord(row, detectedEvent)));
+                                .or(() -> retention.ofRecord(row, detectedEvent)))
+                .asNormal();
     }
 
     /** Returns whether compaction or retention explains a missing record, and no request has deleted it. */
@@ -49,11 +50,14 @@ public final class Cleanup {
 
     /** Rules on the compaction, by an event, of another record that had a record's offset in another log. */
     public Ruling compactionOfAnother(int row, long detectedEvent) {
-        return compaction.ofAnotherAtOffset(row, detectedEvent);
+        return compaction.ofAnotherAtOffset(row, detectedEvent).asNormal();
     }
 
     /** Rules on a log that no longer has an offset at the given event, whether that of a record or of a marker. */
     public Ruling retention(long offset, long detectedEvent) {
-        return requested.ofOffset(offset, detectedEvent).or(() -> retention.ofOffset(offset, detectedEvent));
+        return requested
+                .ofOffset(offset, detectedEvent)
+                .or(() -> retention.ofOffset(offset, detectedEvent))
+                .asNormal();
     }
 }

@@ -24,10 +24,12 @@ public final class CommittedOffsets {
     /** Rules on the loss of a commit whose record may be as old as {@code writtenEvent}, as that of a transaction is. */
     public Ruling loss(long writtenEvent, long committedEvent, long detectedEvent) {
         if (partition.history().faults().topicDeletionEvent(partition.index().name()) < detectedEvent) {
-            return Ruling.permitted("recreate-topic: the coordinator removes the offsets of a deleted topic");
+            return Ruling.permitted("recreate-topic: the coordinator removes the offsets of a deleted topic")
+                    .asNormal();
         }
         if (partition.timeline().mayHaveBeenRecreated(committedEvent, detectedEvent)) {
-            return Ruling.permitted("the topic was deleted and recreated, so its old offsets are obsolete");
+            return Ruling.permitted("the topic was deleted and recreated, so its old offsets are obsolete")
+                    .asNormal();
         }
         return InternalTopic.consumerOffsets(partition).loss(writtenEvent, committedEvent, detectedEvent);
     }
@@ -36,9 +38,10 @@ public final class CommittedOffsets {
     public Ruling expiry(long committedEvent, long detectedEvent) {
         long retentionMs = partition.contract().lifetimes().committedOffsetMs();
         return Ruling.permittedIf(
-                new Ages(partition.history()).mayReach(retentionMs, committedEvent, detectedEvent),
-                "offsets.retention.minutes=" + TimeUnit.MILLISECONDS.toMinutes(retentionMs)
-                        + ": the group's offsets may have expired");
+                        new Ages(partition.history()).mayReach(retentionMs, committedEvent, detectedEvent),
+                        "offsets.retention.minutes=" + TimeUnit.MILLISECONDS.toMinutes(retentionMs)
+                                + ": the group's offsets may have expired")
+                .asNormal();
     }
 
     /** Rules on a response that lacks an acknowledged commit. A coordinator reads its own state, without a lease. */

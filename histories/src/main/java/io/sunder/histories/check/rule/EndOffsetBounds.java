@@ -53,7 +53,7 @@ public final class EndOffsetBounds {
         Level level = held.isPermitted() ? Level.VISIBLE : Level.REPLICATED;
         Optional<Commitment> first = before(response, Scope.all(level));
         if (first.isEmpty()) {
-            return Optional.of(new Shortfall(replicated.get(), held));
+            return Optional.of(new Shortfall(replicated.get(), held.asNormal()));
         }
         // The last stable offset also falls if a truncation further on removes a marker.
         long removedOffset = held.isPermitted() ? Event.UNKNOWN_OFFSET : endOffset;

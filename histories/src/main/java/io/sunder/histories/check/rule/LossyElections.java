@@ -9,7 +9,6 @@ import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.FaultEffects.Effect;
-import io.sunder.histories.history.HistoryHeader;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -138,9 +137,9 @@ public final class LossyElections {
                         clause + election.describe() + ", and the history does not show the ISR at that moment");
     }
 
-    /** Returns the faults that requested an unclean election. They justify nothing if the history claims a stricter contract. */
+    /** Returns the faults that requested an unclean election. They justify nothing if the history claims that there is none. */
     private Stream<RecordedFault> requests() {
-        boolean claimed = history.header().flatMap(HistoryHeader::claim).isPresent();
+        boolean claimed = history.claim().settings().sets("unclean-leader-election", "false");
         return nodes.faults().stream()
                 .filter(fault -> !claimed && fault.effects().on(timeline.name(), Effect.UNCLEAN_ELECTION));
     }

@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Rules on the duplicates and reorderings that a producer's retries can cause. */
 public final class Retries {
+    /** The ruling on a duplicate of a producer that retries without idempotence. */
+    public static final Ruling WITHOUT_IDEMPOTENCE =
+            Ruling.permitted("idempotence=false: a retry may write a record twice");
+
     private final PartitionEvidence partition;
     private final Records records;
     private final ProducerExpiry expiry;
@@ -32,10 +36,10 @@ public final class Retries {
      * @param detectedEvent index of the event that reveals the second copy
      */
     public Ruling duplicate(int row, long detectedEvent) {
-        return retried(row, "a retry may write a record twice")
+        return (mayRetry(row) ? WITHOUT_IDEMPOTENCE : Ruling.FORBIDDEN)
                 .or(() -> earlierAbandonedSend(row, detectedEvent)
-                        .map(earlier ->
-                                Ruling.permitted("its producer gave up on value " + partition.value(earlier) + " ("
+                        .map(earlier -> Ruling.permitted(
+                                "a send had failed: its producer gave up on value " + partition.value(earlier) + " ("
                                         + partition.history().times().describe(records.completed(earlier))
                                         + "), and may resend the records that were in flight after it (KAFKA-14034)"))
                         .orElse(Ruling.FORBIDDEN))
@@ -44,15 +48,15 @@ public final class Retries {
 
     /** Rules on a record that was written after a record that its producer sent later. */
     public Ruling overtaken(int row) {
-        return retried(row, "a retry may be written after later sends")
+        return Ruling.permittedIf(mayRetry(row), "idempotence=false: a retry may be written after later sends")
                 .or(() -> Ruling.permittedIf(
                         (!records.acked(row) || partition.acks(row) == Acks.NONE) && !isIdempotent(row),
                         "idempotence=false: a request without a response may arrive after later ones"))
                 .or(() -> expiry.ofOvertaken(row));
     }
 
-    private Ruling retried(int row, String effect) {
-        return Ruling.permittedIf(!isIdempotent(row) && partition.contract().retries(), "idempotence=false: " + effect);
+    private boolean mayRetry(int row) {
+        return !isIdempotent(row) && partition.contract().retries();
     }
 
     private boolean isIdempotent(int row) {

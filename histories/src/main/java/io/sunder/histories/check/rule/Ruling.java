@@ -1,6 +1,7 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Findings.Role;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -10,8 +11,9 @@ import java.util.stream.Stream;
  * The answer of a rule to an observation.
  *
  * @param reason the clause that permits the observation, or the evidence that is missing; empty if it is forbidden
+ * @param role {@code NORMAL} if no guarantee is broken where the reason applies, and otherwise {@code BREACH}
  */
-public record Ruling(Answer answer, String reason) {
+public record Ruling(Answer answer, String reason, Role role) {
     /** The possible answers, from the most lenient to the strictest. */
     public enum Answer {
         PERMITTED,
@@ -20,14 +22,14 @@ public record Ruling(Answer answer, String reason) {
         FORBIDDEN
     }
 
-    public static final Ruling FORBIDDEN = new Ruling(Answer.FORBIDDEN, "");
+    public static final Ruling FORBIDDEN = new Ruling(Answer.FORBIDDEN, "", Role.BREACH);
 
     public static Ruling permitted(String clause) {
-        return new Ruling(Answer.PERMITTED, clause);
+        return new Ruling(Answer.PERMITTED, clause, Role.BREACH);
     }
 
     public static Ruling undecided(String missingEvidence) {
-        return new Ruling(Answer.UNDECIDED, missingEvidence);
+        return new Ruling(Answer.UNDECIDED, missingEvidence, Role.BREACH);
     }
 
     /** Returns a permission with the clause if the condition holds, and otherwise {@link #FORBIDDEN}. */
@@ -51,6 +53,11 @@ public record Ruling(Answer answer, String reason) {
         }
         Ruling other = alternative.get();
         return isStricterThan(other) ? other : this;
+    }
+
+    /** Returns this ruling for an explanation that is normal operation, such as retention. No claim forbids that. */
+    public Ruling asNormal() {
+        return isForbidden() ? this : new Ruling(answer, reason, Role.NORMAL);
     }
 
     public boolean isStricterThan(Ruling other) {

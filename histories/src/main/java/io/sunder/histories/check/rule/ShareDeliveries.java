@@ -26,7 +26,8 @@ public final class ShareDeliveries {
         long acknowledged = record.acknowledged();
         long fetchedAfter = record.fetchedAfter();
         if (partition.timeline().mayHaveBeenRecreated(acknowledged, record.event())) {
-            return Ruling.permitted("the topic was deleted and recreated, so its old offsets are obsolete");
+            return Ruling.permitted("the topic was deleted and recreated, so its old offsets are obsolete")
+                    .asNormal();
         }
         return InternalTopic.shareGroupState(partition)
                 .loss(acknowledged, acknowledged, record.event())

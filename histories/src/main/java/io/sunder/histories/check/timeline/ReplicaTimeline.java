@@ -353,12 +353,15 @@ public final class ReplicaTimeline {
     }
 
     /** Describes a role change in which a broker became leader. */
-    public static Cause election(String partition, ReplicaReport start) {
+    public static Cause election(String partition, List<Election> elections, ReplicaReport start) {
+        boolean unclean = elections.stream()
+                .anyMatch(change -> change.unclean() && change.after().epoch() == start.epoch);
         return new Cause(
                 true,
                 start.broker,
                 start.time,
-                "broker " + start.broker + " became leader of " + partition + " in epoch " + start.epoch + " at "
-                        + seconds(start.time) + ", with log end offset " + start.logEnd);
+                "broker " + start.broker + " became leader of " + partition + (unclean ? " by an unclean election" : "")
+                        + " in epoch " + start.epoch + " at " + seconds(start.time) + ", with log end offset "
+                        + start.logEnd);
     }
 }

@@ -17,9 +17,10 @@ import io.sunder.histories.history.ApplicationEvent.CatchUp;
 import io.sunder.histories.history.ApplicationResult;
 import io.sunder.histories.trace.TracedBatch;
 import io.sunder.histories.trace.TransactionApi;
+import io.sunder.histories.verdict.Extent.OffsetRange;
 import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.FaultyStep.Mechanism;
-import io.sunder.histories.verdict.Headline;
+import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
@@ -44,9 +45,9 @@ class ApplicationCausesTest {
 
     private void assertCause(Mechanism mechanism, String text, ApplicationRun run, List<ApplicationResult> results)
             throws IOException {
-        Headline headline = check(run, results).headline().orElseThrow();
-        assertEquals(text, headline.lines().get(0));
-        assertEquals(Optional.of(mechanism), headline.step().flatMap(FaultyStep::mechanism));
+        AnomalyExample cause = check(run, results).cause().orElseThrow().example();
+        assertEquals(text, cause.explanation());
+        assertEquals(Optional.of(mechanism), cause.step().flatMap(FaultyStep::mechanism));
     }
 
     /** Returns a run in which instance 1 has fetched all input, and has written the first result. */
@@ -60,9 +61,9 @@ class ApplicationCausesTest {
 
         assertEquals(
                 List.of(
-                        "instance 1 committed offset 3 of in-0 before it produced the result for 1, and was killed at 6.0 s",
-                        "2 results are missing, for offsets 1-2 of in-0"),
-                verdict.headline().orElseThrow().lines());
+                        "instance 1 committed offset 3 of in-0 before it produced the result for 1, and was killed at 6.0 s"),
+                verdict.reasons());
+        assertTrue(verdict.guarantees().headline().startsWith("2 results are missing"));
     }
 
     @Test
@@ -177,9 +178,10 @@ class ApplicationCausesTest {
 
     @Test
     void aLossWithoutACommitInTheTraceHasNoCause() throws IOException {
-        Headline headline = check(begun(), output(10, 11)).headline().orElseThrow();
+        Verdict verdict = check(begun(), output(10, 11));
 
-        assertEquals(List.of("1 result is missing, for offset 2 of in-0"), headline.lines());
+        assertTrue(verdict.guarantees().headline().startsWith("1 result is missing"));
+        assertEquals(Optional.empty(), verdict.cause());
     }
 
     @Test
@@ -254,7 +256,7 @@ class ApplicationCausesTest {
 
         assertEquals(
                 Optional.of(Mechanism.ABORTED_INPUT_READ),
-                verdict.headline().flatMap(Headline::step).flatMap(FaultyStep::mechanism));
+                verdict.cause().flatMap(cause -> cause.example().step()).flatMap(FaultyStep::mechanism));
         assertEquals(List.of("read-uncommitted"), risks(verdict));
     }
 
@@ -325,10 +327,13 @@ class ApplicationCausesTest {
             run.fetch(1, offset, offset).produce(1, 0, 1).commit(1, offset + 1);
         }
 
-        Headline headline = check(run, output()).headline().orElseThrow();
+        Verdict verdict = check(run, output());
 
         assertEquals(
-                Optional.of(Mechanism.RESULT_UNACKNOWLEDGED), headline.step().flatMap(FaultyStep::mechanism));
-        assertTrue(headline.describe().endsWith("offsets 0-" + (count - 1) + " of in-0"), headline::describe);
+                Optional.of(Mechanism.RESULT_UNACKNOWLEDGED),
+                verdict.cause().orElseThrow().example().step().flatMap(FaultyStep::mechanism));
+        assertEquals(
+                List.of(new OffsetRange(0, count - 1)),
+                verdict.leading().orElseThrow().extents().get(0).offsets());
     }
 }

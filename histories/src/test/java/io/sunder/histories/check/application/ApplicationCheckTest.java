@@ -203,7 +203,7 @@ class ApplicationCheckTest {
         Path file = ApplicationRun.of("").write(directory, output(10, 12));
         Path slice = directory.resolve("slice.jsonl");
 
-        Slicer.cut(file, new FindingChoice.OfKind(AnomalyKind.LOST_RESULT, 1), slice);
+        Slicer.cut(file, new FindingChoice.Named(AnomalyKind.LOST_RESULT, 1), slice);
 
         List<Findings> violations = HistoryCheck.check(slice).violations();
         assertTrue(violations.size() == 1 && violations.get(0).kind() == AnomalyKind.LOST_RESULT, violations::toString);

@@ -2,6 +2,7 @@ package io.sunder.histories.check.invariant;
 
 import static io.sunder.histories.trace.TraceBuilder.batch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.explain.FindingChoice;
 import io.sunder.histories.explain.Slicer;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceBuilder;
@@ -19,6 +21,8 @@ import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.trace.TraceWriter;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.GuaranteeResult;
+import io.sunder.histories.verdict.GuaranteeResult.Status;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,10 +64,11 @@ class InvariantCheckTest extends TracedRun {
         trace.state(3, 0, 3);
 
         assertEquals(List.of(AnomalyKind.PREMATURE_COMMIT, AnomalyKind.LOST_WRITE), violations());
+        assertEquals(1, verdict().guarantees().records().lost());
         assertEquals(
-                "broker 1 raised the high watermark of orders-0 to 10, although ISR member 2 lacked offsets 0-9;"
-                        + " afterwards, 1 acknowledged record of orders-0 is missing: offset 0",
-                verdict().headline().orElseThrow().describe());
+                List.of(
+                        "broker 1 raised the high watermark of orders-0 to 10, although ISR member 2 lacked offsets 0-9"),
+                verdict().reasons());
         assertEquals(
                 verdict().toJson(),
                 MultiPassCheck.check(HistorySource.of(write()), Findings.DEFAULT_EXAMPLES, directory, 1, unused -> {})
@@ -82,39 +87,37 @@ class InvariantCheckTest extends TracedRun {
         trace.gap(TraceGap.Kind.FRAME, 2, 1);
         commitPrematurely();
         assertLegal();
-        assertTrue(verdict().warnings().toString().contains("invariants were checked only until 0.0 s"));
+        assertNotChecked("the trace has a gap from 0.0 s on", verdict());
     }
 
     @Test
-    void aGapBeforeTheFirstFetchOfAFollowerGivesAWarning() {
-        assertEquals(List.of(), verdict().warnings());
+    void aGapBeforeTheFirstFetchOfAFollowerLeavesReplicationUnchecked() {
+        assertNotChecked("the trace has no fetches of followers", verdict());
         trace.gap(TraceGap.Kind.CONNECTION, 2, 1);
-        assertTrue(verdict().warnings().toString().contains("invariants were checked only until 0.0 s"));
+        assertNotChecked("the trace has a gap from 0.0 s on", verdict());
     }
 
     @ParameterizedTest
-    @CsvSource({"METADATA, 1", "FRAME, 1", "CONNECTION, 0"})
-    void aGapWithoutMetadataGivesAWarningIfTheNodesUseTheKafkaProtocol(TraceGap.Kind kind, int warnings) {
+    @CsvSource({"METADATA", "FRAME", "CONNECTION"})
+    void aGapWithoutMetadataLeavesReplicationUnchecked(TraceGap.Kind kind) {
         Path history = write();
         TraceBuilder onlyGap = new TraceBuilder();
         onlyGap.gap(kind, 2, 1);
         onlyGap.write(directory.resolve(TraceFile.NAME));
-        assertEquals(warnings, HistoryCheck.check(history).warnings().size());
+        assertNotChecked("the trace has a gap", HistoryCheck.check(history));
     }
 
     @Test
-    void aFetchInAnEpochThatTheTraceLacksGivesAWarning() {
+    void aFetchInAnEpochThatTheTraceLacksLeavesReplicationUnchecked() {
         trace.fetch(2, 1, 0, 1, -1);
-        assertEquals(
-                List.of("the replication invariants of orders-0 were checked only until 0.0 s, where a follower fetched"
-                        + " in a leader epoch that the trace does not show"),
-                verdict().warnings());
+        assertNotChecked("a follower of orders-0 fetched in a leader epoch that the trace does not show", verdict());
     }
 
     @Test
-    void aTraceThatEndsBeforeTheRunGivesAWarning() throws IOException {
+    void aTraceThatEndsBeforeTheRunLeavesReplicationUnchecked() throws IOException {
         commitTen(2, 3);
-        assertEquals(List.of(), verdict().warnings());
+        assertEquals(
+                Status.HELD, verdict().guarantees().of(Guarantee.REPLICATION).status());
         Path history = write();
         try (TraceWriter writer = new TraceWriter(Files.newOutputStream(directory.resolve(TraceFile.NAME)))) {
             for (TraceEntry entry : trace.entries()) {
@@ -122,9 +125,7 @@ class InvariantCheckTest extends TracedRun {
             }
             writer.finish(new TraceSummary(TraceSummary.Status.TRUNCATED, "it is full", 8, 0, 0, 0, 5, 2_000_000_000));
         }
-        assertEquals(
-                List.of("the replication invariants were checked only until 2.0 s, where the trace ends: it is full"),
-                HistoryCheck.check(history).warnings());
+        assertNotChecked("the trace ends at 2.0 s: it is full", HistoryCheck.check(history));
     }
 
     @Test
@@ -147,7 +148,7 @@ class InvariantCheckTest extends TracedRun {
         commitPrematurely();
         trace.fetch(2, 1, 0, 1, -1);
         assertLegal();
-        assertEquals(List.of(), verdict().warnings());
+        assertFalse(verdict().guarantees().of(Guarantee.REPLICATION).describe().contains("leader epoch"));
     }
 
     @Test
@@ -219,8 +220,14 @@ class InvariantCheckTest extends TracedRun {
                 Slicer.SliceException.class,
                 () -> Slicer.cut(
                         write(),
-                        new FindingChoice.OfKind(AnomalyKind.PREMATURE_COMMIT, 1),
+                        new FindingChoice.Named(AnomalyKind.PREMATURE_COMMIT, 1),
                         directory.resolve("s.jsonl")));
         assertTrue(e.getMessage().contains("no protocol trace"));
+    }
+
+    private static void assertNotChecked(String reason, Verdict verdict) {
+        GuaranteeResult replication = verdict.guarantees().of(Guarantee.REPLICATION);
+        assertEquals(Status.NOT_CHECKED, replication.status());
+        assertTrue(replication.summary().contains(reason), replication::summary);
     }
 }

@@ -13,7 +13,6 @@ import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.Findings.Finding;
-import io.sunder.histories.verdict.Headline;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
@@ -81,19 +80,14 @@ abstract class TracedRun {
 
     void assertLegal() {
         Verdict verdict = verdict();
-        assertEquals(
-                "",
-                verdict.headline()
-                        .flatMap(Headline::cause)
-                        .map(Finding::toString)
-                        .orElse(""));
+        assertEquals("", verdict.cause().map(Finding::toString).orElse(""));
         assertEquals(false, verdict.hasUnknown(UnknownReason.Category.HARNESS), verdict::toJson);
     }
 
     /** Asserts the cause in the headline as {@code kind: explanation}, and its place in the trace. */
     FaultyStep assertBroken(TraceEntry step, String expected) {
         Verdict verdict = verdict();
-        Finding cause = verdict.headline().flatMap(Headline::cause).orElseThrow(() -> new AssertionError("no cause"));
+        Finding cause = verdict.cause().orElseThrow(() -> new AssertionError("no cause"));
         assertEquals(expected, cause.kind().json() + ": " + cause.example().explanation());
         assertEquals(step.sequence(), cause.example().step().orElseThrow().sequence());
         assertEquals(Verdict.Outcome.INVALID, verdict.outcome());

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * A family of anomalies that a mutant can cause. A mutant also changes the schedule, and so can lead to an unrelated bug
  * of Kafka that the same seed does not show without it. An anomaly of another family is therefore not a hit.
  */
-enum Guarantee {
+enum AnomalyFamily {
     /** Committed records stay, and are the same on all replicas. */
     DURABILITY("premature-commit under-replicated-ack premature-isr-join ineligible-isr-join incomplete-leader"
             + " unsafe-truncation missed-truncation wrong-epoch-end lost-write vanished-read inconsistent-offsets"
@@ -29,7 +29,7 @@ enum Guarantee {
 
     private final String anomalies;
 
-    Guarantee(String anomalies) {
+    AnomalyFamily(String anomalies) {
         this.anomalies = anomalies;
     }
 

@@ -1,0 +1,38 @@
+package io.sunder.harness.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.harness.summary.CampaignPlan.CampaignCase;
+import io.sunder.harness.trial.ResultFile;
+import io.sunder.harness.trial.Results;
+import io.sunder.harness.trial.RunStore;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GuaranteeSummaryTest {
+    private static final String LOSS = "2 acknowledged records were lost in 2 runs (allowed: acks=1)";
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aCampaignThatPassesSaysWhatWasLostAndWhatWasNotChecked() {
+        ResultFile file = new ResultFile(directory);
+        file.write(List.of(Results.allowedLoss("a", 1), Results.allowedLoss("a", 2)));
+        List<CampaignCase> cases = List.of(new CampaignCase("a", 1, "a"), new CampaignCase("a", 2, "a"));
+
+        CampaignReport report =
+                CampaignReport.of(new CampaignPlan(cases, "1..2", Map.of(), List.of()), file, new RunStore(directory));
+
+        assertThat(report.outcome()).isEqualTo(CampaignOutcome.PASSED);
+        assertThat(report.headline()).startsWith(LOSS);
+        for (String document : List.of(JUnitXml.of(report), CampaignHtml.of(report, CampaignTrend.EMPTY))) {
+            assertThat(document.replace("&#x3D;", "=").replace("&#61;", "="))
+                    .contains(LOSS, "replication checked in 0 of 2 runs; the invariants were not checked");
+        }
+        assertThat(directory.resolve("results.jsonl")).content().contains("\"lost\":1", "\"allowed-by\":[\"acks=1\"]");
+    }
+}

@@ -1,0 +1,178 @@
+package io.sunder.histories.verdict;
+
+import io.sunder.histories.history.ContractJson;
+import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Extent.OffsetRange;
+import io.sunder.histories.verdict.GuaranteeResult.Status;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says in the user's units what broke a guarantee, and composes the first line of a result. */
+public final class GuaranteeText {
+    private static final int MAX_KINDS = 2;
+    private static final int MAX_PARTITIONS = 2;
+
+    private GuaranteeText() {}
+
+    /** Returns a text such as {@code 2,284 records}. The noun must have a regular plural. */
+    public static String counted(long count, String noun) {
+        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
+    }
+
+    /** Summarizes the findings that break one guarantee, which have the same class and are in report order. */
+    public static String summary(List<Findings> breaches, RecordCounts records) {
+        if (breaches.get(0).kind().guarantee() == Guarantee.DURABILITY && records.lost() > 0) {
+            return counted(records.lost(), "record") + " lost: " + place(breaches);
+        }
+        int more = breaches.size() - MAX_KINDS;
+        return breaches.stream().limit(MAX_KINDS).map(GuaranteeText::describe).collect(Collectors.joining("; "))
+                + (more > 0 ? "; and " + counted(more, "more kind") : "");
+    }
+
+    private static String describe(Findings found) {
+        long count = found.count();
+        String times = count == 1 ? "" : " " + counted(count, "time");
+        String are = count == 1 ? " is " : " are ";
+        Optional<OffsetRange> range = Optional.of(found.extents())
+                .filter(extents -> extents.size() == 1)
+                .map(extents -> extents.get(0).offsets())
+                .filter(offsets -> offsets.size() == 1)
+                .map(offsets -> offsets.get(0));
+        return switch (found.kind()) {
+            case LOST_WRITE, LEGAL_LOSS ->
+                counted(count, "record") + are + "not at the acknowledged offset: " + place(List.of(found));
+            case VANISHED_READ -> counted(count, "record") + " vanished after a read: " + place(List.of(found));
+            case UNSEEN -> counted(count, "record") + are + "behind a hanging transaction";
+            case NONMONOTONIC_POLL ->
+                (count == 1 ? "a consumer went back" : "consumers went back" + times)
+                        + range.filter(back -> back.last() > back.first())
+                                .map(back -> " from offset " + back.last() + " to " + back.first())
+                                .orElse("");
+            case END_OFFSET_REGRESSION ->
+                "the end offset fell" + times
+                        + range.map(fall -> " from " + (fall.last() + 1) + " to " + fall.first())
+                                .orElse("");
+            case DUPLICATE -> counted(count, "record") + are + "duplicated";
+            case INCONSISTENT_OFFSETS -> counted(count, "offset") + " had two different records";
+            case STALE_END_OFFSET -> counted(count, "end offset") + (count == 1 ? " was" : " were") + " stale";
+            case TORN_TXN -> counted(count, "transaction") + are + "only partly visible";
+            case LOST_RESULT, DUPLICATE_RESULT, UNEXPECTED_RESULT, REORDERED_RESULT ->
+                Extent.describeResults(found.kind(), count);
+            case NO_PROGRESS, UNAVAILABLE, NODE_EXIT ->
+                found.examples().get(0).explanation() + (count == 1 ? "" : " (and " + (count - 1) + " more)");
+            default -> found.kind().description() + (count == 1 ? "" : " (" + times.strip() + ")");
+        };
+    }
+
+    /** Returns a text such as {@code orders-0, offsets 211-675}, or only the partitions if there are several. */
+    private static String place(List<Findings> findings) {
+        List<String> partitions = findings.stream()
+                .flatMap(found -> found.byPartition().keySet().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        if (partitions.size() > MAX_PARTITIONS) {
+            return counted(partitions.size(), "partition");
+        }
+        return String.join(" and ", partitions)
+                + findings.stream()
+                        .filter(found -> partitions.size() == 1 && found.kind().isLoss())
+                        .flatMap(found -> found.extents().stream())
+                        .flatMap(extent -> extent.offsets().stream())
+                        .reduce(OffsetRange::span)
+                        .map(all -> (all.first() == all.last() ? ", offset " : ", offsets ") + all)
+                        .orElse("");
+    }
+
+    /**
+     * Returns the first line of a result. It begins with the lost records, unless another guarantee is violated and
+     * durability is not.
+     *
+     * @param breaches the findings that break a guarantee, in report order
+     */
+    public static Guarantees answer(
+            Outcome outcome, List<GuaranteeResult> results, RecordCounts records, List<Findings> breaches) {
+        List<String> clauses = new ArrayList<>();
+        results.stream()
+                .filter(result -> result.status() == Status.VIOLATED)
+                .findFirst()
+                .filter(result -> result.guarantee() != Guarantee.DURABILITY || records.lost() == 0)
+                .ifPresent(result -> clauses.add(result.summary()));
+        List<Findings> losses = allowed(breaches, results.get(Guarantee.DURABILITY.ordinal()));
+        List<Findings> duplicates = allowed(breaches, results.get(Guarantee.NO_DUPLICATES.ordinal()));
+        if (records.lost() > 0) {
+            clauses.add(loss(records, allowedBy(permissions(losses))));
+        } else if (!losses.isEmpty()) {
+            clauses.add(describe(losses.get(0)) + allowedBy(permissions(losses)));
+        }
+        if (!duplicates.isEmpty()) {
+            clauses.add(summary(duplicates, records) + allowedBy(permissions(duplicates)));
+        }
+        remainder(records, results.get(Guarantee.DURABILITY.ordinal())).ifPresent(clauses::add);
+        if (outcome == Outcome.UNKNOWN) {
+            clauses.add(records.lost() > 0 ? clauses.size() : 0, "the evidence is insufficient");
+        } else if (clauses.isEmpty()) {
+            clauses.add("no guarantee was violated");
+        }
+        List<String> all =
+                permissions(Stream.concat(losses.stream(), duplicates.stream()).toList());
+        return new Guarantees(String.join("; ", clauses), all, records, results);
+    }
+
+    /** Returns the allowed breaches of a guarantee, unless they are only a part of its violation. */
+    private static List<Findings> allowed(List<Findings> breaches, GuaranteeResult result) {
+        return breaches.stream()
+                .filter(found -> found.kind().guarantee() == result.guarantee() && result.status() != Status.VIOLATED)
+                .filter(found -> found.anomalyClass() == AnomalyClass.ALLOWED)
+                .toList();
+    }
+
+    private static String loss(RecordCounts records, String permission) {
+        long read = records.lostAfterRead();
+        String which =
+                read < records.lost() ? String.format(Locale.ROOT, "%,d of them", read) : read == 1 ? "it" : "all";
+        return part(records.lost(), records)
+                + (records.lost() == 1 ? " was lost" : " were lost")
+                + permission
+                + (read == 0 ? "" : "; " + which + " had been read");
+    }
+
+    private static Optional<String> remainder(RecordCounts records, GuaranteeResult durability) {
+        if (records.undecided() > 0) {
+            return Optional.of(part(records.undecided(), records) + " could not be checked");
+        }
+        return records.lost() == 0 && records.acknowledged() > 0 && durability.status() != Status.UNDECIDED
+                ? Optional.of("none of " + counted(records.acknowledged(), "acknowledged record") + " was lost")
+                : Optional.empty();
+    }
+
+    private static String part(long count, RecordCounts records) {
+        return String.format(Locale.ROOT, "%,d of ", count) + counted(records.acknowledged(), "acknowledged record");
+    }
+
+    /** A clause begins with the setting or the fault that permits its finding, and continues after a colon. */
+    private static List<String> permissions(List<Findings> allowed) {
+        return allowed.stream()
+                .flatMap(found -> found.examples().stream())
+                .flatMap(example -> example.clause().stream())
+                .map(clause -> ContractJson.withKafkaName(clause.split(": ", 2)[0]))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns a text such as {@code " (allowed: acks=1)"}, or an empty one if there is no permission. */
+    public static String allowedBy(List<String> permissions) {
+        return permissions.isEmpty()
+                ? ""
+                : permissions.stream()
+                        .limit(MAX_KINDS)
+                        .collect(Collectors.joining(
+                                "; ", " (allowed: ", permissions.size() > MAX_KINDS ? "; ...)" : ")"));
+    }
+}

@@ -1,0 +1,202 @@
+package io.sunder.histories.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sunder.histories.explain.Explainer;
+import io.sunder.histories.explain.Explainer.Query;
+import io.sunder.histories.explain.FindingChoice;
+import io.sunder.histories.history.Claim;
+import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.HistorySource;
+import io.sunder.histories.notation.HistoryText;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
+import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.GuaranteeResult.Status;
+import io.sunder.histories.verdict.Guarantees;
+import io.sunder.histories.verdict.RecordCounts;
+import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The first line of a result, the status of each guarantee, and claims. */
+class GuaranteesTest {
+    private static final String UNCLEAN = "header unclean-leader-election=true min-insync-replicas=1\n";
+
+    /** Of three records, the last two are truncated. One of them had been read, and an end offset had included both. */
+    private static final String TRUNCATION = """
+            controller: a 1 epoch=0 isr=1
+            1: send a 10 @ 0
+            1: send a 11 @ 1
+            1: send a 12 @ 2
+            2: read a 0=10 1=11
+            5: end a=3
+            controller: a 2 epoch=1 isr=2
+            5: end a=1
+            1: send a 13 @ 1
+            3: end a=2
+            3: assign-beginning a
+            3: read a 0=10 1=13
+            """;
+
+    private static final String INTACT = """
+            1: send a 10 @ 0
+            1: send a 11 @ 1
+            2: read a 0=10 1=11
+            3: end a=2
+            3: assign-beginning a
+            """;
+
+    @TempDir
+    private Path directory;
+
+    private Verdict check(String history, String... claim) {
+        return HistoryCheck.check(source(history, claim));
+    }
+
+    private HistorySource source(String history, String... claim) {
+        return HistorySource.of(HistoryText.write(directory, history)).claiming(Claim.parse(List.of(claim)));
+    }
+
+    private static Status status(Verdict verdict, Guarantee guarantee) {
+        return verdict.guarantees().of(guarantee).status();
+    }
+
+    @Test
+    void aLostRecordCountsWhetherOrNotItHadBeenRead() {
+        Verdict verdict = check("header\n" + TRUNCATION);
+
+        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(4, 2, 1, 0));
+        assertThat(verdict.guarantees().headline())
+                .isEqualTo("2 of 4 acknowledged records were lost; 1 of them had been read");
+        assertThat(verdict.guarantees().of(Guarantee.DURABILITY).summary()).isEqualTo("2 records lost: a, offsets 1-2");
+        assertThat(status(verdict, Guarantee.DURABILITY)).isEqualTo(Status.VIOLATED);
+        assertThat(status(verdict, Guarantee.NO_DUPLICATES)).isEqualTo(Status.HELD);
+    }
+
+    @Test
+    void aConsequenceThatIsNotListedStillBreaksItsGuaranteeAndIsExplained() {
+        Verdict verdict = check("header\n" + TRUNCATION);
+
+        assertThat(verdict.count(AnomalyKind.END_OFFSET_REGRESSION)).isZero();
+        assertThat(status(verdict, Guarantee.MONOTONIC_READS)).isEqualTo(Status.VIOLATED);
+        assertThat(verdict.guarantees().of(Guarantee.MONOTONIC_READS).summary())
+                .isEqualTo("the end offset fell from 3 to 1");
+        assertThat(status(verdict, Guarantee.CONSISTENT_READS)).isEqualTo(Status.VIOLATED);
+        for (String name : List.of("end-offset-regression", "monotonic-reads")) {
+            assertThat(explain("header\n" + TRUNCATION, AnomalySelector.named(name)))
+                    .contains("and later the smaller end offset 1");
+        }
+    }
+
+    @Test
+    void anAllowedLossIsInTheFirstLineWithItsSettingAndIsExplained() {
+        Verdict verdict = check(UNCLEAN + TRUNCATION);
+
+        assertThat(verdict.outcome()).isEqualTo(Outcome.VALID);
+        assertThat(verdict.guarantees().headline())
+                .startsWith("2 of 4 acknowledged records were lost (allowed: unclean.leader.election.enable=true)");
+        assertThat(status(verdict, Guarantee.DURABILITY)).isEqualTo(Status.ALLOWED);
+        assertThat(status(verdict, Guarantee.MONOTONIC_READS)).isEqualTo(Status.ALLOWED);
+        assertThat(explain(UNCLEAN + TRUNCATION, Optional.empty())).contains("is now missing");
+    }
+
+    private String explain(String history, Optional<AnomalySelector> selector) {
+        Query query = new Query.OfAnomaly(selector.map(one -> new FindingChoice.Named(one, 1)), Optional.empty());
+        return Explainer.explain(HistoryText.write(directory, history), query, 0)
+                .toText();
+    }
+
+    @Test
+    void allowedDuplicatesAreInTheFirstLine() {
+        Verdict verdict = check("header idempotence=false\n1: send a 10 @ 1\n3: end a=2\n3: assign-beginning a\n"
+                + "3: read a 0=10 1=10");
+
+        assertThat(verdict.guarantees().headline())
+                .startsWith("1 record is duplicated (allowed: enable.idempotence=false)");
+    }
+
+    @Test
+    void aClaimForbidsOnlyWhatBreaksItsGuarantee() {
+        Verdict durable = check(UNCLEAN + TRUNCATION, "durability");
+        Verdict monotonic = check(UNCLEAN + TRUNCATION, "monotonic-reads");
+
+        assertThat(durable.violations())
+                .extracting(Findings::kind)
+                .containsExactly(AnomalyKind.LOST_WRITE, AnomalyKind.VANISHED_READ);
+        assertThat(status(durable, Guarantee.MONOTONIC_READS)).isEqualTo(Status.ALLOWED);
+        assertThat(monotonic.violations())
+                .extracting(Findings::kind)
+                .containsExactly(AnomalyKind.END_OFFSET_REGRESSION);
+        assertThat(status(monotonic, Guarantee.DURABILITY)).isEqualTo(Status.ALLOWED);
+        assertThat(check(UNCLEAN + TRUNCATION, "order").outcome()).isEqualTo(Outcome.VALID);
+    }
+
+    @Test
+    void aClaimOfASettingHasKafkasNameAndAffectsNothingElse() {
+        String requested = "header min-insync-replicas=1\nnemesis: elect f1 begin a effects unclean-election=a\n"
+                + TRUNCATION.replace("5: end a=1", "nemesis: elect f1 witness elected\nnemesis: elect f1 end a");
+
+        assertThat(check(requested).outcome()).isEqualTo(Outcome.VALID);
+        assertThat(check(requested, "enable.idempotence=true").outcome()).isEqualTo(Outcome.VALID);
+        assertThat(check(requested, "unclean.leader.election.enable=false").outcome())
+                .isEqualTo(Outcome.INVALID);
+        assertThatThrownBy(() -> Claim.parse(List.of("durable"))).hasMessageContaining("durability, monotonic-reads");
+    }
+
+    @Test
+    void aDeletedRecordIsNotLostEvenUnderAClaim() {
+        Verdict verdict = check("header retention=limited\n" + INTACT + "3: read a 1=11", "durability");
+
+        assertThat(verdict.count(AnomalyKind.VANISHED_READ)).isOne();
+        assertThat(verdict.outcome()).isEqualTo(Outcome.VALID);
+        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(2, 0, 0, 0));
+        assertThat(status(verdict, Guarantee.DURABILITY)).isEqualTo(Status.HELD);
+    }
+
+    @Test
+    void withoutACompleteFinalReadDurabilityIsUndecided() {
+        Verdict verdict = check("header\n" + INTACT + "3: read a 0=10");
+
+        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(2, 0, 0, 2));
+        assertThat(status(verdict, Guarantee.DURABILITY)).isEqualTo(Status.UNDECIDED);
+    }
+
+    @Test
+    void theMissingRecordsOfATornTransactionAreLost() {
+        Verdict verdict = check("header\n1: whole a 10 @ 0 | b 11 @ 0\n1: send b 12 @ 2\n3: end a=1 b=3\n"
+                + "3: assign-beginning a b\n3: read a 0=10, b 2=12");
+
+        assertThat(verdict.violations()).extracting(Findings::kind).containsExactly(AnomalyKind.TORN_TXN);
+        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(3, 1, 0, 0));
+        assertThat(status(verdict, Guarantee.DURABILITY)).isEqualTo(Status.VIOLATED);
+    }
+
+    @Test
+    void aGuaranteeWithoutEvidenceIsNotCheckedAndCannotBeClaimed() {
+        String history = "header\n" + INTACT + "3: read a 0=10 1=11";
+
+        assertThat(check(history).outcome()).isEqualTo(Outcome.VALID);
+        assertThat(status(check(history), Guarantee.REPLICATION)).isEqualTo(Status.NOT_CHECKED);
+        assertThat(check(history, "replication").outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(check(history, "durability").outcome()).isEqualTo(Outcome.VALID);
+    }
+
+    @Test
+    void severalPassesAndJsonGiveTheSameTable() throws IOException, InterruptedException {
+        HistorySource source = source(UNCLEAN + TRUNCATION + "4: send b 20 @ 0", "durability");
+        Verdict verdict = HistoryCheck.check(source);
+
+        assertThat(MultiPassCheck.check(source, Findings.DEFAULT_EXAMPLES, directory, 1, unused -> {}))
+                .isEqualTo(verdict);
+        assertThat(Guarantees.read(JsonMapper.shared().readTree(verdict.toJson())))
+                .isEqualTo(verdict.guarantees());
+    }
+}
