@@ -19,6 +19,8 @@ import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.KeySyntax;
 import io.sunder.harness.yaml.YamlValue;
+import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.workloads.workload.ApplicationWorkload;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
@@ -60,6 +62,19 @@ class ReferencePagesTest {
                                         code(kind.name()),
                                         kind.description(),
                                         code(kind.name() + ": " + kind.example())))));
+    }
+
+    @Test
+    void guaranteesAreUpToDate() throws IOException {
+        Stream<String> rows = Stream.of(Guarantee.values())
+                .map(guarantee -> row(
+                        code(guarantee.json()),
+                        guarantee.description(),
+                        Stream.of(AnomalyKind.values())
+                                .filter(kind -> kind.guarantee() == guarantee)
+                                .map(kind -> code(kind.json()))
+                                .collect(Collectors.joining(", "))));
+        assertSection("reference/verdicts.md", "guarantees", table("Guarantee | Meaning | Anomalies", rows));
     }
 
     @Test
