@@ -41,7 +41,7 @@ class ReproducedBugTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             anomalies: [lost-write]           | the key 'step' is missing
-            anomalies: [lost], step: x        | unknown anomaly
+            anomalies: [lost], step: x        | unknown guarantee or anomaly
             anomalies: [duplicate], step: "(" | is not a regular expression
             """)
     void anIncompleteDescriptionIsRejected(String keys, String message) {

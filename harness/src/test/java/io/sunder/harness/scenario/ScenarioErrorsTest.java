@@ -53,7 +53,9 @@ class ScenarioErrorsTest {
             producer: {acks: all}                               | it belongs under 'workload'
             workload: {acks: all}                               | it belongs under 'producer'
             topics: [{name: a, min.insync.replicas: 2}]         | it belongs under 'config'
-            claim: {acks: every}                                | 0, 1 or all was expected
+            claim: {acks: every}                                | acks must be one of 0, 1, all
+            claim: [durable]                                    | nor one of the guarantees durability
+            expect: {invalid: [monotonic-read]}                 | did you mean 'monotonic-reads'?
             """)
     void aCommonMistakeGetsTheRightForm(String text, String advice) {
         assertThat(mistakes(text)).singleElement().asString().contains(advice);
