@@ -8,7 +8,7 @@ package io.sunder.harness.report;
  */
 public record NextCommand(String why, String verb, String rest) {
     /** The first command for an invalid run. */
-    public static final NextCommand EXPLAIN = new NextCommand("the first violation, step by step", "explain", "");
+    public static final NextCommand EXPLAIN = new NextCommand("what happened, step by step", "explain", "");
 
     /** The command that prints what the summary omits. */
     public static final NextCommand DETAILS = new NextCommand("all details", "check", " --verbose");

@@ -152,7 +152,7 @@ public final class RunReport {
     private String render(Path history, Path directory) throws IOException {
         Optional<HistoryHeader> header = index.header();
         ReportSummary summary = ReportSummary.of(verdict, index, signatures);
-        Contract checked = verdict.claim().settings().applyTo(verdict.contract());
+        Contract checked = verdict.claim().applyTo(verdict.contract());
         var topicContracts = header.stream()
                 .flatMap(runHeader -> runHeader.topics().stream()
                         .map(topic -> Map.entry(

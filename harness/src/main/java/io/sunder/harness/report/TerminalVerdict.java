@@ -50,10 +50,7 @@ public final class TerminalVerdict {
                 .results()
                 .forEach(result -> summary.addRow(colour(result.status()), result.label(), result.describe()));
         if (!verdict.claim().isEmpty()) {
-            summary.add(
-                    Rank.ESSENTIAL,
-                    "claim",
-                    String.join(", ", verdict.claim().words()) + ", whatever the settings permit");
+            summary.add(Rank.ESSENTIAL, "claim", verdict.claim().toString());
         }
         verdict.clients().ifPresent(coverage -> addClients(summary, coverage, verdict));
         counts(verdict, AnomalyClass.VIOLATION).ifPresent(text -> summary.add(Rank.IMPORTANT, "violated", text));
@@ -66,7 +63,7 @@ public final class TerminalVerdict {
         if (!verdict.riskySettings().isEmpty()) {
             summary.add(Rank.IMPORTANT, "risky", RiskySetting.summarize(verdict.riskySettings()));
         }
-        summary.add(verdict.application().isPresent() ? Rank.IMPORTANT : Rank.OPTIONAL, "workload", workload(verdict));
+        summary.add(Rank.IMPORTANT, "workload", workload(verdict));
         summary.addAll(Rank.IMPORTANT, "cleanup", CleanupText.lines(verdict), MAX_CLEANED_TOPICS);
         verdict.provenance().ifPresent(tested -> summary.add(Rank.IMPORTANT, "tested", describe(tested)));
         return summary;

@@ -1,6 +1,7 @@
 package io.sunder.harness.trial;
 
 import io.sunder.harness.simulation.ReplayComparison;
+import io.sunder.histories.verdict.GuaranteesJson;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -147,7 +148,7 @@ public final class Reproduction {
                 comparison.differences().forEach(node.putArray("differences")::add);
             });
             replay.violations().forEach(node.putObject("anomalies")::put);
-            replay.guarantees().write(node);
+            GuaranteesJson.write(replay.guarantees(), node);
             node.put("seconds", Math.round(replay.seconds() * 10) / 10.0)
                     .put("message", replay.message())
                     .put("folder", replay.runPath());

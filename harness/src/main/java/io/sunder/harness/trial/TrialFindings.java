@@ -6,6 +6,7 @@ import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.Guarantees;
+import io.sunder.histories.verdict.GuaranteesJson;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -66,7 +67,7 @@ public record TrialFindings(
                 strings(result.path("expected-anomalies"))
                         .map(name -> AnomalySelector.named(name).orElseGet(() -> anomaly(name)))
                         .collect(Collectors.toSet()),
-                Guarantees.read(result));
+                GuaranteesJson.read(result));
     }
 
     private static ViolationGroup group(JsonNode node) {
@@ -95,7 +96,7 @@ public record TrialFindings(
 
     /** Adds the fields that {@link #read} reads. */
     void write(ObjectNode result) {
-        guarantees.write(result);
+        GuaranteesJson.write(guarantees, result);
         for (ViolationGroup group : groups) {
             ObjectNode node = result.withArrayProperty("findings")
                     .addObject()

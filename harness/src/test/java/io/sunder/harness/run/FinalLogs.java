@@ -56,7 +56,8 @@ record FinalLogs(long acknowledged, long lost) {
                     .lines()
                     .map(JsonMapper.shared()::readTree)
                     .filter(event -> event.path("type").asString("").equals("ok"))
-                    .filter(event -> List.of("send", "txn").contains(event.path("f").asString("")))
+                    .filter(event ->
+                            List.of("send", "txn").contains(event.path("f").asString("")))
                     .flatMap(event -> event.path("value").valueStream())
                     .filter(step -> step.get(0).asString().equals("send"))
                     .toList();
@@ -83,7 +84,8 @@ record FinalLogs(long acknowledged, long lost) {
         long end = 0;
         for (Path segment : list(data.resolve(partition))) {
             byte[] bytes = segment.toString().endsWith(".log") ? Files.readAllBytes(segment) : new byte[0];
-            for (RecordBatch batch : MemoryRecords.readableRecords(ByteBuffer.wrap(bytes)).batches()) {
+            for (RecordBatch batch :
+                    MemoryRecords.readableRecords(ByteBuffer.wrap(bytes)).batches()) {
                 end = batch.nextOffset();
                 List<Long> transaction = open.computeIfAbsent(batch.producerId(), unused -> new ArrayList<>());
                 for (Record record : batch) {

@@ -1,10 +1,10 @@
 package io.sunder.harness.run;
-import io.sunder.simulator.shim.ProcessLog.LogLevel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.histories.verdict.RecordCounts;
 import io.sunder.histories.verdict.Verdict;
+import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,11 +25,10 @@ class LostRecordsIT {
     private static final int SEEDS = Integer.getInteger("sunder.lost.seeds", 20);
 
     private static final String UNCLEAN = "min.insync.replicas: 1, unclean.leader.election.enable: true";
-    private static final String CUT =
-            "{at: 1s, cut: {from: followers(orders-0), to: leader(orders-0)}, for: 6s}, ";
+    private static final String CUT = "{at: 1s, cut: {from: followers(orders-0), to: leader(orders-0)}, for: 6s}, ";
     private static final String KILL = CUT + "{at: CRASH, kill: leader(orders-0), restart-after: 5s}";
 
-    /** A topic's settings, a workload, and faults that strike at the time CRASH. */
+    /** A topic's settings, a workload, and faults that strike at the time CRASH. The last runs on Kafka 3.9, which has no eligible leader replicas. */
     enum Cause {
         ACKS_1("min.insync.replicas: 1", "name: log, producer: {acks: 1, enable.idempotence: false}", KILL),
         ACKS_0("min.insync.replicas: 1", "name: log, producer: {acks: 0, enable.idempotence: false}", KILL),
@@ -39,16 +38,18 @@ class LostRecordsIT {
         UNCLEAN_ELECTION_AFTER_RETRIES(
                 UNCLEAN,
                 "name: log, producer: {enable.idempotence: false, request.timeout.ms: 300}",
-                "{at: 300ms, delay: {from: clients, to: leader(orders-0), latency: 400ms}, for: 3s}, " + KILL),
+                "{at: 300ms, delay: {from: client, to: leader(orders-0), latency: 400ms}, for: 3s}, " + KILL),
         UNCLEAN_ELECTION_AFTER_A_DELETION(
-                UNCLEAN, "name: log", "{at: 500ms, delete-records: {partition: orders-0, keep: 5}, for: 300ms}, " + KILL),
+                UNCLEAN,
+                "name: log",
+                "{at: 500ms, delete-records: {partition: orders-0, keep: 5}, for: 300ms}, " + KILL),
         REQUESTED_ELECTION(
                 "min.insync.replicas: 1",
                 "name: log",
                 CUT + "{at: CRASH, kill: leader(orders-0), restart-after: 8s},"
                         + " {at: 10s, elect: {partition: orders-0, type: unclean}}"),
-        WIPED_DISK("min.insync.replicas: 1", "name: log", CUT + "{at: CRASH, wipe: leader(orders-0), restart-after: 2s}"),
-        POWER_LOSS("min.insync.replicas: 2", "name: log", "{at: CRASH, power-loss: [1, 2, 3], restart-after: 1s}");
+        WIPED_DISK(UNCLEAN, "name: log", CUT + "{at: CRASH, wipe: leader(orders-0), restart-after: 2s}"),
+        UNFLUSHED_DATA("min.insync.replicas: 1", "name: log", CUT + "{at: CRASH, lose-unflushed: leader(orders-0), restart-after: 2s}");
 
         private final String config;
         private final String workload;
@@ -64,6 +65,7 @@ class LostRecordsIT {
             SplittableRandom random = new SplittableRandom(seed);
             return """
                     name: lost-records
+                    target: %s
                     seed: %d
                     topics: [{name: orders, partitions: %d, config: {%s}}]
                     workload: {%s, rate: %d, record-size: 8}
@@ -72,12 +74,18 @@ class LostRecordsIT {
                     recovery-limit: 20s
                     faults: [%s]
                     """.formatted(
+                            this == UNFLUSHED_DATA ? "kafka:3.9.1" : "kafka",
                             seed,
                             1 + random.nextInt(2),
                             config,
                             workload,
                             20 + random.nextInt(40),
-                            faults.replace("CRASH", (this == ACKS_1 || this == ACKS_0 ? 1_300 + random.nextInt(700) : 4_000 + random.nextInt(2_000)) + "ms"));
+                            faults.replace(
+                                    "CRASH",
+                                    (this == ACKS_1 || this == ACKS_0
+                                                    ? 1_300 + random.nextInt(700)
+                                                    : 4_000 + random.nextInt(2_000))
+                                            + "ms"));
         }
     }
 

@@ -100,7 +100,12 @@ final class GuaranteeTable {
     Guarantees guarantees() {
         List<GuaranteeResult> results =
                 Arrays.stream(Guarantee.values()).map(this::of).toList();
-        return GuaranteeText.answer(outcome(), results, result.records(), breaches);
+        return GuaranteeText.answer(
+                outcome(),
+                results,
+                result.records(),
+                breaches,
+                result.application().isPresent());
     }
 
     private GuaranteeResult of(Guarantee guarantee) {

@@ -72,8 +72,8 @@ final class TestedOperations {
         return switch (guarantee) {
             case DURABILITY, NO_DUPLICATES, ORDER -> new Gap("writes", "no acknowledged record was read back");
             case MONOTONIC_READS, CONSISTENT_READS -> new Gap("reads", "no poll succeeded");
-            case ATOMICITY -> new Gap("transactions", "there were no transactions or failed sends");
-            case PROCESSING -> new Gap("committed offsets and results", "there was no group or application");
+            case ATOMICITY -> new Gap("transactions", "the history has no transaction or failed send");
+            case PROCESSING -> new Gap("committed offsets and results", "the history has no group or application");
             case REPLICATION -> new Gap("the invariants", "the trace has no fetches of followers");
             case AVAILABILITY -> new Gap("outages", "there are no acknowledgements with times");
         };

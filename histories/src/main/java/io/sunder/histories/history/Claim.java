@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -12,20 +13,34 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * What a user demands of a run beyond what its configuration guarantees.
- *
- * @param guarantees the guarantees that must hold, whatever the settings and the faults permit
- * @param settings the fields that replace those of every topic's contract
- */
-public record Claim(Set<Guarantee> guarantees, ContractOverrides settings) {
+/** What a user demands of a run beyond what its configuration guarantees: guarantees, and settings. Immutable. */
+public final class Claim {
     /** The claim of nothing. */
     public static final Claim NONE = new Claim(Set.of(), ContractOverrides.NONE);
 
     private static final String GUARANTEES = "guarantees";
 
-    public Claim {
-        guarantees = Collections.unmodifiableSet(new TreeSet<>(guarantees));
+    private final Set<Guarantee> guarantees;
+    private final ContractOverrides settings;
+
+    Claim(Set<Guarantee> guarantees, ContractOverrides settings) {
+        this.guarantees = Collections.unmodifiableSet(new TreeSet<>(guarantees));
+        this.settings = settings;
+    }
+
+    /** Returns the guarantees that must hold, whatever the settings and the faults permit. */
+    public Set<Guarantee> guarantees() {
+        return guarantees;
+    }
+
+    /** Returns a contract with the claimed settings in place of its own. */
+    public Contract applyTo(Contract contract) {
+        return settings.applyTo(contract);
+    }
+
+    /** Returns whether it is claimed that no unclean election takes place, not even one that a fault requests. */
+    public boolean forbidsUncleanElections() {
+        return "false".equals(settings.text().get("unclean-leader-election"));
     }
 
     /**
@@ -95,5 +110,21 @@ public record Claim(Set<Guarantee> guarantees, ContractOverrides settings) {
         ObjectNode node = settings.toJson();
         guarantees.forEach(guarantee -> node.withArrayProperty(GUARANTEES).add(guarantee.json()));
         return node;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Claim claim && guarantees.equals(claim.guarantees) && settings.equals(claim.settings);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(guarantees, settings);
+    }
+
+    /** Returns the {@link #words}, separated by commas. */
+    @Override
+    public String toString() {
+        return String.join(", ", words());
     }
 }

@@ -54,11 +54,6 @@ public final class ContractOverrides {
         return fields.isEmpty();
     }
 
-    /** Returns whether a field, such as {@code acks}, is replaced by a value. */
-    public boolean sets(String field, String value) {
-        return fields.path(field).asString("").equals(value);
-    }
-
     public ObjectNode toJson() {
         return fields.deepCopy();
     }

@@ -107,12 +107,12 @@ public record HistoryHeader(
 
     /** Returns the contract to check against: the effective one, with the claimed fields replaced. */
     public Contract judgedBy() {
-        return claim.settings().applyTo(contract);
+        return claim.applyTo(contract);
     }
 
     /** Returns the contract to check a partition against: that of its topic, with the claimed fields replaced. */
     public Contract judgedBy(String partition) {
-        return claim.settings().applyTo(contract(partition));
+        return claim.applyTo(contract(partition));
     }
 
     /** Returns the guarantees of the effective configuration for a partition, such as {@code orders-0}. */

@@ -64,7 +64,8 @@ public final class GuaranteeText {
             case TORN_TXN -> counted(count, "transaction") + are + "only partly visible";
             case LOST_RESULT, DUPLICATE_RESULT, UNEXPECTED_RESULT, REORDERED_RESULT ->
                 Extent.describeResults(found.kind(), count);
-            case NO_PROGRESS, UNAVAILABLE, NODE_EXIT ->
+            case NODE_EXIT -> String.join(", ", found.byPartition().keySet()) + " exited" + times;
+            case NO_PROGRESS, UNAVAILABLE ->
                 found.examples().get(0).explanation() + (count == 1 ? "" : " (and " + (count - 1) + " more)");
             default -> found.kind().description() + (count == 1 ? "" : " (" + times.strip() + ")");
         };
@@ -95,9 +96,14 @@ public final class GuaranteeText {
      * durability is not.
      *
      * @param breaches the findings that break a guarantee, in report order
+     * @param application whether the run tests an application, whose user asks about results first
      */
     public static Guarantees answer(
-            Outcome outcome, List<GuaranteeResult> results, RecordCounts records, List<Findings> breaches) {
+            Outcome outcome,
+            List<GuaranteeResult> results,
+            RecordCounts records,
+            List<Findings> breaches,
+            boolean application) {
         List<String> clauses = new ArrayList<>();
         results.stream()
                 .filter(result -> result.status() == Status.VIOLATED)
@@ -113,6 +119,9 @@ public final class GuaranteeText {
         }
         if (!duplicates.isEmpty()) {
             clauses.add(summary(duplicates, records) + allowedBy(permissions(duplicates)));
+        }
+        if (application && outcome == Outcome.VALID) {
+            clauses.add("no result is missing");
         }
         remainder(records, results.get(Guarantee.DURABILITY.ordinal())).ifPresent(clauses::add);
         if (outcome == Outcome.UNKNOWN) {

@@ -33,7 +33,7 @@ public final class VerdictJson {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         node.put("format", FORMAT);
         node.put("verdict", verdict.outcome().json());
-        verdict.guarantees().write(node);
+        GuaranteesJson.write(verdict.guarantees(), node);
         verdict.reasons().forEach(node.putArray("reasons")::add);
         verdict.clients().ifPresent(coverage -> clients(node.putObject("your-clients"), coverage));
         verdict.application().ifPresent(application -> application(node.putObject("application"), application));
@@ -46,7 +46,7 @@ public final class VerdictJson {
         verdict.operations().forEach((f, counts) -> operation(operations.putObject(f), counts));
         node.set("contract", ContractJson.write(verdict.contract()));
         if (!verdict.claim().isEmpty()) {
-            ObjectNode claim = ContractJson.write(verdict.claim().settings().applyTo(verdict.contract()));
+            ObjectNode claim = ContractJson.write(verdict.claim().applyTo(verdict.contract()));
             verdict.claim()
                     .guarantees()
                     .forEach(guarantee -> claim.withArrayProperty("guarantees").add(guarantee.json()));

@@ -14,7 +14,7 @@ import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
-import io.sunder.histories.verdict.Guarantees;
+import io.sunder.histories.verdict.GuaranteesJson;
 import io.sunder.histories.verdict.RecordCounts;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -196,7 +196,7 @@ class GuaranteesTest {
 
         assertThat(MultiPassCheck.check(source, Findings.DEFAULT_EXAMPLES, directory, 1, unused -> {}))
                 .isEqualTo(verdict);
-        assertThat(Guarantees.read(JsonMapper.shared().readTree(verdict.toJson())))
+        assertThat(GuaranteesJson.read(JsonMapper.shared().readTree(verdict.toJson())))
                 .isEqualTo(verdict.guarantees());
     }
 }

@@ -95,7 +95,7 @@ final class ExternalPartition {
                 weakest = weakest.orWeaker(ContractOverrides.ofJson(fields).applyTo(last));
             }
         }
-        return history.claim().settings().applyTo(weakest);
+        return history.claim().applyTo(weakest);
     }
 
     /**

@@ -113,7 +113,8 @@ public final class AnomalyLocations {
     /** Returns the election and the truncations that removed a range of offsets, by time; empty if the history records none. */
     public static List<Cause> causesOfLoss(
             HistoryIndex history, String partition, OffsetRange offsets, long writtenNanos, long detectedNanos) {
-        Causes causes = new Causes(history.cluster().partition(partition), history.cluster().replicas());
+        Causes causes = new Causes(
+                history.cluster().partition(partition), history.cluster().replicas());
         return causes.decisive(offsets.first(), writtenNanos, detectedNanos)
                 .map(cause -> causes.causesOf(cause, offsets.first(), offsets.last(), writtenNanos))
                 .orElse(List.of());

@@ -232,14 +232,12 @@ public final class HistoryIndex implements HistoryVisitor {
 
     /** Returns the contract against which the history is checked. */
     public Contract contract() {
-        return header.map(HistoryHeader::judgedBy)
-                .orElseGet(() -> claim.settings().applyTo(Contract.strictest()));
+        return header.map(HistoryHeader::judgedBy).orElseGet(() -> claim.applyTo(Contract.strictest()));
     }
 
     /** Returns the contract against which a partition is checked. */
     public Contract contract(String partition) {
-        return header.map(found -> found.judgedBy(partition))
-                .orElseGet(() -> claim.settings().applyTo(Contract.strictest()));
+        return header.map(found -> found.judgedBy(partition)).orElseGet(() -> claim.applyTo(Contract.strictest()));
     }
 
     /** Returns the claim of the header and of the user. */

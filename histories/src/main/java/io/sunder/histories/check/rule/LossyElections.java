@@ -139,7 +139,7 @@ public final class LossyElections {
 
     /** Returns the faults that requested an unclean election. They justify nothing if the history claims that there is none. */
     private Stream<RecordedFault> requests() {
-        boolean claimed = history.claim().settings().sets("unclean-leader-election", "false");
+        boolean claimed = history.claim().forbidsUncleanElections();
         return nodes.faults().stream()
                 .filter(fault -> !claimed && fault.effects().on(timeline.name(), Effect.UNCLEAN_ELECTION));
     }
