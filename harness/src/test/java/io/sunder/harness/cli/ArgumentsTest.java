@@ -93,7 +93,7 @@ class ArgumentsTest {
             explain x.jsonl --event -1            | an event's index must not be negative
             explain slice /nowhere.jsonl --event 1 | /nowhere.jsonl: there is no such file
             explain slice x.jsonl                 | select the finding with exactly one of
-            explain slice x.jsonl --anomaly lost  | 'lost' is not an anomaly; known: premature-commit
+            explain slice x.jsonl --anomaly lost  | unknown guarantee or anomaly 'lost'
             explain slice ../histories/examples/lost-write.jsonl --anomaly lost-write -o /nowhere/x.jsonl | there is no directory /nowhere
             explain slice x.jsonl --anomaly lost-write:0 | does not select a finding
             replay nothing                        | nothing: no such run: neither a directory with a schedule.yaml nor the name of a run in store
@@ -156,7 +156,7 @@ class ArgumentsTest {
 
         assertEquals(ExitCode.USAGE, ended.exitCode(), ended.output());
         assertTrue(ended.output().contains("torn.jsonl, line 1"), ended.output());
-        assertTrue(ended.output().contains("UNKNOWN  empty.jsonl"), ended.output());
+        assertTrue(ended.output().contains("history   empty.jsonl"), ended.output());
     }
 
     @Test

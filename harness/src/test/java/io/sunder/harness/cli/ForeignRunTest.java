@@ -114,7 +114,7 @@ class ForeignRunTest {
     void shrinkingDoesNotWriteThroughLinks(String name) throws IOException {
         Files.writeString(run.resolve("schedule.yaml"), "name: harmless\ntarget: target-broker\nrun: {}\n");
         Path victim = Files.createDirectory(folder.resolve("victim"));
-        Path link = run.resolve("shrink-lost-write" + name);
+        Path link = run.resolve("shrink-durability" + name);
         Files.createDirectories(link.getParent());
         Files.createSymbolicLink(link, name.contains(".") ? victim.resolve("profile") : victim);
         assertEquals(ExitCode.USAGE, sunder("shrink ~run --budget 0s"), output);

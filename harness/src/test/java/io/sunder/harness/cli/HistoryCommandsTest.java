@@ -98,7 +98,7 @@ class HistoryCommandsTest {
         Files.writeString(folder.resolve("history.jsonl.zst"), VALID);
         Ended ended = sunder(new byte[0], "check", folder.toString());
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.err());
-        assertTrue(ended.out().contains("VALID  history.jsonl.zst"), ended.out());
+        assertTrue(ended.out().contains("history   history.jsonl.zst"), ended.out());
     }
 
     @Test
@@ -110,7 +110,7 @@ class HistoryCommandsTest {
         for (byte[] input : List.of(VALID.getBytes(StandardCharsets.UTF_8), gzip.toByteArray())) {
             Ended ended = sunder(input, "check", "-");
             assertEquals(ExitCode.VALID, ended.exitCode, ended::err);
-            assertTrue(ended.out.startsWith("VALID  -  (4 events)"), ended.out);
+            assertTrue(ended.out.startsWith("VALID  ") && ended.out.contains("history   -\n"), ended.out);
         }
         Ended bad = sunder("{}\n".getBytes(StandardCharsets.UTF_8), "check", "-");
         assertEquals(ExitCode.USAGE, bad.exitCode);
@@ -227,9 +227,7 @@ class HistoryCommandsTest {
     void followsUntilTheFileIsIdle() throws IOException {
         Ended ended = sunder("check", "--follow", "--idle-timeout", "1ms", file("valid.jsonl", VALID));
         assertEquals(ExitCode.VALID, ended.exitCode, ended::err);
-        assertTrue(
-                ended.out.startsWith("so far  4 events  send 1 ok  poll 1 ok  no anomaly\nVALID  valid.jsonl"),
-                ended.out);
+        assertTrue(ended.out.startsWith("so far  4 events  send 1 ok  poll 1 ok  no anomaly\nVALID  "), ended.out);
     }
 
     @Test
@@ -283,7 +281,7 @@ class HistoryCommandsTest {
         String brief = sunder("check", history).out;
         String verbose = sunder("check", "--verbose", history).out;
 
-        assertTrue(brief.startsWith("INVALID  a.jsonl") && brief.contains("sunder explain " + history), brief);
+        assertTrue(brief.startsWith("INVALID  ") && brief.contains("sunder explain " + history), brief);
         assertTrue(verbose.endsWith("\n" + brief) && verbose.contains("Anomalies"), verbose);
         assertEquals(ExitCode.USAGE, sunder("check", "-v", "-q", history).exitCode);
     }

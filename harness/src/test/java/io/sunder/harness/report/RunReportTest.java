@@ -125,8 +125,7 @@ class RunReportTest {
     @Test
     void anInvalidRunOffersExplainFirst() throws IOException {
         assertThat(page(Path.of("../histories/examples/lost-write.jsonl")))
-                .containsPattern(
-                        "Next steps</h2>\\s*<p>Show the first violation.*?sunder explain <span[^<]*</span></code>")
+                .containsPattern("Next steps</h2>\\s*<p>Show what happened.*?sunder explain <span[^<]*</span></code>")
                 .containsPattern("sunder check <span[^<]*</span> --verbose");
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Loses records of simulated Kafka in different ways, and compares the verdict's count with one from the brokers' final
  * logs. The system property {@code sunder.lost.seeds} is the number of runs for each cause.
  */
-@Tag("lost-records")
+@Tag("losses")
 class LostRecordsIT {
     private static final int SEEDS = Integer.getInteger("sunder.lost.seeds", 20);
 
@@ -49,7 +49,10 @@ class LostRecordsIT {
                 CUT + "{at: CRASH, kill: leader(orders-0), restart-after: 8s},"
                         + " {at: 10s, elect: {partition: orders-0, type: unclean}}"),
         WIPED_DISK(UNCLEAN, "name: log", CUT + "{at: CRASH, wipe: leader(orders-0), restart-after: 2s}"),
-        UNFLUSHED_DATA("min.insync.replicas: 1", "name: log", CUT + "{at: CRASH, lose-unflushed: leader(orders-0), restart-after: 2s}");
+        UNFLUSHED_DATA(
+                "min.insync.replicas: 1",
+                "name: log",
+                CUT + "{at: CRASH, lose-unflushed: leader(orders-0), restart-after: 2s}");
 
         private final String config;
         private final String workload;

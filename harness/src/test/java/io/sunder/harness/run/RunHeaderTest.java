@@ -86,7 +86,7 @@ class RunHeaderTest {
     void rejectsAnInvalidClaim() {
         ScenarioException error = assertThrows(ScenarioException.class, () -> header("claim: {acks: most}"));
 
-        assertTrue(error.getMessage().contains("0, 1 or all was expected"), error.getMessage());
+        assertTrue(error.getMessage().contains("acks must be one of 0, 1, all"), error.getMessage());
     }
 
     @Test

@@ -157,7 +157,10 @@ public final class GuaranteeText {
             return Optional.of(part(records.undecided(), records) + " could not be checked");
         }
         return records.lost() == 0 && records.acknowledged() > 0 && durability.status() != Status.UNDECIDED
-                ? Optional.of("none of " + counted(records.acknowledged(), "acknowledged record") + " was lost")
+                ? Optional.of(
+                        records.acknowledged() == 1
+                                ? "the one acknowledged record was not lost"
+                                : "none of " + counted(records.acknowledged(), "acknowledged record") + " was lost")
                 : Optional.empty();
     }
 

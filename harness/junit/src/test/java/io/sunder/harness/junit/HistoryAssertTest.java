@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
@@ -39,7 +40,16 @@ class HistoryAssertTest {
 
     @Test
     void aLossThatTheContractAllowsStillCountsAsALoss() {
-        assertThat(history("legal-loss-acks-1")).isValid();
+        assertThat(history("legal-loss-acks-1"))
+                .isValid()
+                .breaks(Guarantee.DURABILITY)
+                .upholds(Guarantee.ORDER);
+        assertThrows(
+                AssertionError.class,
+                () -> assertThat(history("legal-loss-acks-1")).breaks(Guarantee.ORDER));
+        assertThrows(
+                AssertionError.class,
+                () -> assertThat(history("legal-loss-acks-1")).upholds(Guarantee.REPLICATION));
         assertThrows(
                 AssertionError.class,
                 () -> assertThat(history("legal-loss-acks-1")).hasNoLostWrites());
@@ -54,7 +64,7 @@ class HistoryAssertTest {
                             () -> assertThat(history(name)).hasNoLostWrites(),
                             name)
                     .getMessage();
-            assertTrue(message.startsWith("expected no lost writes, but there are: "), message);
+            assertTrue(message.startsWith("expected durability to hold, but it is "), message);
         }
     }
 
