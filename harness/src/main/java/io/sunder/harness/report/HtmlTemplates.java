@@ -47,6 +47,11 @@ public final class HtmlTemplates {
                 .execute(all);
     }
 
+    /** Returns the name of a result's colour in page.css. A valid result is amber if it has lost or duplicated records. */
+    public static String tone(String result, boolean damaged) {
+        return damaged && result.equals("valid") ? "allowed" : result;
+    }
+
     static String grouped(long number) {
         return String.format(Locale.ROOT, "%,d", number);
     }

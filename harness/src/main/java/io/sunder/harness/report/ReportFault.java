@@ -48,7 +48,7 @@ record ReportFault(
                 fault.id(),
                 fault.kind(),
                 fault.summary().describe(),
-                category(fault.effects()),
+                category(fault.kind(), fault.effects()),
                 instant,
                 fault.witness().isPresent(),
                 fault.witness().orElse("no effect was measured"),
@@ -58,14 +58,15 @@ record ReportFault(
                 instant ? "at " + seconds(fromNanos) : seconds(fromNanos) + " to " + end);
     }
 
-    private static String category(FaultEffects effects) {
+    private static String category(String kind, FaultEffects effects) {
         if (effects.any(Effect.DATA_LOSS, Effect.CORRUPTION, Effect.EXIT)) {
             return "disk";
         }
-        if (effects.any(Effect.CRASH, Effect.SHUTDOWN)) {
+        // A fault on an application's instance has no effect on a node.
+        if (effects.any(Effect.CRASH, Effect.SHUTDOWN) || kind.equals("kill") || kind.equals("stop")) {
             return "process";
         }
-        if (effects.any(Effect.PAUSE, Effect.SLOWDOWN, Effect.CLOCK_SKEW)) {
+        if (effects.any(Effect.PAUSE, Effect.SLOWDOWN, Effect.CLOCK_SKEW) || kind.equals("pause")) {
             return "timing";
         }
         return effects.any(Effect.PARTITION, Effect.CONTROLLER_PARTITION) ? "network" : "admin";

@@ -21,19 +21,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The top of the HTML report: what was run, and the verdict's headline.
+ * The top of the HTML report: what was run, the verdict's first line, and how it came about.
  *
- * @param heading the cause if there is one, otherwise the result or the outcome
- * @param cause the broken invariant, if the heading describes one
- * @param result the violation that followed the cause; otherwise the first loss of the user's clients, if any
+ * @param tone the name of the colour in page.css, which is amber for a loss or duplicates that are allowed
+ * @param claim what was demanded beyond the settings; empty if nothing
+ * @param reasons the verdict's reasons, except for the elections and truncations, which the report lists with links
+ * @param cause the first faulty step, if there is one
  * @param facts short texts such as the target and the seed
+ * @param coverage which writes of the user's own clients were checked, and which were not
  */
 record ReportSummary(
         String name,
+        String tone,
         String heading,
+        String claim,
+        List<String> reasons,
         List<CauseView> cause,
-        String result,
         List<String> facts,
+        List<String> coverage,
         List<MechanismView> mechanisms) {
     /** The place of a broken invariant. The time is in milliseconds. */
     record CauseView(String kind, double at, String when) {}
@@ -42,7 +47,15 @@ record ReportSummary(
     record MechanismView(String violations, List<String> tickets, List<String> facts) {}
 
     static ReportSummary of(Verdict verdict, HistoryIndex index, List<ViolationGroup> signatures) {
-        List<String> lines = Stream.concat(Stream.of(verdict.guarantees().headline()), verdict.reasons().stream())
+        List<String> steps = verdict.leading().stream()
+                .flatMap(found -> found.extents().stream().limit(1))
+                .flatMap(extent -> extent.causes().stream().map(Extent.Cause::text))
+                .toList();
+        Stream<String> clientLoss = verdict.clients().flatMap(ClientCoverage::firstLoss).stream();
+        List<String> reasons = Stream.concat(verdict.reasons().stream(), clientLoss)
+                .filter(reason -> !steps.contains(reason))
+                .distinct()
+                .map(ReportSummary::sentence)
                 .toList();
         List<CauseView> cause = verdict.cause().stream()
                 .flatMap(found -> found.example().step().stream()
@@ -54,15 +67,18 @@ record ReportSummary(
                         .map(HistoryHeader::run)
                         .filter(run -> !run.isEmpty())
                         .orElse(verdict.history()),
-                sentence(lines.get(0)),
+                HtmlTemplates.tone(
+                        verdict.outcome().json(), verdict.guarantees().hasAllowedDamage()),
+                sentence(verdict.guarantees().headline()),
+                String.join(", ", verdict.claim().words()),
+                reasons,
                 cause,
-                lines.size() > 1
-                        ? sentence(lines.get(1))
-                        : verdict.clients()
-                                .flatMap(ClientCoverage::firstLoss)
-                                .map(ReportSummary::sentence)
-                                .orElse(""),
                 facts(verdict, index),
+                verdict.clients().stream()
+                        .flatMap(clients -> Stream.concat(
+                                Stream.of(sentence(clients.headline())),
+                                clients.limits().stream().map(limit -> "Not checked: " + limit)))
+                        .toList(),
                 mechanisms(verdict, signatures));
     }
 
@@ -87,10 +103,6 @@ record ReportSummary(
         facts.add(counted(verdict.events(), "event"));
         verdict.application().ifPresent(application -> facts.add(application.describe()));
         facts.addAll(CleanupText.lines(verdict));
-        verdict.clients().ifPresent(coverage -> {
-            facts.add(coverage.headline());
-            coverage.limits().forEach(limit -> facts.add("not checked: " + limit));
-        });
         return facts;
     }
 

@@ -12,11 +12,11 @@ import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.ContractOverrides;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.trace.TraceFile;
-import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.ApplicationSummary;
 import io.sunder.histories.verdict.ClientSuspicion;
@@ -24,6 +24,7 @@ import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
+import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.ByteArrayOutputStream;
@@ -56,9 +57,6 @@ import tools.jackson.databind.json.JsonMapper;
 public final class RunReport {
     private static final int MAX_PARTITIONS = 24;
     private static final int MAX_LOG_LINES = 20_000;
-
-    private static final Set<AnomalyKind> LOSSES =
-            Set.of(AnomalyKind.LOST_WRITE, AnomalyKind.VANISHED_READ, AnomalyKind.LEGAL_LOSS);
 
     /** In order of execution: page.js defines what the others use, and run.js starts them. */
     private static final List<String> SCRIPTS = List.of(
@@ -164,14 +162,6 @@ public final class RunReport {
         var headlineExtent = verdict.leading().stream()
                 .flatMap(found -> extents(found).stream())
                 .limit(1);
-        var findingsWithExtents = findings.stream()
-                .map(found -> Map.of(
-                        "found",
-                        found,
-                        "extents",
-                        extents(found),
-                        "violation",
-                        found.anomalyClass() == AnomalyClass.VIOLATION));
         var operations = verdict.operations().entrySet().stream()
                 .map(entry -> Map.of("f", entry.getKey(), "counts", entry.getValue()));
         List<Outage> outages = Outage.all(verdict, faults, series);
@@ -193,7 +183,11 @@ public final class RunReport {
         model.put("contract", ContractOverrides.all(checked).describe());
         model.put("topicContracts", topicContracts.toList());
         model.put("lead", headlineExtent.toList());
-        model.put("findings", findingsWithExtents.toList());
+        model.put(
+                "guarantees",
+                verdict.guarantees().results().stream().map(this::guarantee).toList());
+        model.put(
+                "findingCount", evidence().findAny().isEmpty() ? "" : evidence().count());
         model.put("operations", operations.toList());
         model.put("faults", faults);
         model.put("outages", outages);
@@ -214,6 +208,30 @@ public final class RunReport {
                 "/*\n" + HtmlTemplates.chartLibrary("LICENSE") + "\n*/\n"
                         + HtmlTemplates.chartLibrary("dist/uPlot.iife.min.js") + concatenate(SCRIPTS));
         return HtmlTemplates.render("run", verdict.outcome().json() + ": " + summary.name(), model);
+    }
+
+    /** Returns the findings, and those that the verdict omits as consequences of others. */
+    private Stream<Findings> evidence() {
+        return Stream.concat(
+                findings.stream(),
+                verdict.breaches().stream().filter(breach -> verdict.count(breach.kind(), breach.anomalyClass()) == 0));
+    }
+
+    /** Returns a guarantee and its evidence for run.html. */
+    private Map<String, Object> guarantee(GuaranteeResult result) {
+        var evidence = evidence()
+                .filter(found -> found.kind().guarantee() == result.guarantee())
+                .map(found -> Map.of(
+                        "found", found, "extents", extents(found), "open", found.anomalyClass() != AnomalyClass.NOTE));
+        return Map.of(
+                "result",
+                result,
+                "status",
+                result.status().json().replace('-', ' '),
+                "hasOutages",
+                result.guarantee() == Guarantee.AVAILABILITY,
+                "evidence",
+                evidence.toList());
     }
 
     private static String concatenate(List<String> resources) {
@@ -260,11 +278,7 @@ public final class RunReport {
     /** The findings of one kind for run.js. */
     record FindingsView(String kind, String grade, boolean loss, List<ExtentView> extents) {
         FindingsView(Findings found) {
-            this(
-                    found.kind().json(),
-                    found.anomalyClass().json(),
-                    LOSSES.contains(found.kind()),
-                    RunReport.extents(found));
+            this(found.kind().json(), found.anomalyClass().json(), found.kind().isLoss(), RunReport.extents(found));
         }
     }
 

@@ -33,7 +33,7 @@ public final class CampaignHtml {
         CampaignPlan plan = report.plan();
         Map<String, Object> model = new HashMap<>();
         List<TrialResult> unexpected = report.unexpected();
-        model.putAll(badge(report.outcome()));
+        model.putAll(badge(report.outcome(), report.results()));
         model.put("description", report.headline());
         model.put(
                 "facts",
@@ -71,9 +71,11 @@ public final class CampaignHtml {
     }
 
     /** Returns the text and the colour of an outcome. */
-    private static Map<String, Object> badge(CampaignOutcome outcome) {
+    private static Map<String, Object> badge(CampaignOutcome outcome, List<TrialResult> results) {
         String tone = switch (outcome) {
-            case PASSED -> "valid";
+            case PASSED ->
+                HtmlTemplates.tone(
+                        "valid", new GuaranteeSummary(results).damage().isPresent());
             case FAILED -> "failed";
             case UNKNOWN, ERROR -> "unknown";
         };
@@ -81,7 +83,8 @@ public final class CampaignHtml {
     }
 
     private static Map<String, Object> row(ScenarioResults results) {
-        Map<String, Object> row = badge(CampaignOutcome.of(results.results(), true));
+        Map<String, Object> row = badge(CampaignOutcome.of(results.results(), true), results.results());
+        row.put("damage", new GuaranteeSummary(results.results()).damage().orElse(""));
         row.put("results", results);
         return row;
     }

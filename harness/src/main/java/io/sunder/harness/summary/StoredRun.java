@@ -1,5 +1,6 @@
 package io.sunder.harness.summary;
 
+import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.harness.report.HtmlTemplates.FileLink;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.histories.history.LinkNames;
@@ -29,6 +30,7 @@ import tools.jackson.databind.node.MissingNode;
  * A run in a store, as the overview lists it. A text is empty if its file is missing or damaged.
  *
  * @param link the run's report, named by the run's path in the store
+ * @param tone the name of the verdict's colour in page.css
  * @param version the broker and its version, such as {@code kafka 4.4.0}
  * @param tags what else distinguishes the tested program: planted defects, upgrades and simulation
  * @param anomalies the kinds of the run's anomalies, separated by spaces
@@ -40,6 +42,7 @@ record StoredRun(
         String scenario,
         Instant started,
         String verdict,
+        String tone,
         String summary,
         String version,
         List<String> tags,
@@ -89,6 +92,7 @@ record StoredRun(
                 String.valueOf(run.path().resolveSibling("").getFileName()),
                 run.startTime(),
                 verdict,
+                HtmlTemplates.tone(verdict, json.has("allowed-by")),
                 summary(json),
                 version,
                 tested.map(StoredRun::tags).orElse(List.of()),
@@ -96,11 +100,6 @@ record StoredRun(
                 settings.getOrDefault("seed", ""),
                 json(files, run.timing()).path("duration-ms").asInt(-1),
                 facts);
-    }
-
-    /** Returns the name of the verdict's colour in page.css. */
-    String tone() {
-        return verdict;
     }
 
     /** Returns the start time in UTC, to the minute. */
@@ -147,6 +146,9 @@ record StoredRun(
     }
 
     private static void addResults(JsonNode json, Map<Fact, String> facts) {
+        json.path("guarantees")
+                .forEachEntry((name, result) -> facts.put(
+                        new Fact(Group.RESULT, name), result.path("status").asString("")));
         json.path("anomalies")
                 .forEachEntry((kind, found) -> facts.put(
                         new Fact(Group.ANOMALIES, kind),

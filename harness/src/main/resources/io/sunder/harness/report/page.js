@@ -7,7 +7,7 @@
 //   2. Add its script, and its style sheet if any, to SCRIPTS and STYLES in RunReport, and its data to RunReport.data.
 //   3. In the script, call report.tab('NAME', panel => { ...; return changed => { ... }; }).
 //
-// <a href="#NAME" data-at="1200" data-partition="orders-0"> opens a tab; both attributes are optional and change the selection.
+// <a href="#NAME" data-at="1200" data-partition="orders-0"> opens a tab, or the tab that contains NAME; both attributes are optional and change the selection.
 // The address keeps the tab and the selection, as in #messages?message=412&search=diverging.
 // The CSS variable --tab-height is the height that remains below the timeline, and --left is the width of its lane names.
 
@@ -154,12 +154,17 @@ const report = new class {
 
   #follow(event) {
     const link = event.target.closest?.('a[href^="#"]');
-    if (!link || !byId('tab-' + link.hash.slice(1))) return;
+    const target = link && byId(link.hash.slice(1));
+    const panel = target?.closest('[data-tab]');
+    if (!panel) return;
     event.preventDefault();
     const {at, partition} = link.dataset;
     const drawn = this.data.partitions.some(each => each.key === partition);
     this.select({...at && {time: Number(at)}, ...drawn && {partition}});
-    this.open(link.hash.slice(1));
+    this.open(panel.id);
+    if (target === panel) return;
+    target.scrollIntoView();
+    target.focus({preventScroll: true});
   }
 
   #update(names) {

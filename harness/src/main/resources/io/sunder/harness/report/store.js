@@ -90,7 +90,7 @@ function drawStrip(strip, group) {
   for (const run of [...group].reverse()) {
     const height = run.duration > 0 ? Math.max(15, 100 * run.duration / longest) : 50;
     const title = [run.scenario, run.text('started'), run.verdict, run.text('duration')].filter(Boolean).join(', ');
-    Object.assign(element(strip, 'a'), {href: run.row.querySelector('a').href, title, tabIndex: -1, style: `${colourOf(run.verdict)}; height: ${height}%`});
+    Object.assign(element(strip, 'a'), {href: run.row.querySelector('a').href, title, tabIndex: -1, style: `${colourOf(run.tone)}; height: ${height}%`});
   }
 }
 

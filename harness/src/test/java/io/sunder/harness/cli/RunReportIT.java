@@ -89,9 +89,11 @@ class RunReportIT {
 
     @Test
     void namesTheBrokerThatTruncated() {
-        assertThat(browser.text("h1")).matches("Broker 3 truncated the committed offsets? .*");
-        assertThat(browser.text("#result"))
-                .matches("\\d+ acknowledged records? of orders-0 (is|are) missing: offsets? " + firstLost + ".*");
+        assertThat(browser.text("h1")).matches("\\d+ of [\\d,]+ acknowledged records (was|were) lost.*");
+        assertThat(browser.text(".reason")).matches("Broker 3 truncated the committed offsets? .*");
+        assertThat(browser.text("#guarantees li")).containsPattern("(?s)durability.*violated.*offsets? " + firstLost);
+        browser.one("#guarantees a").click();
+        assertThat(browser.text("#durability")).contains("lost-write");
         assertThat(browser.text("#what"))
                 .containsPattern(TRUNCATED.formatted(firstLost))
                 .containsPattern("broker 3 became leader of orders-0 in epoch \\d+");
@@ -185,7 +187,7 @@ class RunReportIT {
         }
         browser.open(ReportFile.write(history, ReportFile.of(history)));
         browser.tab("record-events");
-        assertThat(List.of("header", "h1", "#replicas", "#traced", "#steps"))
+        assertThat(List.of("header", "#guarantees", "#replicas", "#traced", "#steps"))
                 .allMatch(
                         part -> browser.one(part).getDomProperty("textContent").contains("</script><script>"));
         assertThat(browser.all("#broken, img")).isEmpty();
@@ -195,7 +197,7 @@ class RunReportIT {
     void aValidHistoryHasAReport() {
         browser.open(ReportFile.write(
                 Path.of("../histories/examples/healed-partition.jsonl"), folder.resolve("valid.html")));
-        assertThat(browser.text("h1")).startsWith("No guarantee was violated");
+        assertThat(browser.text("h1")).matches("None of \\d+ acknowledged records was lost");
     }
 
     @Test

@@ -81,7 +81,7 @@ class SequenceDiagramIT {
     @Test
     void opensAtTheFaultyStepWithItsProof() throws IOException {
         awaitInView("#diagram .step");
-        assertThat(browser.text(SELECTED + " .explanation")).isEqualToIgnoringCase(browser.text("h1"));
+        assertThat(browser.text(SELECTED + " .explanation") + ".").isEqualToIgnoringCase(browser.text(".reason"));
         assertThat(selectedTime()).isEqualTo(browser.text("#now"));
         assertThat(browser.texts("#diagram-lanes span")).endsWith("broker 1", "broker 2", "broker 3", "controller 101");
         assertThat(browser.all("#diagram .proof"))

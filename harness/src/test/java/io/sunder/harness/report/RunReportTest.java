@@ -51,6 +51,21 @@ class RunReportTest {
     }
 
     @Test
+    void theSummaryIsTheFirstLineAndTheGuaranteesAndAnAllowedLossIsAmber() throws IOException {
+        Path history = Path.of("../histories/examples/lost-write.jsonl");
+        assertThat(page(history))
+                .containsSubsequence(
+                        "data-tone=\"invalid\"",
+                        "<h1>" + HistoryCheck.check(history).guarantees().headline() + "</h1>",
+                        "<a href=\"#durability\">durability</a> <span class=\"badge violated\">",
+                        "id=\"durability\"",
+                        " lost-write</b>",
+                        "id=\"monotonic-reads\"");
+        assertThat(page(Path.of("../histories/examples/legal-loss-acks-1.jsonl")))
+                .containsPattern("(?s)data-tone=\"allowed\".*<h1>[^<]* lost \\(allowed: ");
+    }
+
+    @Test
     void showsTheContractOfEachTopicThatDiffers() throws IOException {
         Path history = Files.writeString(folder.resolve("topics.jsonl"), """
                 {"format":"sunder-history/1","topics":["views",{"name":"counts","contract":{"cleanup-policy":"compact"}}]}

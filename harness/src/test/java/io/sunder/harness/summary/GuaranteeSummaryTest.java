@@ -33,6 +33,8 @@ class GuaranteeSummaryTest {
             assertThat(document.replace("&#x3D;", "=").replace("&#61;", "="))
                     .contains(LOSS, "replication checked in 0 of 2 runs; the invariants were not checked");
         }
+        assertThat(CampaignHtml.of(report, CampaignTrend.EMPTY))
+                .containsSubsequence("<main>", "data-tone=\"allowed\"", "<h1>PASSED");
         assertThat(directory.resolve("results.jsonl")).content().contains("\"lost\":1", "\"allowed-by\":[\"acks=1\"]");
     }
 }
