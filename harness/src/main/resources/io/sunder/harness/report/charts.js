@@ -144,7 +144,7 @@ class Charts {
       ctx.strokeRect(...box);
       const label = describeLoss(loss);
       const {width} = ctx.measureText(label);
-      const x = Math.max(bbox.left, Math.min(left, bbox.left + bbox.width - width));
+      const x = Math.max(bbox.left, Math.min(left + 4 * pixel, bbox.left + bbox.width - width));
       if (x < labelEnd) continue;
       ctx.fillStyle = cssValue(loss.colour);
       ctx.fillText(label, x, Math.max(top - 5 * pixel, bbox.top + 16 * pixel));

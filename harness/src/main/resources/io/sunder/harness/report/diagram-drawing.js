@@ -48,7 +48,7 @@ class DiagramDrawing {
 
   drawRow(parent, row) {
     const node = Object.assign(element(parent, 'div', '', 'row is-' + row.type), {role: 'option', ariaSelected: false});
-    element(node, 'span', row.type === 'hidden' || row.type === 'omitted' ? '' : seconds(row.at), 'time');
+    element(node, 'span', row.type === 'hidden' || row.type === 'omitted' ? '' : seconds(row.at) + ' ', 'time');
     const track = element(node, 'div', '', 'track');
     const leader = this.lanes.find(lane => lane.role === 'broker' && lane.name === String(row.leads));
     if (leader && row.type !== 'omitted') element(track, 'i', '', 'leads').style = `--x: ${this.x(leader)}; --colour: ${this.colour(leader)}`;
@@ -60,9 +60,9 @@ class DiagramDrawing {
     }
     if (number >= 0 && row.sequence === this.finding.step) {
       node.classList.add('step');
-      element(this.centre(track, row.from ? (this.x(row.from) + this.x(row.to)) / 2 : 0.5), 'div', this.finding.text, 'explanation');
+      element(this.centre(track, row.from ? (this.x(row.from) + this.x(row.to)) / 2 : 0.5), 'div', ' ' + this.finding.text, 'explanation');
     }
-    const texts = [...node.querySelectorAll('.time, .label, .explanation')].map(part => part.textContent);
+    const texts = [...node.querySelectorAll('.time, .label, .explanation')].map(part => part.textContent.trim());
     node.ariaLabel = [row.from && `${this.name(row.from)} to ${this.name(row.to)}`, ...texts].filter(Boolean).join(', ');
     return node;
   }

@@ -35,7 +35,7 @@ class AccessibilityIT {
                 Duration.ofMinutes(10),
                 "campaign",
                 "kafka-missed-epoch",
-                "unclean-election",
+                "acks-1-leader-lost",
                 "--runtime=simulation",
                 "--seeds=1",
                 "--keep-all");
@@ -61,7 +61,7 @@ class AccessibilityIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"kafka-missed-epoch, 1366", "unclean-election, 390"})
+    @CsvSource({"kafka-missed-epoch, 1366", "acks-1-leader-lost, 390"})
     void aReport(String scenario, int width) {
         openOverview(width);
         browser.driver.get(browser.one("[data-scenario=" + scenario + "] a").getDomProperty("href"));
