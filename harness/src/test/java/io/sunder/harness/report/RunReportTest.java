@@ -126,15 +126,15 @@ class RunReportTest {
     @Test
     void bothSummariesSayWhyARunHasNoInvariantsChecked() throws IOException {
         Path history = Files.copy(Path.of("../histories/examples/lost-write.jsonl"), folder.resolve("history.jsonl"));
-        assertThat(page(history)).doesNotContain("invariants not checked");
+        assertThat(page(history)).doesNotContain("the limit is 0");
 
         try (TraceWriter writer = new TraceWriter(Files.newOutputStream(folder.resolve("trace.jsonl")))) {
             writer.finish(TraceSummary.absent("the limit is 0"));
         }
-        String warning = "replication invariants not checked: the limit is 0";
+        String warning = "there is no protocol trace: the limit is 0";
         assertThat(page(history)).containsSubsequence("aria-label=\"Summary\"", warning, "<noscript>");
         assertThat(TerminalVerdict.of(HistoryCheck.check(history)).lines(80, false))
-                .contains("warning   " + warning);
+                .anyMatch(line -> line.contains("replication") && line.contains(warning));
     }
 
     @Test

@@ -128,7 +128,10 @@ class SummariesTest {
         assertTrue(html.contains("<h1>FAILED &mdash; 5 runs: "), html);
         assertTrue(html.contains("not shown: 1 failed case"), html);
         assertTrue(html.contains("<li>2026-12-04 22:00 UTC</li><li>seeds 1..6</li>"), html);
-        assertTrue(html.contains("FAILED</span></td><td>lost-write 3</td>" + "<td class=\"n\" data-count=\"1\">1</td>".repeat(4)), html);
+        assertTrue(
+                html.contains("FAILED</span></td><td>lost-write 3</td>"
+                        + "<td class=\"n\" data-count=\"1\">1</td>".repeat(4)),
+                html);
         assertTrue(html.contains("</td><td class=\"n\">131</td>"), html);
         assertTrue(html.contains("<td>quickstart</td><td>kafka:4.4.0</td><td>runtime process, {a=1}</td>"), html);
         assertTrue(html.contains("invalid, expected valid</span> lost-write 3"), html);
