@@ -67,6 +67,7 @@ final class SettingsFile {
                         + SecretSettings.maskedText(scenario.workload().get(Workload.CLIENT))
                                 .replaceAll("\\s+", " "));
         scenario.nemesis().ifPresent(nemesis -> parts.add(nemesis.toString()));
+        scenario.claim().words().forEach(word -> parts.add("claim " + word));
         return parts.add("scenario checksum " + Long.toHexString(checksum.getValue()))
                 .toString();
     }

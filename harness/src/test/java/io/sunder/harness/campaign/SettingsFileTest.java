@@ -9,6 +9,7 @@ import io.sunder.harness.run.RunSettings.Containers;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.histories.history.Claim;
 import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,6 +81,9 @@ class SettingsFileTest {
                 description,
                 SettingsFile.describe(
                         scenario.withWorkload(scenario.workload().with(Workload.RATE, 1)), PROCESSES, TEXT));
+        assertNotEquals(
+                description,
+                SettingsFile.describe(scenario.claiming(Claim.parse(List.of("durability"))), PROCESSES, TEXT));
         assertTrue(description.startsWith("kafka:4.4.0, ") && description.contains(", a=1, b=2, "), description);
     }
 
