@@ -110,8 +110,9 @@ public final class GuaranteeText {
                 .findFirst()
                 .filter(result -> result.guarantee() != Guarantee.DURABILITY || records.lost() == 0)
                 .ifPresent(result -> clauses.add(result.summary()));
-        List<Findings> losses = allowed(breaches, results.get(Guarantee.DURABILITY.ordinal()));
-        List<Findings> duplicates = allowed(breaches, results.get(Guarantee.NO_DUPLICATES.ordinal()));
+        GuaranteeResult durability = resultOf(Guarantee.DURABILITY, results);
+        List<Findings> losses = allowed(breaches, durability);
+        List<Findings> duplicates = allowed(breaches, resultOf(Guarantee.NO_DUPLICATES, results));
         if (records.lost() > 0) {
             clauses.add(loss(records, allowedBy(permissions(losses))));
         } else if (!losses.isEmpty()) {
@@ -123,7 +124,7 @@ public final class GuaranteeText {
         if (application && outcome == Outcome.VALID) {
             clauses.add("no result is missing");
         }
-        remainder(records, results.get(Guarantee.DURABILITY.ordinal())).ifPresent(clauses::add);
+        remainder(records, durability).ifPresent(clauses::add);
         if (outcome == Outcome.UNKNOWN) {
             clauses.add(records.lost() > 0 ? clauses.size() : 0, "the evidence is insufficient");
         } else if (clauses.isEmpty()) {
@@ -186,5 +187,12 @@ public final class GuaranteeText {
                         .limit(MAX_KINDS)
                         .collect(Collectors.joining(
                                 "; ", " (allowed: ", permissions.size() > MAX_KINDS ? "; ...)" : ")"));
+    }
+
+    private static GuaranteeResult resultOf(Guarantee guarantee, List<GuaranteeResult> results) {
+        return results.stream()
+                .filter(result -> result.guarantee() == guarantee)
+                .findFirst()
+                .orElseThrow();
     }
 }
