@@ -228,6 +228,7 @@ final class Checkers {
                                 .findFirst()
                                 .map(wait -> sends.withReadDelay(wait.millis(), wait.consumer()))
                                 .orElse(sends)),
-                CleanedRecords.count(history, number)));
+                CleanedRecords.count(history, number),
+                index.records().hasReadsWithoutOffset()));
     }
 }

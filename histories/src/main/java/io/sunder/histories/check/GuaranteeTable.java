@@ -33,7 +33,7 @@ final class GuaranteeTable {
 
     GuaranteeTable(CheckResult result, Claim claim) {
         this.result = result;
-        this.listed = listed(result.findings());
+        this.listed = listed(result.findings(), claim);
         this.breaches = Findings.mergeRoles(result.findings().stream()
                 .filter(found -> found.role() != Role.NORMAL)
                 .toList());
@@ -48,16 +48,19 @@ final class GuaranteeTable {
         }
     }
 
-    /** A consequence is left out only if a finding that is at least as severe is listed in its place. */
-    private static List<Findings> listed(List<Findings> all) {
+    /** A consequence is left out only if a finding that is at least as severe is listed in its place. One that
+     * violates a claim is always listed, so that accepting another anomaly never accepts it.
+     */
+    private static List<Findings> listed(List<Findings> all, Claim claim) {
         AnomalyClass worstCause = all.stream()
                 .filter(found -> found.role() == Role.BREACH)
                 .map(Findings::anomalyClass)
                 .max(Comparator.naturalOrder())
                 .orElse(AnomalyClass.NOTE);
         return Findings.mergeRoles(all.stream()
-                .filter(found ->
-                        found.role() != Role.CONSEQUENCE || found.anomalyClass().compareTo(worstCause) > 0)
+                .filter(found -> found.role() != Role.CONSEQUENCE
+                        || found.anomalyClass().compareTo(worstCause) > 0
+                        || claim.guarantees().contains(found.kind().guarantee()))
                 .toList());
     }
 

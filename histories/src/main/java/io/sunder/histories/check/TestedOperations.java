@@ -2,6 +2,7 @@ package io.sunder.histories.check;
 
 import static io.sunder.histories.verdict.GuaranteeText.counted;
 
+import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** Reports the operations on which the checkers of the partitions have tested each guarantee. */
 final class TestedOperations {
@@ -28,10 +30,18 @@ final class TestedOperations {
             return;
         }
         tested(report, Guarantee.DURABILITY, records, "record");
-        tested(report, Guarantee.MONOTONIC_READS, polls, "poll");
+
         tested(report, Guarantee.NO_DUPLICATES, records, "record");
-        tested(report, Guarantee.ORDER, records, "record");
-        tested(report, Guarantee.CONSISTENT_READS, polls, "poll");
+        if (run.partitions().partitions().stream().anyMatch(PartitionSummary::lacksOffsets)) {
+            String why = "the history has reads without offsets";
+            report.untested(Guarantee.DURABILITY, "losses after a read", why);
+            Stream.of(Guarantee.MONOTONIC_READS, Guarantee.ORDER, Guarantee.CONSISTENT_READS)
+                    .forEach(guarantee -> report.untested(guarantee, "positions in the log", why));
+        } else {
+            tested(report, Guarantee.MONOTONIC_READS, polls, "poll");
+            tested(report, Guarantee.ORDER, records, "record");
+            tested(report, Guarantee.CONSISTENT_READS, polls, "poll");
+        }
         tested(
                 report,
                 Guarantee.ATOMICITY,

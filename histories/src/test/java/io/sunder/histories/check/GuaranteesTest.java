@@ -180,6 +180,82 @@ class GuaranteesTest {
     }
 
     @Test
+    void aTransactionThatLosesARecordAfterItWasReadIsTorn() {
+        String history = UNCLEAN + """
+                controller: b 1 epoch=0 isr=1
+                1: whole a 10 @ 0 | b 11 @ 0
+                2: read a 0=10, b 0=11
+                controller: b 2 epoch=1 isr=2
+                1: send b 12 @ 0
+                3: end a=1 b=1
+                3: assign-beginning a b
+                3: read a 0=10, b 0=12
+                """;
+
+        assertThat(status(check(history), Guarantee.ATOMICITY)).isEqualTo(Status.ALLOWED);
+        assertThat(check(history, "atomicity").violations())
+                .extracting(Findings::kind)
+                .containsExactly(AnomalyKind.TORN_TXN);
+    }
+
+    @Test
+    void theFinalReaderMayRequestTheEndOffsetAfterItsPolls() {
+        Verdict verdict = check("header\n1: send a 10 @ 0\n3: assign-beginning a\n3: read a 0=10\n3: end a=1");
+
+        assertThat(verdict.outcome()).isEqualTo(Outcome.VALID);
+        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(1, 0, 0, 0));
+    }
+
+    @Test
+    void aRecordThatAnotherConsumerReturnsLateIsNotShownToBeInTheFinalLog() {
+        Verdict verdict = check(UNCLEAN + """
+                controller: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                2: poll
+                controller: a 2 epoch=1 isr=2
+                3: end a=1
+                2: ok a 0=10 1=11
+                3: assign-beginning a
+                3: read a 0=10
+                """, "durability");
+
+        assertThat(verdict.outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(2, 0, 0, 1));
+    }
+
+    @Test
+    void aReplacedRecordIsLostAlthoughRetentionHasSincePassedItsOffset() {
+        Verdict verdict = check(UNCLEAN.replace("header", "header retention=limited") + """
+                controller: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                controller: a 2 epoch=1 isr=2
+                1: send a 11 @ 0
+                1: send a 12 @ 1
+                3: end a=2
+                3: assign-beginning a
+                3: read a 1=12
+                """);
+
+        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(3, 1, 0, 0));
+    }
+
+    @Test
+    void anEndOffsetThatFallsIsAlsoStale() {
+        String history = UNCLEAN + "controller: a 1 epoch=0 isr=1\n1: send a 10 @ 0\n5: end a=1\n"
+                + "controller: a 2 epoch=1 isr=2\n5: end a=0";
+
+        assertThat(status(check(history), Guarantee.CONSISTENT_READS)).isEqualTo(Status.ALLOWED);
+    }
+
+    @Test
+    void orderIsNotCheckedWithoutOffsets() {
+        Verdict verdict = check("1: send a 10 @ ?\n1: send a 11 @ ?\n2: read a ?=11 ?=10");
+
+        assertThat(status(verdict, Guarantee.ORDER)).isEqualTo(Status.NOT_CHECKED);
+    }
+
+    @Test
     void aGuaranteeWithoutEvidenceIsNotCheckedAndCannotBeClaimed() {
         String history = "header\n" + INTACT + "3: read a 0=10 1=11";
 

@@ -84,6 +84,17 @@ class ReadDelaysTest extends HistoryCases {
     }
 
     @Test
+    void aGroupWithoutRebalanceEventsWaitsFromItsSubscription() {
+        assertEquals("the group: 60", delay("2: subscribe a\n" + SENT + READ));
+    }
+
+    @Test
+    void goingBackDoesNotEndTheWaitForANewRecord() {
+        String replaced = "1: send a 9 @ 0\n2: read a 0=9\n" + SENT;
+        assertEquals("consumer 2: 60", delay(ASSIGNED + replaced + READ));
+    }
+
+    @Test
     void aHarnessPauseIsNoDelayAndHidesNone() {
         String paused = ASSIGNED + SENT + READ + "nemesis: harness h note 1s to 61s\n";
         assertEquals("none", delay(paused));

@@ -57,6 +57,19 @@ class TruncatedPositionsTest extends HistoryCases {
     }
 
     @Test
+    void theMemberThatInheritsATruncatedPositionGoesBackForItsGroup() {
+        expect(
+                ALLOWED,
+                history("2: rebalanced -t-0\n7: subscribe t\n7: rebalanced t-0=3\n7: truncated t-0 3 2")
+                        .replace("2: assign-beginning t-0", "2: subscribe t\n2: rebalanced t-0=0"));
+    }
+
+    @Test
+    void anUnknownDivergentOffsetIsNoRegressionIfEveryReceivedRecordSurvived() {
+        expect(NO_REGRESSION, history("6: truncated t-0 3 null"));
+    }
+
+    @Test
     void theMessageOfTheJavaClientStandsForTheField() {
         expect(
                 ALLOWED,

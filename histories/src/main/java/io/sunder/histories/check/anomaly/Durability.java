@@ -7,7 +7,9 @@ import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.verdict.RecordCounts;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.stream.IntStream;
 
 /**
  * Counts what became of every acknowledged record of a partition. The count does not depend on who had read a record, or
@@ -23,16 +25,27 @@ public final class Durability {
         DELETED
     }
 
+    private static final Ruling PERMITTED_LOSS = Ruling.permitted("the loss of its record is allowed");
+
     private final PartitionCheck partition;
     private final Records records;
     private final ReportedRecords reported;
     private final PartitionFindings found;
+
+    /** The rows whose offsets the final reader passed without receiving a record. */
+    private final BitSet skipped = new BitSet(0);
 
     private Durability(PartitionCheck partition, Report report) {
         this.partition = partition;
         this.records = partition.records();
         this.reported = partition.reportedRecords();
         this.found = new PartitionFindings(partition, report);
+        Gaps gaps = partition.index().gaps();
+        partition
+                .finalRead()
+                .ifPresent(read -> IntStream.range(0, gaps.size())
+                        .filter(gap -> gaps.process(gap) == read.process() && gaps.seekEvent(gap) == read.seekEvent())
+                        .forEach(gap -> partition.forEachSkipped(gap, skipped::set)));
     }
 
     /** Call this after the checkers that find missing records. */
@@ -52,7 +65,7 @@ public final class Durability {
                 } else if (fate == Fate.LOST) {
                     boolean read = records.occurrences(row).intStream().anyMatch(records::wasRead);
                     missing = missing.plus(new RecordCounts(0, 1, read ? 1 : 0, 0));
-                    reportIfUnreported(row);
+                    report(row);
                 }
             }
         }
@@ -70,34 +83,62 @@ public final class Durability {
     }
 
     private Fate fate(int row) {
-        if (partition.evidence().survived(row)) {
-            return Fate.SERVED;
+        PartitionFinalRead read = partition.finalRead().orElse(null);
+        if (read != null && isReturnedBy(read, row)) {
+            // Another consumer may still return a truncated record, so two records can be read at an offset that late.
+            return isContested(row, read.seekEvent()) ? Fate.UNDECIDED : Fate.SERVED;
         }
-        return partition
-                .finalRead()
-                .filter(read -> records.completed(row) < read.requestEvent())
-                .map(read -> fateIn(read, row))
-                .orElseGet(() -> fateWithoutFinalRead(row));
+        return read != null && records.completed(row) < read.requestEvent()
+                ? fateOfAbsent(read, row)
+                : fateWithoutFinalRead(row);
     }
 
-    private Fate fateIn(PartitionFinalRead read, int row) {
+    /** Returns whether the final reader received a record at the row's offset, and the row was read in that period. */
+    private boolean isReturnedBy(PartitionFinalRead read, int row) {
+        return records.lastRead(row) > read.seekEvent()
+                && records.offset(row) < read.reached()
+                && !skipped.get(row)
+                && !(records.conflicting(row)
+                        && isLost(row)
+                        && !partition.evidence().survived(row));
+    }
+
+    private boolean isLost(int row) {
+        return reported.lost(row) || reported.replaced(row);
+    }
+
+    /** Decides on a record that was acknowledged before the final read, and that the final reader did not receive. */
+    private Fate fateOfAbsent(PartitionFinalRead read, int row) {
         long offset = records.offset(row);
-        if (records.lastRead(row) > read.requestEvent() && !reported.lost(row)) {
-            // Another consumer may still return a truncated record, so two records can be read at an offset that late.
-            return isContested(row, read.requestEvent()) ? Fate.UNDECIDED : Fate.SERVED;
-        }
+        boolean readLater = records.lastRead(row) > read.requestEvent() && !isLost(row);
         if (offset >= read.targetOffset()) {
+            boolean heldBack = !partition.rules().endOffsets().heldBack(read).isForbidden();
+            if (readLater) {
+                // The reader may have fetched it long before, if a truncation can have removed it.
+                return heldBack
+                                || partition
+                                        .losses()
+                                        .ofRecord(row, read.responseEvent())
+                                        .isForbidden()
+                        ? Fate.SERVED
+                        : Fate.UNDECIDED;
+            }
             // A record that nothing has replaced may still be in the log, behind an open transaction or unreplicated.
-            boolean mayBePending = !reported.lost(row)
-                    || (!records.conflicting(row)
-                            && records.wasRead(row)
-                            && !partition.rules().endOffsets().heldBack(read).isForbidden());
+            boolean mayBePending = !isLost(row) || (heldBack && records.wasRead(row) && !records.conflicting(row));
             return mayBePending && !partition.hasViolation(row) ? Fate.UNDECIDED : Fate.LOST;
         }
-        if (reported.lost(row) || records.rowsAt(offset).intStream().anyMatch(partition.evidence()::survived)) {
+        if (isLost(row) || records.rowsAt(offset).intStream().anyMatch(other -> isReturnedBy(read, other))) {
             return Fate.LOST;
         }
-        return ofDeletion(partition.rules().cleanup().deletion(row, Gaps.Kind.FROM_BEGINNING, read.responseEvent()));
+        return switch (partition
+                .rules()
+                .cleanup()
+                .deletion(row, Gaps.Kind.FROM_BEGINNING, read.responseEvent())
+                .answer()) {
+            case PERMITTED -> Fate.DELETED;
+            case UNDECIDED -> Fate.UNDECIDED;
+            case FORBIDDEN -> readLater ? Fate.UNDECIDED : Fate.LOST;
+        };
     }
 
     /** Returns whether another record that is not known to be lost was read at the same offset after an event. */
@@ -105,21 +146,13 @@ public final class Durability {
         return records.conflicting(row)
                 && records.rowsAt(records.offset(row))
                         .intStream()
-                        .anyMatch(other -> other != row && records.lastRead(other) > event && !reported.lost(other));
-    }
-
-    private static Fate ofDeletion(Ruling deletion) {
-        return switch (deletion.answer()) {
-            case PERMITTED -> Fate.DELETED;
-            case UNDECIDED -> Fate.UNDECIDED;
-            case FORBIDDEN -> Fate.LOST;
-        };
+                        .anyMatch(other -> other != row && records.lastRead(other) > event && !isLost(other));
     }
 
     /** A history that requires no final read, such as an imported one, shows that a record was served by any read. */
     private Fate fateWithoutFinalRead(int row) {
         if (reported.missing(row)) {
-            return reported.lost(row) ? Fate.LOST : reported.mayBeLost(row) ? Fate.UNDECIDED : Fate.DELETED;
+            return isLost(row) ? Fate.LOST : reported.mayBeLost(row) ? Fate.UNDECIDED : Fate.DELETED;
         }
         if (partition.history().wasDeletedOnRequest(partition.number())) {
             return Fate.DELETED;
@@ -131,18 +164,25 @@ public final class Durability {
                 : Fate.UNDECIDED;
     }
 
-    private void reportIfUnreported(int row) {
-        if (records.occurrences(row).intStream().allMatch(reported::missing)) {
-            return;
-        }
+    /** Reports a lost record that has no finding as a loss yet, and passes it on if its transaction may be torn. */
+    private void report(int row) {
         long detectedEvent = partition
                 .finalRead()
                 .map(PartitionFinalRead::responseEvent)
                 .orElse(partition.history().summary().events() - 1);
-        Ruling ruling = partition.losses().ofVisibleRecord(row, detectedEvent);
-        found.addConsequence(
-                LostWrites.kind(ruling),
-                ruling,
-                () -> LostWrites.evidence(found, row, ", but it is no longer in the log", detectedEvent));
+        String detail = ", but it is no longer in the log";
+        boolean violation = records.occurrences(row).intStream().anyMatch(partition::hasViolation);
+        Ruling ruling = violation ? Ruling.FORBIDDEN : PERMITTED_LOSS;
+        if (!records.occurrences(row).intStream().allMatch(reported::missing)) {
+            ruling = partition.losses().ofVisibleRecord(row, detectedEvent);
+            found.add(
+                    LostWrites.kind(ruling),
+                    ruling,
+                    violation,
+                    () -> LostWrites.evidence(found, row, detail, detectedEvent));
+        }
+        if (records.inTransaction(row)) {
+            partition.scope().lost().add(new MissingRecord(partition.number(), row, ruling, detectedEvent, detail));
+        }
     }
 }

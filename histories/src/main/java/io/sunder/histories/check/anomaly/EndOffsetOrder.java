@@ -76,16 +76,15 @@ public final class EndOffsetOrder {
     private void stale(EndOffsets.Response response, EndOffsetBounds.Shortfall shortfall) {
         Ruling regression = regressions.get(response.event());
         boolean reported = regression != null && !shortfall.ruling().isStricterThan(regression);
-        if (!reported) {
-            found.add(
-                    AnomalyKind.STALE_END_OFFSET,
-                    shortfall.ruling(),
-                    isConsequence(
-                            shortfall.ruling(),
-                            response.endOffset(),
-                            shortfall.commitment().endOffset()),
-                    () -> evidence(response, shortfall.commitment()));
-        }
+        found.add(
+                AnomalyKind.STALE_END_OFFSET,
+                shortfall.ruling(),
+                reported
+                        || isConsequence(
+                                shortfall.ruling(),
+                                response.endOffset(),
+                                shortfall.commitment().endOffset()),
+                () -> evidence(response, shortfall.commitment()));
     }
 
     private AnomalyEvidence evidence(EndOffsets.Response response, Commitment commitment) {

@@ -177,7 +177,7 @@ public final class ExternalWrites {
         for (ProducedBatch batch : writes.acknowledged()) {
             ofPartition
                     .or(() -> whyNotRead(batch, status))
-                    .ifPresentOrElse(reason -> skip(topic, batch.records(), reason), () -> comparable.add(batch));
+                    .ifPresentOrElse(reason -> skip(topic, batch, reason), () -> comparable.add(batch));
         }
         if (!comparable.isEmpty()) {
             comparable.forEach(batch -> checked.merge(topic, (long) batch.records(), Long::sum));
@@ -186,7 +186,7 @@ public final class ExternalWrites {
             ExternalPartition comparison = new ExternalPartition(history, batches, log.orElseThrow(), startEvent);
             anomalies.addAll(comparison.check(comparable, (batch, reason) -> {
                 checked.merge(topic, (long) -batch.records(), Long::sum);
-                skip(topic, batch.records(), reason);
+                skip(topic, batch, reason);
             }));
         }
     }
@@ -200,6 +200,12 @@ public final class ExternalWrites {
             case DELETED -> Optional.of(Reason.DELETED);
             case CONTINUED, UNREAD -> Optional.of(Reason.UNREAD);
         };
+    }
+
+    /** A batch of a transaction that was not committed is no acknowledged write, whatever became of it. */
+    private void skip(String topic, ProducedBatch batch, Reason reason) {
+        boolean uncommitted = batch.transactional() && !batches.isCommitted(batch) && reason != Reason.WORKLOAD_TOPIC;
+        skip(topic, batch.records(), uncommitted ? Reason.NOT_COMMITTED : reason);
     }
 
     private void skip(String topic, long records, Reason reason) {

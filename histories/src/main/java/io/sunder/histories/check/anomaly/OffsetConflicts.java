@@ -73,10 +73,7 @@ public final class OffsetConflicts {
                 .or(() ->
                         partition.losses().ofRestoration(strictestFirst.get(0), strictestFirst.get(1), detectedEvent));
         strictestFirst.forEach(row -> found.reportedRecords().add(row, ruling.anomalyClass()));
-        strictestFirst.stream()
-                .skip(1)
-                .filter(row -> !ruling.isForbidden())
-                .forEach(row -> replaced(row, ruling, detectedEvent));
+        strictestFirst.stream().skip(1).forEach(row -> replaced(row, ruling, detectedEvent));
         int a = strictestFirst.get(0);
         int b = strictestFirst.get(1);
         Records.Conflict conflict = rows.indexOf(a) < rows.indexOf(b)
@@ -86,6 +83,10 @@ public final class OffsetConflicts {
     }
 
     private void replaced(int row, Ruling ruling, long detectedEvent) {
+        found.reportedRecords().addReplaced(row);
+        if (ruling.isForbidden()) {
+            return; // the replicas may differ, so only a final read shows that the record is missing
+        }
         found.reportedRecords().addMissing(row, AnomalyClass.VIOLATION);
         if (records.isAcknowledgedOccurrence(row)) {
             found.addConsequence(

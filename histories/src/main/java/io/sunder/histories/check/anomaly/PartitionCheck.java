@@ -56,6 +56,7 @@ public final class PartitionCheck {
         private final ShareFetches shareFetches;
         private final List<ReportedRecords> reportedRecords;
         private final Queue<MissingRecord> missing = new ConcurrentLinkedQueue<>();
+        private final Queue<MissingRecord> lost = new ConcurrentLinkedQueue<>();
         private final Map<Integer, PartitionCheck> opened = new HashMap<>();
 
         public Scope(HistoryIndex history, TraceFile trace) {
@@ -92,6 +93,11 @@ public final class PartitionCheck {
         /** Returns the missing records of transactions that had other records read, in no particular order. */
         Queue<MissingRecord> missing() {
             return missing;
+        }
+
+        /** Returns the lost records of committed transactions, whether or not they had been read. */
+        Queue<MissingRecord> lost() {
+            return lost;
         }
 
         /** Opens a partition for a checker of transactions. These run on one thread. */

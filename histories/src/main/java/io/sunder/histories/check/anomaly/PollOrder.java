@@ -161,15 +161,27 @@ public final class PollOrder {
             return;
         }
         boolean located = read.divergentOffset() != Event.UNKNOWN_OFFSET;
-        String text = CONSUMER.named(read.process()) + " read offset " + read.lastOffset() + " of " + partition.name()
+        if (!located
+                && records.rowsAt(read.lastOffset())
+                        .intStream()
+                        .anyMatch(row ->
+                                partition.evidence().survived(row) && records.firstRead(row) <= read.lastEvent())) {
+            return; // only markers or aborted records beyond it were truncated
+        }
+        String text = CONSUMER.named(read.process())
+                + (read.inherited() ? " resumed after its group had read offset " : " read offset ") + read.lastOffset()
+                + " of " + partition.name()
                 + " (" + partition.at(read.lastEvent()) + ") and then found the log truncated"
                 + (located ? " to offset " + read.divergentOffset() : "") + " (" + partition.at(read.event()) + ")";
         long offset = located ? read.divergentOffset() : read.lastOffset();
         found.addAnomaly(
                 AnomalyKind.NONMONOTONIC_POLL,
-                partition
-                        .losses()
-                        .ofPolledPosition(read.process(), read.lastOffset() + 1, read.lastEvent(), read.event()),
+                read.inherited()
+                        ? partition.losses().ofPosition(read.lastOffset() + 1, read.lastEvent(), read.event())
+                        : partition
+                                .losses()
+                                .ofPolledPosition(
+                                        read.process(), read.lastOffset() + 1, read.lastEvent(), read.event()),
                 () -> found.evidence(offset, Records.NONE, text, read.lastEvent(), read.event())
                         .upTo(Math.max(offset, read.lastOffset())));
     }

@@ -9,9 +9,14 @@ import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Detects {@code torn-txn}: one record of a transaction was read, but another is missing, although readers passed its
@@ -30,24 +35,51 @@ public final class TornTransactions {
         this.visible = scope.visible();
     }
 
-    /** Reports the missing records of all partitions, in transaction order. The strictest ruling on a transaction counts. */
+    /**
+     * Reports the missing records of all partitions, in transaction order. A transaction that was read completely and
+     * has since lost only some of its records is torn too, as a consequence of that loss.
+     */
     public static void check(PartitionCheck.Scope scope, Report report) {
+        Map<Integer, MissingRecord> unread = strictest(scope, scope.missing());
+        Map<Integer, MissingRecord> all = strictest(scope, scope.lost());
+        if (!all.isEmpty()) {
+            all.keySet().retainAll(surviving(scope));
+        }
+        all.putAll(unread);
+        TornTransactions torn = new TornTransactions(scope);
+        all.forEach((transaction, one) -> {
+            PartitionFindings found = new PartitionFindings(scope.partition(one.partition()), report);
+            found.add(
+                    AnomalyKind.TORN_TXN,
+                    one.ruling(),
+                    !unread.containsKey(transaction),
+                    () -> torn.evidence(transaction, one, found));
+        });
+    }
+
+    /** Returns the record with the strictest ruling of each transaction. */
+    private static Map<Integer, MissingRecord> strictest(
+            PartitionCheck.Scope scope, Collection<MissingRecord> missing) {
         Comparator<MissingRecord> order = Comparator.comparing(
                         (MissingRecord one) -> one.ruling().answer(), Comparator.reverseOrder())
                 .thenComparing(one -> scope.partition(one.partition()).name())
                 .thenComparingInt(MissingRecord::row);
         Map<Integer, MissingRecord> worst = new TreeMap<>();
-        for (MissingRecord one : scope.missing()) {
+        for (MissingRecord one : missing) {
             worst.merge(
-                    scope.partition(one.partition()).records().operation(one.row()),
-                    one,
-                    (a, b) -> order.compare(a, b) <= 0 ? a : b);
+                    scope.partition(one.partition()).records().operation(one.row()), one, BinaryOperator.minBy(order));
         }
-        TornTransactions torn = new TornTransactions(scope);
-        worst.forEach((transaction, one) -> {
-            PartitionFindings found = new PartitionFindings(scope.partition(one.partition()), report);
-            found.addAnomaly(AnomalyKind.TORN_TXN, one.ruling(), () -> torn.evidence(transaction, one, found));
-        });
+        return worst;
+    }
+
+    /** Returns the transactions of which the final read found a record. */
+    private static Set<Integer> surviving(PartitionCheck.Scope scope) {
+        return IntStream.range(0, scope.history().partitionCount())
+                .mapToObj(scope::partition)
+                .flatMap(partition -> IntStream.range(0, partition.records().size())
+                        .filter(partition.evidence()::survived)
+                        .mapToObj(partition.records()::operation))
+                .collect(Collectors.toSet());
     }
 
     private AnomalyEvidence evidence(int transaction, MissingRecord missing, PartitionFindings found) {

@@ -46,6 +46,7 @@ public record CheckResult(
      * @param stalls the stalls after the last heal
      * @param availability present if sends were attempted
      * @param cleanedRecords the number of records that compaction or retention removed, if they can have
+     * @param lacksOffsets whether a record was read without an offset
      */
     public record PartitionSummary(
             String name,
@@ -53,7 +54,8 @@ public record CheckResult(
             Optional<String> shortReread,
             List<StalledService> stalls,
             Optional<Availability> availability,
-            Optional<Long> cleanedRecords) {}
+            Optional<Long> cleanedRecords,
+            boolean lacksOffsets) {}
 
     /** Merges the results of different checkers, partitions or passes. Examples keep the order of the parts. */
     public static CheckResult merge(Collection<CheckResult> parts) {

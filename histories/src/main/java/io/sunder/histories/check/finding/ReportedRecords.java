@@ -26,6 +26,7 @@ public final class ReportedRecords {
     private final BitSet missing = new BitSet(0);
     private final BitSet deleted = new BitSet(0);
     private final BitSet doubtful = new BitSet(0);
+    private final BitSet replaced = new BitSet(0);
     private final BitSet misplaced = new BitSet(0);
     private final BitSet readEarly = new BitSet(0);
     private final Map<GroupProgress, OffsetRanges> skipped = new HashMap<>(0);
@@ -78,6 +79,15 @@ public final class ReportedRecords {
         }
     }
 
+    /** Returns whether another record took the offset of this one, even if the cleanup policy has deleted both since. */
+    public boolean replaced(int row) {
+        return replaced.get(row);
+    }
+
+    public void addReplaced(int row) {
+        replaced.set(row);
+    }
+
     public void addMisplaced(int row) {
         misplaced.set(row);
     }
@@ -97,6 +107,7 @@ public final class ReportedRecords {
         missing.or(more.missing);
         deleted.or(more.deleted);
         doubtful.or(more.doubtful);
+        replaced.or(more.replaced);
         misplaced.or(more.misplaced);
         readEarly.or(more.readEarly);
         skipped.putAll(more.skipped); // only one checker reports groups

@@ -29,7 +29,7 @@ public final class ExternalRecords {
         this.records = index.records();
         this.times = times;
         long end = log.last().endOffset();
-        this.read = new PartitionFinalRead(READER, end, startEvent, log.event(), end, true);
+        this.read = new PartitionFinalRead(READER, startEvent, end, startEvent, log.event(), end, true);
         index.sawEndOffset(end);
         int epoch = -1;
         for (TracedBatch batch : log.batches().values()) {

@@ -18,6 +18,7 @@ public final class FinalReads {
      * The final read of one partition.
      *
      * @param process the reading process
+     * @param seekEvent index of its move to the beginning, which may precede or follow the request
      * @param targetOffset the end offset returned after the last heal
      * @param requestEvent index of the end offsets request
      * @param responseEvent index of the response
@@ -25,7 +26,13 @@ public final class FinalReads {
      * @param complete whether the read covers all offsets below {@code targetOffset}
      */
     public record PartitionFinalRead(
-            long process, long targetOffset, long requestEvent, long responseEvent, long reached, boolean complete) {}
+            long process,
+            long seekEvent,
+            long targetOffset,
+            long requestEvent,
+            long responseEvent,
+            long reached,
+            boolean complete) {}
 
     /** Maximum number of unread trailing offsets that can be assumed to be transaction markers. */
     private static final long MAX_TRAILING_MARKERS = 1_000;
@@ -51,7 +58,10 @@ public final class FinalReads {
 
     /** One attempt at a final read; {@code highestOffset} gives the highest offset read, by partition. */
     private record Attempt(
-            long process, Int2ObjectOpenHashMap<EndOffsetResponse> endOffsets, IntToLongFunction highestOffset) {
+            long process,
+            long seekEvent,
+            Int2ObjectOpenHashMap<EndOffsetResponse> endOffsets,
+            IntToLongFunction highestOffset) {
         Optional<PartitionFinalRead> of(int partition, PartitionIndex index, boolean transactions, boolean deletes) {
             EndOffsetResponse response = endOffsets.get(partition);
             if (response == null) {
@@ -62,7 +72,13 @@ public final class FinalReads {
                     || (transactions && hasNoKnownRecords(index, reached, response.endOffset))
                     || (deletes && isDeleted(index, reached, response));
             return Optional.of(new PartitionFinalRead(
-                    process, response.endOffset, response.requestEvent, response.responseEvent, reached, complete));
+                    process,
+                    seekEvent,
+                    response.endOffset,
+                    response.requestEvent,
+                    response.responseEvent,
+                    reached,
+                    complete));
         }
     }
 
@@ -105,7 +121,7 @@ public final class FinalReads {
         readerRequestedEndOffsets = true;
     }
 
-    void onSeekToBeginning(long byProcess, IntToLongFunction highestOffset) {
+    void onSeekToBeginning(long byProcess, long event, IntToLongFunction highestOffset) {
         Requester requester = requesters.get(byProcess);
         Int2ObjectOpenHashMap<EndOffsetResponse> responses = requester == null ? latest : requester.responses;
         if (requester == null && readerRequestedEndOffsets) {
@@ -117,7 +133,7 @@ public final class FinalReads {
         if (attempts.size() == MAX_ATTEMPTS) {
             attempts.removeFirst();
         }
-        attempts.addLast(new Attempt(byProcess, responses.clone(), highestOffset));
+        attempts.addLast(new Attempt(byProcess, event, responses.clone(), highestOffset));
     }
 
     /** Returns whether a final read was attempted. */

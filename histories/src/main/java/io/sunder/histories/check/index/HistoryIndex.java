@@ -54,7 +54,8 @@ public final class HistoryIndex implements HistoryVisitor {
     private final Groups groups = new Groups(this::partition, faults);
     private final SendIndexer sends = new SendIndexer(this::partition, partitionIds, values, transactions);
     private final ReadDelays readDelays = new ReadDelays(this::partition, groups, times);
-    private final ReadIndexer reads = new ReadIndexer(this::partition, transactions, groups, finalReads, readDelays);
+    private final ReadIndexer reads =
+            new ReadIndexer(this::partition, partitionIds, transactions, groups, finalReads, readDelays);
     private final ProgressTracker progress = new ProgressTracker(partitionIds);
     private Map<Integer, List<StalledService>> stalls = Map.of();
 

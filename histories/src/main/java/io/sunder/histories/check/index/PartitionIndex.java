@@ -53,8 +53,10 @@ public final class PartitionIndex {
      * A reader reported that the log was truncated at or below {@code lastOffset}, the last record that it had received.
      *
      * @param divergentOffset the first offset that was removed, or {@link Event#UNKNOWN_OFFSET}
+     * @param inherited whether another member of its group had read the record
      */
-    public record TruncatedRead(long process, long lastOffset, long lastEvent, long divergentOffset, long event) {}
+    public record TruncatedRead(
+            long process, long lastOffset, long lastEvent, long divergentOffset, long event, boolean inherited) {}
 
     /** A reader received a record twice within one assignment, in a history without offsets. */
     public record ReadTwice(long process, int row, long event, boolean ofGroup) {}

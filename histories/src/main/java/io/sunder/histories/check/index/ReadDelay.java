@@ -72,18 +72,17 @@ public final class ReadDelay {
         }
     }
 
-    /** Starts a period at an offset, which may be {@link Event#UNKNOWN_OFFSET}. */
-    ReadDelay(Supplier<String> consumer, Records records, EventTimes times, long startOffset) {
+    /** Starts a period with an event and at an offset, which may be {@link Event#UNKNOWN_OFFSET}. */
+    ReadDelay(Supplier<String> consumer, Records records, EventTimes times, long startOffset, long startEvent) {
         this.consumer = consumer;
         this.records = records;
         this.times = times;
-        this.firstRow = records.size();
+        int row = records.size();
+        while (row > 0 && records.invoked(row - 1) > startEvent) {
+            row--;
+        }
+        this.firstRow = row;
         this.nextOffset = startOffset;
-    }
-
-    /** Returns the offset after the highest one that was received, or else the start offset. */
-    long nextOffset() {
-        return nextOffset;
     }
 
     /** Notes a record of the current poll. */

@@ -32,32 +32,29 @@ final class ReadDelays {
     /** A consumer with manual assignment, or a group. */
     final class Consumer {
         private final Supplier<String> name;
-        private final boolean isGroup;
+
         private final Int2ObjectOpenHashMap<ReadDelay> delays = new Int2ObjectOpenHashMap<>(0);
         private long lastPollEvent = Records.NONE;
         private long lastPollNanos;
+        private long subscribedEvent = Long.MAX_VALUE;
 
-        private Consumer(Supplier<String> name, boolean isGroup) {
+        private Consumer(Supplier<String> name) {
             this.name = name;
-            this.isGroup = isGroup;
         }
 
-        /** Returns the delay for one partition of a poll. A consumer that went back starts anew, as after a seek. */
+        /** Returns the delay for one partition of a poll. Without rebalance events, a group waits from its subscription on. */
         ReadDelay delay(Event poll, int group) {
             int partition = poll.groupPartition(group);
             ReadDelay delay = delays.get(partition);
-            long offset = poll.groupStart(group) < poll.groupEnd(group)
-                    ? poll.recordOffset(poll.groupStart(group))
-                    : Event.UNKNOWN_OFFSET;
-            return delay == null || (!isGroup && offset != Event.UNKNOWN_OFFSET && offset < delay.nextOffset())
-                    ? start(partition, Event.UNKNOWN_OFFSET)
+            return delay == null
+                    ? start(partition, Event.UNKNOWN_OFFSET, Math.min(subscribedEvent, poll.index()))
                     : delay;
         }
 
-        private ReadDelay start(int partition, long offset) {
+        private ReadDelay start(int partition, long offset, long event) {
             end(partition);
             PartitionIndex index = partitions.apply(partition);
-            ReadDelay delay = new ReadDelay(name, index.records(), times, offset);
+            ReadDelay delay = new ReadDelay(name, index.records(), times, offset, event);
             index.readDelays().add(delay);
             delays.put(partition, delay);
             return delay;
@@ -86,11 +83,11 @@ final class ReadDelays {
     Consumer consumer(long process) {
         ObservedGroup group = groups.any() ? groups.joinedBy(process).orElse(null) : null;
         if (group != null) {
-            return byGroup.computeIfAbsent(group, unused -> new Consumer(group::describe, true));
+            return byGroup.computeIfAbsent(group, unused -> new Consumer(group::describe));
         }
         Consumer consumer = byProcess.get(process);
         if (consumer == null) {
-            consumer = new Consumer(() -> CONSUMER.named(process), false);
+            consumer = new Consumer(() -> CONSUMER.named(process));
             byProcess.put(process, consumer);
         }
         return consumer;
@@ -103,17 +100,20 @@ final class ReadDelays {
         IntSet ended = new IntOpenHashSet(assigns || event.seekToBeginning() ? consumer.delays.keySet() : IntSet.of());
         for (int i = 0; assigns && i < event.partitionCount(); i++) {
             if (!ended.remove(event.partition(i)) || event.seekToBeginning()) {
-                consumer.start(event.partition(i), event.seekToBeginning() ? 0 : Event.UNKNOWN_OFFSET);
+                consumer.start(event.partition(i), event.seekToBeginning() ? 0 : Event.UNKNOWN_OFFSET, event.index());
             }
         }
         ended.forEach(consumer::end);
+        if (!assigns && (consumer.subscribedEvent == Long.MAX_VALUE || event.seekToBeginning())) {
+            consumer.subscribedEvent = event.index();
+        }
     }
 
     void rebalanced(Event event) {
         Consumer group = consumer(event.process());
         for (int i = 0; i < event.partitionCount(); i++) {
             if (event.endOffset(i) != Event.REVOKED && !group.delays.containsKey(event.partition(i))) {
-                group.start(event.partition(i), event.endOffset(i));
+                group.start(event.partition(i), event.endOffset(i), event.index());
             }
         }
     }

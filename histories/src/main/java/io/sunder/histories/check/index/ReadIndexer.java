@@ -7,6 +7,7 @@ import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.PartitionIds;
 import io.sunder.histories.history.ReplicaLogs;
 import io.sunder.histories.history.TruncatedPosition;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
@@ -16,6 +17,7 @@ import java.util.function.IntFunction;
 /** Adds what clients read to the indexes of the partitions: polled records, end offsets and the logs of replicas. */
 final class ReadIndexer {
     private final IntFunction<PartitionIndex> partitions;
+    private final PartitionIds partitionIds;
     private final Transactions transactions;
     private final Groups groups;
     private final FinalReads finalReads;
@@ -26,11 +28,13 @@ final class ReadIndexer {
 
     ReadIndexer(
             IntFunction<PartitionIndex> partitions,
+            PartitionIds partitionIds,
             Transactions transactions,
             Groups groups,
             FinalReads finalReads,
             ReadDelays delays) {
         this.partitions = partitions;
+        this.partitionIds = partitionIds;
         this.transactions = transactions;
         this.groups = groups;
         this.finalReads = finalReads;
@@ -94,14 +98,10 @@ final class ReadIndexer {
     }
 
     private void indexTruncations(Event event) {
-        Reader reader = reader(event.process());
-        for (int partition : reader.partitions()) {
-            PartitionIndex index = partitions.apply(partition);
-            for (TruncatedPosition reported : event.truncated()) {
-                if (reported.partition().equals(index.name())
-                        && reader.onTruncation(index, partition, reported, event.index())) {
-                    groups.truncated(event.process(), partition);
-                }
+        for (TruncatedPosition reported : event.truncated()) {
+            int partition = partitionIds.id(reported.partition());
+            if (reader(event.process()).onTruncation(partitions.apply(partition), partition, reported, event.index())) {
+                groups.truncated(event.process(), partition);
             }
         }
     }
@@ -150,7 +150,7 @@ final class ReadIndexer {
         delays.assigned(event);
         reader.assigned(event, operation.kind() == OperationKind.SUBSCRIBE);
         if (event.seekToBeginning()) {
-            finalReads.onSeekToBeginning(event.process(), reader.highestOffset());
+            finalReads.onSeekToBeginning(event.process(), event.index(), reader.highestOffset());
         }
     }
 

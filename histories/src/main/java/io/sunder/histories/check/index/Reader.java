@@ -6,6 +6,7 @@ import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntOpenHashSet;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 
 /**
  * Tracks the position of one reading process in each partition since its last assignment. A seek, a subscription, or an
@@ -99,28 +100,50 @@ final class Reader {
         withoutOffsets.clear();
     }
 
-    /** Returns the partitions in which the reader has a position. */
-    int[] partitions() {
-        return positions.keySet().toIntArray();
-    }
-
     /**
-     * Records a truncation that the client reported, and returns whether it removed a record that the reader had received.
+     * Records a truncation that the client reported, and returns whether it removed a record that the reader had received,
+     * or that its group had received before the reader took over the position.
      * It may also have removed only markers and aborted records, which the position had passed.
      */
     boolean onTruncation(PartitionIndex index, int partition, TruncatedPosition reported, long event) {
-        Position at = positions.get(partition);
+        Position at = position(partition);
         if (at.truncated) {
             return false;
+        }
+        if (at.last == Position.NO_OFFSET) {
+            int row = inGroup ? lastRead(index.records(), reported) : Records.NONE;
+            at.truncated = row != Records.NONE;
+            if (at.truncated) {
+                index.truncatedReads()
+                        .add(new PartitionIndex.TruncatedRead(
+                                process,
+                                index.records().offset(row),
+                                index.records().firstRead(row),
+                                reported.divergentOffset(),
+                                event,
+                                true));
+            }
+            return at.truncated;
         }
         // A rebalance or an abort may have rewound the reader since its last record.
         long last = reported.position() == Event.UNKNOWN_OFFSET ? at.last : Math.min(at.last, reported.position() - 1);
         at.truncated = last >= Math.max(0, reported.divergentOffset());
         if (at.truncated) {
             index.truncatedReads()
-                    .add(new PartitionIndex.TruncatedRead(process, last, at.event, reported.divergentOffset(), event));
+                    .add(new PartitionIndex.TruncatedRead(
+                            process, last, at.event, reported.divergentOffset(), event, false));
         }
         return at.truncated;
+    }
+
+    /** Returns the record with the highest offset among those that were read in a truncated range, or {@link Records#NONE}. */
+    private static int lastRead(Records records, TruncatedPosition reported) {
+        return IntStream.range(0, records.size())
+                .filter(row -> records.wasRead(row)
+                        && records.offset(row) >= Math.max(0, reported.divergentOffset())
+                        && records.offset(row) < reported.position())
+                .reduce((last, row) -> records.offset(row) > records.offset(last) ? row : last)
+                .orElse(Records.NONE);
     }
 
     /** Records a poll that returned no records. */

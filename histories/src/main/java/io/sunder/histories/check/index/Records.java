@@ -73,6 +73,7 @@ public final class Records {
     private final List<SecondOffset> secondOffsets = new ArrayList<>();
     private int size;
     private int unsentValues;
+    private boolean readsWithoutOffset;
     private short[] flags = new short[16];
     private int[] operations = {};
     private long @Nullable [] sortedOffsets;
@@ -162,6 +163,7 @@ public final class Records {
 
     /** Records a read without an offset, and returns the record's row. */
     int readWithoutOffset(long value, long event) {
+        readsWithoutOffset = true;
         int row = byValue.find(value);
         if (row == NONE) {
             row = add(value);
@@ -295,6 +297,11 @@ public final class Records {
     /** Returns the number of values that were read but never sent. */
     public int unsentValues() {
         return unsentValues;
+    }
+
+    /** Returns whether a poll returned a record without its offset. */
+    public boolean hasReadsWithoutOffset() {
+        return readsWithoutOffset;
     }
 
     /** Returns the number of rows. */
