@@ -28,7 +28,7 @@ sealed interface DiagramRow {
      * @param releases the sequence number of the held message whose wait ends; otherwise -1
      * @param from with {@code to}, the index of a lane
      * @param learned the states of partitions that the receiver learns from this message
-     * @param fields the body, from {@link MessageFields}
+     * @param fields the body, from {@link DecodedFields}
      */
     record Arrow(
             double at,

@@ -48,7 +48,7 @@ final class SequenceDiagram {
 
     private final List<DiagramFinding> findings;
     private final Set<String> partitions;
-    private final MessageFields fields;
+    private final DecodedFields fields;
     private final NavigableSet<Long> highlighted = new TreeSet<>();
     private final NavigableSet<Long> findingTimes = new TreeSet<>();
     private final NavigableSet<Long> faultTimes;
@@ -72,7 +72,7 @@ final class SequenceDiagram {
         this.findings = findings;
         this.faultTimes = new TreeSet<>(faultNanos.isEmpty() ? List.of(0L) : faultNanos);
         this.partitions = Set.copyOf(partitions);
-        this.fields = new MessageFields(this.partitions);
+        this.fields = new DecodedFields(this.partitions);
         this.entries = new NearestRows<>(budget);
         for (DiagramFinding finding : findings) {
             highlighted.addAll(finding.messages());

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The decoded fields of a message or a metadata change, as JSON text of a bounded size, with the names of the trace file. */
-final class MessageFields {
+final class DecodedFields {
     /** Of a longer list of batches or transactions, only this many are kept at either end. */
     private static final int KEPT_AT_EACH_END = 3;
 
@@ -23,7 +23,7 @@ final class MessageFields {
     private final Set<String> partitions;
 
     /** Creates an instance that lists the given partitions and the metadata log, and only counts others. */
-    MessageFields(Set<String> partitions) {
+    DecodedFields(Set<String> partitions) {
         this.partitions = partitions;
     }
 
