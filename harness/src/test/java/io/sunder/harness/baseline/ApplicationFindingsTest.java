@@ -68,7 +68,9 @@ class ApplicationFindingsTest {
         String html = RunReport.of(HistoryCheck.examine(history), history, Optional.empty(), directory);
 
         assertThat(html)
-                .contains("<h1>Instance 1 committed offset 3 of in-0 before it produced the result for 1")
+                .contains(
+                        "<h1>2 results are missing",
+                        "Instance 1 committed offset 3 of in-0 before it produced the result for 1")
                 .containsPattern("Risky setting: acks.{1,6}1 \\(instance-1 on out\\)");
         String data = Pattern.compile("H4sI[\\w+/=]+")
                 .matcher(html)

@@ -55,10 +55,15 @@ class HistoryAssertTest {
                 () -> assertThat(history("legal-loss-acks-1")).hasNoLostWrites());
     }
 
+    @Test
+    void aRecordThatIsServedAgainAtTheEndIsNotLost() {
+        assertThat(history("two-values-at-one-offset")).hasNoLostWrites().breaks(Guarantee.CONSISTENT_READS);
+    }
+
     /** A fast consumer has read nearly every record before it is lost. */
     @Test
     void aRecordThatWasReadAndThenDisappearedIsALoss() {
-        for (String name : new String[] {"vanished-read", "unclean-election", "two-values-at-one-offset"}) {
+        for (String name : new String[] {"vanished-read", "unclean-election"}) {
             String message = assertThrows(
                             AssertionError.class,
                             () -> assertThat(history(name)).hasNoLostWrites(),
