@@ -17,6 +17,7 @@ import io.sunder.harness.trial.TrialKey;
 import io.sunder.harness.trial.TrialListener;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Category;
+import io.sunder.histories.verdict.GuaranteeText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ final class CampaignOutput implements TrialListener {
     public void planned(List<TrialResult> earlier, int remaining) {
         results.addAll(earlier);
         planned = remaining;
-        console.print("campaign   " + (earlier.size() + remaining) + " cases"
+        console.print("campaign   " + GuaranteeText.counted(earlier.size() + remaining, "case")
                 + (earlier.isEmpty() ? "" : ", " + earlier.size() + " of them already done"));
     }
 
