@@ -55,11 +55,16 @@ public final class ReadDelay {
     /**
      * One wait for a record.
      *
-     * @param consumer for example {@code consumer 4} or {@code group orders}
+     * @param name names the consumer; most waits are discarded without a name
      * @param pollEvent index of the last poll of the wait
      * @param nanos the length, without harness pauses
      */
-    public record Wait(String consumer, int row, long pollEvent, long fromNanos, long toNanos, long nanos) {
+    public record Wait(Supplier<String> name, int row, long pollEvent, long fromNanos, long toNanos, long nanos) {
+        /** Returns, for example, {@code consumer 4} or {@code group orders}. */
+        public String consumer() {
+            return name.get();
+        }
+
         public long millis() {
             return TimeUnit.NANOSECONDS.toMillis(nanos);
         }
@@ -68,7 +73,7 @@ public final class ReadDelay {
         private Wait until(long limitNanos, List<HarnessPause> pauses) {
             long end = Math.min(toNanos, limitNanos);
             long length = end - fromNanos - SendWindows.pausedNanos(fromNanos, end, pauses);
-            return new Wait(consumer, row, pollEvent, fromNanos, end, length);
+            return new Wait(name, row, pollEvent, fromNanos, end, length);
         }
     }
 
@@ -124,14 +129,16 @@ public final class ReadDelay {
 
     private Wait waited(int row, long pollEvent, long pollNanos) {
         long fromNanos = Math.max(times.latestNanos(records.completed(row)), backlogNanos);
-        return new Wait(consumer.get(), row, pollEvent, fromNanos, pollNanos, pollNanos - fromNanos);
+        return new Wait(consumer, row, pollEvent, fromNanos, pollNanos, pollNanos - fromNanos);
     }
 
-    /** Returns the first matching row of the period that was acknowledged before an event, or {@link Records#NONE}. */
+    /** Returns the matching row that was acknowledged first before an event, from the first one that is awaited on, or {@link Records#NONE}. */
     private int firstAcknowledged(long beforeEvent, IntPredicate filter) {
         long event = beforeEvent;
         int first = Records.NONE;
-        for (int row = firstRow; row < records.size() && records.invoked(row) < event; row++) {
+        for (int row = firstRow + received.nextClearBit(0);
+                row < records.size() && records.invoked(row) < event;
+                row++) {
             if (filter.test(row) && records.isAcknowledgedOccurrence(row) && records.completed(row) < event) {
                 first = row;
                 event = records.completed(
