@@ -1,4 +1,5 @@
 package io.sunder.harness.fault;
+import io.sunder.histories.history.PartitionName;
 
 import static io.sunder.harness.yaml.KeySyntax.key;
 
@@ -97,7 +98,7 @@ public record CleanFault(String topic, Duration segment, Optional<Duration> dele
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         List<String> partitions = context.roles().partitions().stream()
-                .filter(partition -> PartitionNames.topic(partition).equals(topic))
+                .filter(partition -> PartitionName.topicOf(partition).equals(topic))
                 .limit(MAX_WATCHED_PARTITIONS)
                 .toList();
         if (context.roles().replicas(topic + "-0").isEmpty()) {

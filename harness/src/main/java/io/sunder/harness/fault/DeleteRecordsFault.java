@@ -1,4 +1,5 @@
 package io.sunder.harness.fault;
+import io.sunder.histories.history.PartitionName;
 
 import static io.sunder.harness.yaml.KeySyntax.key;
 
@@ -50,7 +51,7 @@ public record DeleteRecordsFault(String target, boolean wholeTopic, int keep) im
 
     /** Returns the topic that loses records. */
     public String topic() {
-        return wholeTopic ? target : PartitionNames.topic(target);
+        return wholeTopic ? target : PartitionName.topicOf(target);
     }
 
     @Override

@@ -1,4 +1,5 @@
 package io.sunder.harness.fault;
+import io.sunder.histories.history.PartitionName;
 
 import static io.sunder.harness.yaml.KeySyntax.key;
 
@@ -61,7 +62,7 @@ public record ShuffleLeadersFault(String topic, Duration every, List<String> exc
         List<String> except = new ArrayList<>();
         for (YamlValue value : entries.find("except").map(YamlValue::list).orElse(List.of())) {
             String partition = names.partition(value);
-            if (!PartitionNames.topic(partition).equals(topic)) {
+            if (!PartitionName.topicOf(partition).equals(topic)) {
                 throw value.error(partition + " is not a partition of " + topic);
             }
             except.add(partition);
@@ -92,7 +93,7 @@ public record ShuffleLeadersFault(String topic, Duration every, List<String> exc
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         List<String> partitions = context.roles().partitions().stream()
-                .filter(partition -> PartitionNames.topic(partition).equals(topic))
+                .filter(partition -> PartitionName.topicOf(partition).equals(topic))
                 .toList();
         // An internal topic is not among the run's topics, and only its first partition is observed.
         List<String> targets = new ArrayList<>(partitions.isEmpty() ? List.of(topic + "-0") : partitions);

@@ -1,4 +1,6 @@
 package io.sunder.harness.fault;
+import org.apache.kafka.common.TopicPartition;
+import io.sunder.workloads.client.PartitionNames;
 
 import static io.sunder.harness.yaml.KeySyntax.key;
 
@@ -74,13 +76,12 @@ public record ThrottleReplicationFault(String partition, long bytesPerSecond) im
 
         ThrottleInjection(FaultContext context) {
             super(context, List.of(partition), FaultEffects.NONE);
-            int dash = partition.lastIndexOf('-');
-            String number = partition.substring(dash + 1);
+            TopicPartition parsed = PartitionNames.parse(partition);
             String throttledReplicas = context.roles().replicas(partition).stream()
-                    .map(id -> number + ":" + context.cluster().nativeIds().get(id - 1))
+                    .map(id -> parsed.partition() + ":" + context.cluster().nativeIds().get(id - 1))
                     .collect(Collectors.joining(","));
             addChange(new SettingsOwner.AllBrokers(), "rate", Long.toString(bytesPerSecond));
-            addChange(new SettingsOwner.Topic(partition.substring(0, dash)), "replicas", throttledReplicas);
+            addChange(new SettingsOwner.Topic(parsed.topic()), "replicas", throttledReplicas);
             this.meter = new Meter(
                     administrator,
                     context.roles(),

@@ -1,4 +1,5 @@
 package io.sunder.harness.link;
+import io.sunder.histories.history.PartitionName;
 
 import eu.rekawek.toxiproxy.Proxy;
 import io.sunder.harness.toxiproxy.CaptureSource;
@@ -242,8 +243,7 @@ public final class LinkMesh implements AutoCloseable {
 
     private LinkEffect withTopicId(LinkEffect effect) {
         if (effect instanceof FrameEffect frames && !frames.filter().partition().isEmpty()) {
-            String partition = frames.filter().partition();
-            String topic = partition.substring(0, Math.max(0, partition.lastIndexOf('-')));
+            String topic = PartitionName.topicOf(frames.filter().partition());
             return frames.withTopicId(topicIds.getOrDefault(topic, frames.topicId()));
         }
         return effect;

@@ -1,4 +1,5 @@
 package io.sunder.harness.metadata;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.workloads.client.PartitionNames;
@@ -154,7 +155,7 @@ public final class PartitionImage {
                 state.leaderEpoch(),
                 state.isr(),
                 state.elr(),
-                ids.get(PartitionNames.topic(state.partition())));
+                ids.get(PartitionName.topicOf(state.partition())));
     }
 
     /** Returns the changes since the previous call, in log order. */

@@ -1,4 +1,5 @@
 package io.sunder.harness.nemesis;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.Selector.ClusterRole;
@@ -87,6 +88,6 @@ public final class FaultDraw extends RandomDraws {
 
     /** Returns the topic of the partition. */
     public String topic() {
-        return PartitionNames.topic(partition);
+        return PartitionName.topicOf(partition);
     }
 }

@@ -1,4 +1,5 @@
 package io.sunder.harness.report;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.report.FollowerStatistics.Buckets;
 import io.sunder.histories.trace.FetchApi;
@@ -33,9 +34,8 @@ final class FollowerFetching {
         if (change.state() instanceof MetadataChange.Partition state) {
             with(state.partition(), followers -> followers.changed(change, state));
         } else if (change.state() instanceof MetadataChange.DeletedTopic deleted) {
-            Pattern ofTopic = Pattern.compile(Pattern.quote(deleted.topic()) + "-\\d+");
             partitions.keySet().stream()
-                    .filter(ofTopic.asMatchPredicate())
+                    .filter(name -> PartitionName.topicOf(name).equals(deleted.topic()))
                     .forEach(name -> with(name, PartitionFollowers::deleted));
         }
     }

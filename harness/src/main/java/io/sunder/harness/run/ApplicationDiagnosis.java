@@ -1,4 +1,5 @@
 package io.sunder.harness.run;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.trace.InstanceActivity.Snapshot;
@@ -34,7 +35,7 @@ record ApplicationDiagnosis(Scenario scenario, Application application, Supplier
                 .toList();
         if (!unread.isEmpty()) {
             List<String> fetched = activity.fetchOffsets().keySet().stream()
-                    .map(PartitionNames::topic)
+                    .map(PartitionName::topicOf)
                     .toList();
             return Optional.of("the application is connected, but does not read " + String.join(", ", unread)
                     + otherTopics("reads", fetched, activity) + "\n'reads' must name the topics that it consumes");

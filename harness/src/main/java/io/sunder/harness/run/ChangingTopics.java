@@ -1,4 +1,5 @@
 package io.sunder.harness.run;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.RunningTopics;
@@ -58,7 +59,7 @@ final class ChangingTopics implements RunningTopics {
 
     private List<String> planned(String topic) {
         return planned.stream()
-                .filter(partition -> PartitionNames.topic(partition).equals(topic))
+                .filter(partition -> PartitionName.topicOf(partition).equals(topic))
                 .toList();
     }
 

@@ -1,4 +1,5 @@
 package io.sunder.harness.run;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.fault.LogDirState;
 import io.sunder.harness.metadata.CommittedPartition;
@@ -61,7 +62,7 @@ record CommittedTopics(Map<String, CommittedPartition> partitions, Map<Uuid, Str
             Optional<CommittedPartition> committed = Optional.ofNullable(partitions.get(name));
             Optional<PartitionView> view =
                     Optional.ofNullable(reported.partitions().get(name));
-            Uuid id = reported.ids().getOrDefault(PartitionNames.topic(name), Uuid.ZERO_UUID);
+            Uuid id = reported.ids().getOrDefault(PartitionName.topicOf(name), Uuid.ZERO_UUID);
             if (committed.isEmpty() || view.isEmpty() || !matches(committed.get(), view.get(), id)) {
                 differences.add(new MetadataDifference(
                         broker,

@@ -1,4 +1,5 @@
 package io.sunder.harness.run;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.scenario.Scenario;
@@ -69,12 +70,12 @@ final class ExternalFinalRead {
                 builtInClient ? workload.workload().get(Workload.PRODUCER).getOrDefault("client.id", "sunder-") : "";
         journal.recorder().observeExternal(ExternalRead.F, new ExternalRead(own, prefix, required).json());
         Map<String, Long> written = bed.trace().lowestAcknowledgedOffsets();
-        written.keySet().removeIf(partition -> own.contains(PartitionNames.topic(partition)));
+        written.keySet().removeIf(partition -> own.contains(PartitionName.topicOf(partition)));
         if (written.isEmpty()) {
             return;
         }
         run.console().progress("reading the partitions that your clients wrote to");
-        written.keySet().forEach(partition -> observer.watch(PartitionNames.topic(partition)));
+        written.keySet().forEach(partition -> observer.watch(PartitionName.topicOf(partition)));
         boolean shared = bed.cluster().target().existingCluster().isPresent();
         Deadline deadline = Deadline.after(timeout());
         Deadline markers = Deadline.after(MARKER_TIMEOUT);
@@ -102,7 +103,7 @@ final class ExternalFinalRead {
                     BatchReader reader = new BatchReader(leader, partition, fromOffset);
                     readToEnd(reader, markers);
                     ContractOverrides contract = contract(
-                            PartitionNames.topic(partition),
+                            PartitionName.topicOf(partition),
                             view.get().replicas().size());
                     return new FinalBatches(
                             partition,
@@ -119,7 +120,7 @@ final class ExternalFinalRead {
                     view.isEmpty() ? List.of(partition) : List.of(), run.clock().nanoTime());
             if (!missing.confirmed().isEmpty()) {
                 return FinalBatches.none(
-                        partition, isIdOfTopic(PartitionNames.topic(partition)) ? Status.UNREAD : Status.DELETED);
+                        partition, isIdOfTopic(PartitionName.topicOf(partition)) ? Status.UNREAD : Status.DELETED);
             }
             run.clock().sleep(RETRY_INTERVAL.toNanos());
         } while (!deadline.passed() && !(run.stop().isRequested() && stopped.passed()));

@@ -1,4 +1,5 @@
 package io.sunder.harness.run;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.client.PartitionNames;
@@ -27,7 +28,7 @@ final class InternalTopics {
         List<TopicSpec> described = new ArrayList<>();
         for (String name : names) {
             long partitions = view.partitions().keySet().stream()
-                    .filter(partition -> PartitionNames.topic(partition).equals(name))
+                    .filter(partition -> PartitionName.topicOf(partition).equals(name))
                     .count();
             if (partitions == 0) {
                 toBeCreated(name, topics.brokerConfiguration()).ifPresent(described::add);

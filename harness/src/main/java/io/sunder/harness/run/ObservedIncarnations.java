@@ -1,4 +1,5 @@
 package io.sunder.harness.run;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.workloads.client.PartitionNames;
@@ -47,7 +48,7 @@ final class ObservedIncarnations {
             return reports;
         }
         Map<String, Object> renamed = new LinkedHashMap<>();
-        reports.forEach((partition, report) -> incarnation(PartitionNames.topic(partition), (Map<?, ?>) report)
+        reports.forEach((partition, report) -> incarnation(PartitionName.topicOf(partition), (Map<?, ?>) report)
                 .ifPresent(number -> renamed.put(TopicIncarnations.partition(partition, number), report)));
         return renamed;
     }

@@ -1,4 +1,5 @@
 package io.sunder.harness.run;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
@@ -74,7 +75,7 @@ final class RemotePrefixes {
     private boolean coversEachTopic(Map<String, Prefix> prefixes) {
         return topics.stream()
                 .allMatch(topic -> prefixes.entrySet().stream()
-                        .anyMatch(entry -> PartitionNames.topic(entry.getKey()).equals(topic.name())
+                        .anyMatch(entry -> PartitionName.topicOf(entry.getKey()).equals(topic.name())
                                 && !entry.getValue().isEmpty()));
     }
 

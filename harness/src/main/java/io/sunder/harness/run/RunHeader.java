@@ -1,4 +1,5 @@
 package io.sunder.harness.run;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.fault.CleanFault;
 import io.sunder.harness.fault.ClockSkewFault;
@@ -185,7 +186,7 @@ final class RunHeader {
     private static Stream<Integer> replicationFactors(TopicSpec topic, Scenario scenario) {
         int initial = topic.replicationFactor();
         Stream<Integer> listed = faults(scenario, ReassignFault.class)
-                .filter(fault -> PartitionNames.topic(fault.partition()).equals(topic.name()))
+                .filter(fault -> PartitionName.topicOf(fault.partition()).equals(topic.name()))
                 .map(fault -> fault.goal() instanceof ReassignFault.Replicas replicas
                         ? replicas.ids().size()
                         : initial);

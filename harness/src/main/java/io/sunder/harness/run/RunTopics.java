@@ -1,4 +1,5 @@
 package io.sunder.harness.run;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.scenario.TopicSpec;
@@ -333,7 +334,7 @@ final class RunTopics {
     }
 
     private static boolean mayExist(BrokerConnection broker, String partition) throws IOException {
-        MetadataResponseTopic topic = describe(broker, PartitionNames.topic(partition), false);
+        MetadataResponseTopic topic = describe(broker, PartitionName.topicOf(partition), false);
         return topic.errorCode() == 0
                 ? topic.partitions().stream().anyMatch(found -> partition.endsWith("-" + found.partitionIndex()))
                 : !isUnknown(topic);

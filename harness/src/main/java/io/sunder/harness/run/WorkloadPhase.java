@@ -1,4 +1,5 @@
 package io.sunder.harness.run;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.nemesis.FaultScheduler;
@@ -158,7 +159,7 @@ final class WorkloadPhase {
         time.await(
                 scenario.faults(),
                 () -> bed.trace().lowestAcknowledgedOffsets().keySet().stream()
-                                .anyMatch(partition -> !own.contains(PartitionNames.topic(partition)))
+                                .anyMatch(partition -> !own.contains(PartitionName.topicOf(partition)))
                         || !nemesis.injected().isEmpty()
                         || listener.isOver(time.elapsed())
                         || run.stop().isRequested(),

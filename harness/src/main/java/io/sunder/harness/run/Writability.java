@@ -1,4 +1,5 @@
 package io.sunder.harness.run;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.run.ClusterView.PartitionView;
 import io.sunder.harness.scenario.Scenario;
@@ -21,7 +22,7 @@ record Writability(Scenario scenario, Observer observer, RunTopics topics) {
                 .toList();
         for (String topic : names) {
             List<PartitionView> partitions = view.partitions().keySet().stream()
-                    .filter(name -> PartitionNames.topic(name).equals(topic))
+                    .filter(name -> PartitionName.topicOf(name).equals(topic))
                     .flatMap(name -> view.partition(name).stream())
                     .toList();
             if (partitions.isEmpty() || !areWritable(topic, partitions)) {

@@ -1,4 +1,5 @@
 package io.sunder.harness.signature;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -116,7 +117,7 @@ final class GroupFacts {
         String name = partition.index().name();
         List<Phase> own = partition.timeline().phases();
         List<Phase> first =
-                history.cluster().partition(name.replaceFirst("-\\d+$", "-0")).phases();
+                history.cluster().partition(PartitionName.of(PartitionName.topicOf(name), 0).text()).phases();
         return !own.isEmpty()
                 && !first.isEmpty()
                 && first.get(0).observedEvent() < own.get(0).observedEvent();

@@ -1,4 +1,5 @@
 package io.sunder.harness.signature;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.FaultEffects.Effect;
@@ -19,7 +20,7 @@ final class ResizedSegments {
                 && history.cluster().recoveries().stream()
                         .flatMap(recovery -> recovery.report().unrecovered().stream())
                         .anyMatch(status -> status.name().equals(partition) && hasStalledFollower(status));
-        return followerStalled && wasResized(PartitionNames.topic(TopicIncarnations.kafkaName(partition)), history)
+        return followerStalled && wasResized(PartitionName.topicOf(TopicIncarnations.kafkaName(partition)), history)
                 ? Optional.of(new Signature(kind, Set.of(Fact.FOLLOWER_STALLED_AFTER_SEGMENT_RESIZE)))
                 : Optional.empty();
     }

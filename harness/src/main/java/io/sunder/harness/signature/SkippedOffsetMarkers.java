@@ -1,4 +1,5 @@
 package io.sunder.harness.signature;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.trace.GroupApi;
@@ -124,7 +125,7 @@ final class SkippedOffsetMarkers {
 
     private void onMarker(TransactionApi.Request request, TransactionApi.Result result) {
         if (!result.error().equals(MessageBody.NO_ERROR)
-                || !result.partition().startsWith(ClusterTimeline.OFFSETS_TOPIC + "-")) {
+                || !PartitionName.topicOf(result.partition()).equals(ClusterTimeline.OFFSETS_TOPIC)) {
             return;
         }
         int epoch = request.transactions().stream()

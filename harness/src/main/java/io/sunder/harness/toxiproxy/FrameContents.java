@@ -1,4 +1,5 @@
 package io.sunder.harness.toxiproxy;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.toxiproxy.ProtocolState.RequestHead;
 import java.nio.ByteBuffer;
@@ -41,16 +42,11 @@ final class FrameContents {
         /** Parses a name such as {@code orders-0}; throws {@link IllegalArgumentException} if it is malformed. */
         static Partition parse(String name, String id) {
             Uuid topicId = id.isEmpty() ? Uuid.ZERO_UUID : Uuid.fromString(id);
-            int dash = name.lastIndexOf('-');
-            try {
-                int number = Integer.parseInt(name.substring(dash + 1));
-                if (dash > 0 && number >= 0) {
-                    return new Partition(name.substring(0, dash), topicId, number);
-                }
-            } catch (NumberFormatException e) {
-                throw new IllegalArgumentException("'" + name + "' is not a partition such as orders-0", e);
-            }
+            PartitionName parsed = new PartitionName(name);
+if (parsed.topic().isEmpty() || parsed.number().isEmpty()) {
             throw new IllegalArgumentException("'" + name + "' is not a partition such as orders-0");
+}
+return new Partition(parsed.topic(), topicId, parsed.number().getAsInt());
         }
     }
 

@@ -1,4 +1,5 @@
 package io.sunder.harness.trace;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.metadata.MetadataDecoder;
 import io.sunder.harness.metadata.PartitionImage;
@@ -152,7 +153,7 @@ final class CommittedMetadata {
             changes.add(change);
             if (state instanceof MetadataChange.Partition partition) {
                 String name = partition.partition();
-                update(List.of(name.substring(0, name.lastIndexOf('-')), name), change);
+                update(List.of(PartitionName.topicOf(name), name), change);
             } else if (state instanceof MetadataChange.Config config) {
                 update(List.of(config.topic(), config.broker(), config.name()), change);
             } else if (state instanceof MetadataChange.Broker broker) {

@@ -1,4 +1,5 @@
 package io.sunder.harness.trace;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.GroupApi;
@@ -59,7 +60,7 @@ public final class InstanceActivity {
             consuming.add(instance);
             fetch.partitions().forEach(part -> fetchOffsets.put(part.partition(), part.fetchOffset()));
         } else if (body instanceof ProduceApi.Request produce) {
-            produce.partitions().forEach(part -> writtenTopics.add(PartitionNames.topic(part.partition())));
+            produce.partitions().forEach(part -> writtenTopics.add(PartitionName.topicOf(part.partition())));
         } else if (body instanceof GroupApi.Request request) {
             consuming.add(instance);
             groupByConnection.put(connection, request.group());
@@ -80,7 +81,7 @@ public final class InstanceActivity {
     }
 
     private void consumes(String group, String partition) {
-        groupTopics.computeIfAbsent(group, unused -> new TreeSet<>()).add(PartitionNames.topic(partition));
+        groupTopics.computeIfAbsent(group, unused -> new TreeSet<>()).add(PartitionName.topicOf(partition));
     }
 
     /** Forgets the fetch offsets, because an instance that has since been killed may have reached them. */

@@ -1,4 +1,5 @@
 package io.sunder.harness.up;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.fault.PauseFault;
@@ -233,7 +234,7 @@ public final class ControlCommands {
         active().forEach(fault -> lines.add(
                 "fault     " + describe(fault) + "; " + fault.witness().orElse("no effect seen yet")));
         live.observer().view().partitions().forEach((partition, reported) -> {
-            if (topic.isEmpty() || PartitionNames.topic(partition).equals(topic.get())) {
+            if (topic.isEmpty() || PartitionName.topicOf(partition).equals(topic.get())) {
                 OptionalInt leader = reported.state().leader();
                 lines.add("partition " + partition + ": "
                         + (leader.isPresent() ? "leader " + leader.getAsInt() : "no leader") + ", ISR "

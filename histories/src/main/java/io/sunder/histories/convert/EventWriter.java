@@ -1,4 +1,5 @@
 package io.sunder.histories.convert;
+import io.sunder.histories.history.PartitionName;
 
 import static io.sunder.histories.convert.ImportedEvents.NODES;
 
@@ -241,7 +242,7 @@ final class EventWriter implements ImportListener {
         void assigned(List<String> partitions) {
             polled();
             Set<String> found = new TreeSet<>();
-            partitions.forEach(partition -> found.add(partition.substring(0, partition.lastIndexOf('-'))));
+            partitions.forEach(partition -> found.add(PartitionName.topicOf(partition)));
             if (topics.addAll(found)) {
                 invokeAndComplete(
                         "subscribe", ImportedEvents.strings(topics), Map.of("group", NODES.stringNode(group)));

@@ -1,4 +1,5 @@
 package io.sunder.histories.convert;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.convert.DumpedReplica.Content;
 import io.sunder.histories.convert.DumpedReplica.DumpedRecord;
@@ -207,14 +208,14 @@ final class ImportIndex implements ImportListener {
     /** Returns the partition of a failed send: the one from which it was read, or else the topic's first partition. */
     String partitionOfFailed(String inTopic, String value) {
         return Stream.concat(observed.partitionsWith(value), partitions.stream())
-                .filter(partition -> LoggedSends.topicOf(partition).equals(inTopic))
+                .filter(partition -> PartitionName.topicOf(partition).equals(inTopic))
                 .findFirst()
                 .orElse(inTopic + "-0");
     }
 
     /** Returns whether a producer's log, and not only a plain list, has a send of the value to the partition. */
     boolean hasLoggedSend(String partition, String value) {
-        String inTopic = LoggedSends.topicOf(partition);
+        String inTopic = PartitionName.topicOf(partition);
         return sends.contains(partition, value)
                 || (sends.hasFailed(inTopic, value)
                         && partitionOfFailed(inTopic, value).equals(partition));
@@ -401,7 +402,7 @@ final class ImportIndex implements ImportListener {
         omitsTopic |= partition.startsWith(UNNAMED_TOPIC);
         partitions.add(resolveTopic(partition));
         if (!partition.startsWith(UNNAMED_TOPIC)) {
-            topics.add(LoggedSends.topicOf(partition));
+            topics.add(PartitionName.topicOf(partition));
         }
     }
 

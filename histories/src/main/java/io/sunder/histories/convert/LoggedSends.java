@@ -1,4 +1,5 @@
 package io.sunder.histories.convert;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.history.MalformedEventException;
 import java.util.Set;
@@ -18,7 +19,7 @@ final class LoggedSends {
             throw new MalformedEventException("value " + value + " was sent to " + partition
                     + " before, but values must be unique; give each verifiable producer its own --value-prefix");
         }
-        requireOneSender(topicOf(partition), value);
+        requireOneSender(PartitionName.topicOf(partition), value);
     }
 
     void failed(String topic, String value) {
@@ -41,7 +42,7 @@ final class LoggedSends {
         if (hasFailed(topic, value)
                 && partitions.stream()
                         .anyMatch(partition ->
-                                topicOf(partition).equals(topic) && acknowledged.contains(partition, value))) {
+                                PartitionName.topicOf(partition).equals(topic) && acknowledged.contains(partition, value))) {
             throw new MalformedEventException("value " + value + " of topic " + topic
                     + " both failed and was acknowledged; give each verifiable producer its own --value-prefix");
         }
@@ -70,7 +71,4 @@ final class LoggedSends {
         return listed.count(value);
     }
 
-    static String topicOf(String partition) {
-        return partition.substring(0, Math.max(0, partition.lastIndexOf('-')));
-    }
 }

@@ -285,8 +285,6 @@ public record HistoryHeader(
      * @param contract the fields in which the topic's contract differs from the run's
      */
     public record HeaderTopic(String name, int partitions, int replicationFactor, ContractOverrides contract) {
-        private static final Pattern PARTITION_SUFFIX = Pattern.compile("-\\d+$");
-
         /** Creates a topic that has the run's contract. */
         public HeaderTopic(String name, int partitions, int replicationFactor) {
             this(name, partitions, replicationFactor, ContractOverrides.NONE);
@@ -297,9 +295,7 @@ public record HistoryHeader(
          * its own topic.
          */
         public static String nameOf(String partition) {
-            return PARTITION_SUFFIX
-                    .matcher(TopicIncarnations.kafkaName(partition))
-                    .replaceFirst("");
+            return PartitionName.topicOf(TopicIncarnations.kafkaName(partition));
         }
     }
 

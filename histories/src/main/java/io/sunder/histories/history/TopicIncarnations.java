@@ -19,10 +19,7 @@ public final class TopicIncarnations {
 
     /** Returns the name of a partition, such as {@code orders-0}, in an incarnation of its topic. */
     public static String partition(String partition, int incarnation) {
-        int dash = partition.lastIndexOf('-');
-        return incarnation == 1
-                ? partition
-                : topic(partition.substring(0, dash), incarnation) + partition.substring(dash);
+        return new PartitionName(partition).inIncarnation(incarnation).text();
     }
 
     /** Returns the name under which Kafka knows a topic or a partition of a history. */

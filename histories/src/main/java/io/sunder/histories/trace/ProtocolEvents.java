@@ -1,4 +1,5 @@
 package io.sunder.histories.trace;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.trace.ProtocolEvent.Kind;
@@ -35,7 +36,7 @@ public final class ProtocolEvents {
         } else if (change.state() instanceof MetadataChange.DeletedTopic deleted) {
             partitions
                     .keySet()
-                    .removeIf(name -> name.substring(0, name.lastIndexOf('-')).equals(deleted.topic()));
+                    .removeIf(name -> PartitionName.topicOf(name).equals(deleted.topic()));
         }
         return change.initial() ? List.of() : events;
     }

@@ -1,4 +1,5 @@
 package io.sunder.workloads.client;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.history.TopicIncarnations;
 import java.util.Collection;
@@ -43,6 +44,6 @@ public final class CurrentPartitions {
     public String historyName(String partition) {
         return incarnations.isEmpty()
                 ? partition
-                : TopicIncarnations.partition(partition, incarnation(PartitionNames.topic(partition)));
+                : TopicIncarnations.partition(partition, incarnation(PartitionName.topicOf(partition)));
     }
 }

@@ -1,18 +1,16 @@
 package io.sunder.workloads.client;
+import io.sunder.histories.history.PartitionName;
 
 import org.apache.kafka.common.TopicPartition;
 
-/** Parses well-formed partition names such as {@code orders-0}. The topic itself may contain dashes. */
+/** Converts a {@link PartitionName} to the type of Kafka's clients. */
 public final class PartitionNames {
     private PartitionNames() {}
 
     /** Returns the partition whose {@link TopicPartition#toString()} is the name. */
     public static TopicPartition parse(String name) {
-        return new TopicPartition(topic(name), Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)));
+        PartitionName parsed = new PartitionName(name);
+    return new TopicPartition(parsed.topic(), parsed.number().orElseThrow(() -> new IllegalArgumentException("'" + name + "' is not a partition such as orders-0")));
     }
 
-    /** Returns the topic of the named partition. */
-    public static String topic(String name) {
-        return name.substring(0, name.lastIndexOf('-'));
-    }
 }

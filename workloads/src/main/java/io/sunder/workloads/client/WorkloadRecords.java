@@ -1,4 +1,5 @@
 package io.sunder.workloads.client;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.history.RecordKey;
 import java.nio.ByteBuffer;
@@ -198,7 +199,7 @@ public final class WorkloadRecords {
 
     /** Returns the names of the {@link #topics} in the history. */
     List<String> topicNames() {
-        return names().stream().map(PartitionNames::topic).distinct().toList();
+        return names().stream().map(PartitionName::topicOf).distinct().toList();
     }
 
     /** Returns the name of the partition with an index. */

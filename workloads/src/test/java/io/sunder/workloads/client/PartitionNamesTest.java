@@ -9,6 +9,5 @@ class PartitionNamesTest {
     @Test
     void splitsAtTheLastDash() {
         assertEquals(new TopicPartition("orders-2", 10), PartitionNames.parse("orders-2-10"));
-        assertEquals("orders-2", PartitionNames.topic("orders-2-10"));
     }
 }

@@ -1,4 +1,5 @@
 package io.sunder.histories.check.progress;
+import io.sunder.histories.history.PartitionName;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
@@ -151,7 +152,7 @@ final class ReadProgress {
         for (; !member.topics.isEmpty() && member.partitionsMatched < count; member.partitionsMatched++) {
             String name = partitions.apply(member.partitionsMatched).name();
             if (member.topics.contains(name)
-                    || member.topics.contains(name.substring(0, Math.max(0, name.lastIndexOf('-'))))) {
+                    || member.topics.contains(PartitionName.topicOf(name))) {
                 position(member, process, member.partitionsMatched);
             }
         }

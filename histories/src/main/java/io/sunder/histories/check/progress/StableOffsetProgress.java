@@ -1,4 +1,5 @@
 package io.sunder.histories.check.progress;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.history.Event;
@@ -67,7 +68,7 @@ public final class StableOffsetProgress {
     /** Returns a partition of the offsets topic with an orphaned transaction, whose offsets stay unstable (KIP-447). */
     public Optional<String> orphanedOffsetsPartition() {
         return orphanedPartitions().stream()
-                .filter(name -> name.startsWith(ClusterTimeline.OFFSETS_TOPIC + "-"))
+                .filter(name -> PartitionName.topicOf(name).equals(ClusterTimeline.OFFSETS_TOPIC))
                 .findFirst();
     }
 

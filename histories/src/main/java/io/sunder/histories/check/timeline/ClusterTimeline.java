@@ -1,4 +1,5 @@
 package io.sunder.histories.check.timeline;
+import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.history.ApplicationEvent;
 import io.sunder.histories.history.Event;
@@ -92,7 +93,7 @@ public final class ClusterTimeline {
             } else if (entry.has("leader")) {
                 Observation observation = observation(entry, event, ofController);
                 observedPartition(field.getKey()).add(observation, ofController, precision);
-                if (field.getKey().startsWith(OFFSETS_TOPIC + "-")) {
+                if (PartitionName.topicOf(field.getKey()).equals(OFFSETS_TOPIC)) {
                     faults.addPossibleCoordinators(observation.state());
                 }
                 hasStates = true;
@@ -221,7 +222,7 @@ public final class ClusterTimeline {
     /** Returns the observed partitions of a topic, sorted by name. */
     public List<String> partitionsOf(String topic) {
         return observed.keySet().stream()
-                .filter(name -> name.startsWith(topic + "-"))
+                .filter(name -> PartitionName.topicOf(name).equals(topic))
                 .toList();
     }
 
