@@ -137,6 +137,18 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    /** Evidence reaches the model as typed events, never as JSON or as text to be matched. */
+    @Test
+    void theModelParsesNothing() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(CHECK + ".timeline", CHECK + ".rule")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("tools.jackson..", "java.util.regex")
+                .check(CLASSES);
+    }
+
     /** Makes one slice of each top-level class under {@code check}, together with its nested classes. */
     private static final class TopLevelClasses implements SliceAssignment {
         @Override

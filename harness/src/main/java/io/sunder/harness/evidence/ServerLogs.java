@@ -5,6 +5,8 @@ import io.sunder.harness.target.LogPatterns;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.StateFile;
 import io.sunder.harness.yaml.SecretSettings;
+import io.sunder.histories.history.LoggedChange;
+import io.sunder.histories.history.PartitionName;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -19,11 +21,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -75,7 +77,7 @@ public final class ServerLogs {
     private final LogPatterns patterns;
     private final Instant start;
     private final boolean skewed;
-    private final BiConsumer<String, Map<String, Object>> events;
+    private final BiConsumer<PartitionName, LoggedChange> events;
     private final LogPositions logs;
     private final Set<String> seenWarnings = new HashSet<>();
 
@@ -94,8 +96,7 @@ public final class ServerLogs {
      * @param start the wall-clock time at run time 0
      * @param skewed whether node clocks may be skewed; if so, an impossible timestamp is replaced by the time of
      *     reading
-     * @param events receives a partition and a replica event in the format of
-     *     {@link io.sunder.histories.check.ReplicaTimeline}
+     * @param events receives the changes of replicas
      */
     public ServerLogs(
             Path run,
@@ -103,7 +104,7 @@ public final class ServerLogs {
             LogPatterns patterns,
             Instant start,
             boolean skewed,
-            BiConsumer<String, Map<String, Object>> events) {
+            BiConsumer<PartitionName, LoggedChange> events) {
         this.run = run;
         this.patterns = patterns;
         this.start = start;
@@ -183,11 +184,12 @@ public final class ServerLogs {
         long loggedMs = Duration.between(start, Instant.parse(stamp.group(1))).toMillis();
         long ms = skewed && (loggedMs < lastPollMs || loggedMs > nowMs) ? nowMs : loggedMs;
         String text = line.substring(stamp.end());
-        boolean kept = reportReplicaEvent(node, line, ms)
-                || reportReplacement(node, rawLine, ms)
-                || reportReappliedState(node, rawLine, ms)
-                || reportFailedFlush(node, rawLine, ms)
-                || reportFutureStart(node, rawLine, ms)
+        long nanos = TimeUnit.MILLISECONDS.toNanos(ms);
+        boolean kept = reportReplicaEvent(node, line, nanos)
+                || reportReplacement(node, rawLine, nanos)
+                || reportReappliedState(node, rawLine, nanos)
+                || reportFailedFlush(node, rawLine, nanos)
+                || reportFutureStart(node, rawLine, nanos)
                 || patterns.important().stream()
                         .anyMatch(pattern -> pattern.matcher(line).find())
                 || (seenWarnings.size() < MAX_WARNINGS
@@ -202,77 +204,70 @@ public final class ServerLogs {
     }
 
     /** Reports the election, truncation or resignation that a line describes, and returns whether there was one. */
-    private boolean reportReplicaEvent(Node node, String line, long ms) {
-        Map<String, Object> event = newEvent(node, ms);
+    private boolean reportReplicaEvent(Node node, String line, long nanos) {
         Matcher role = patterns.role().matcher(line);
         if (role.find()) {
-            event.put("role", role.group("role").toLowerCase(Locale.ROOT));
-            List.of("epoch", "leo", "hw").forEach(name -> event.put(name, Long.valueOf(role.group(name))));
-            events.accept(role.group("partition"), event);
-            return true;
+            return report(
+                    role,
+                    new LoggedChange.RoleChange(
+                            node.id(),
+                            nanos,
+                            LoggedChange.Role.valueOf(role.group("role").toUpperCase(Locale.ROOT)),
+                            number(role, "epoch"),
+                            number(role, "leo"),
+                            number(role, "hw")));
         }
         Matcher truncation = patterns.truncation().matcher(line);
         if (truncation.find()) {
-            event.put("truncated-to", Long.valueOf(truncation.group("to")));
-            Optional.ofNullable(truncation.group("from")).ifPresent(from -> event.put("leo", Long.valueOf(from)));
-            events.accept(truncation.group("partition"), event);
-            return true;
+            OptionalLong from = truncation.group("from") == null
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(number(truncation, "from"));
+            return report(
+                    truncation,
+                    new LoggedChange.Truncated(node.id(), nanos, number(truncation, "to"), from, false, false));
         }
         Matcher unloaded = LogPatterns.UNLOADED_COORDINATOR.matcher(line);
         if (unloaded.find()) {
-            event.put("resigned-in", Long.valueOf(unloaded.group("epoch")));
-            events.accept(unloaded.group("partition"), event);
-            return true;
+            return report(unloaded, new LoggedChange.Resignation(node.id(), nanos, number(unloaded, "epoch")));
         }
         return false;
     }
 
     /** Reports a line in which Kafka replaces a log or deletes its segments. The offsets end a long line. */
-    private boolean reportReplacement(Node node, String rawLine, long ms) {
-        Map<String, Object> event = newEvent(node, ms);
+    private boolean reportReplacement(Node node, String rawLine, long nanos) {
         Matcher blocked = LogPatterns.BLOCKED_PROMOTION.matcher(rawLine);
         if (blocked.find()) {
-            event.put("promotion-blocked", true);
-            events.accept(blocked.group("partition"), event);
-            return true;
+            return report(blocked, new LoggedChange.BlockedPromotion(node.id(), nanos));
         }
         Matcher promotion = LogPatterns.PROMOTION.matcher(rawLine);
         if (promotion.find()) {
-            long to = Long.parseLong(promotion.group("to"));
-            long from = Long.parseLong(promotion.group("from"));
-            if (to < from) {
-                event.put("truncated-to", to);
-                event.put("leo", from);
-                event.put("future-log", true);
-                events.accept(promotion.group("partition"), event);
-            }
-            return true;
+            long to = number(promotion, "to");
+            long from = number(promotion, "from");
+            return to >= from
+                    || report(
+                            promotion,
+                            new LoggedChange.Truncated(node.id(), nanos, to, OptionalLong.of(from), true, false));
         }
         Matcher begun = LogPatterns.BEGUN_MOVE.matcher(rawLine);
         if (begun.find()) {
-            event.put("move-begun", true);
-            events.accept(begun.group("partition"), event);
-            return true;
+            return report(begun, new LoggedChange.BegunMove(node.id(), nanos));
         }
         Matcher move = LogPatterns.COMPLETED_MOVE.matcher(rawLine);
         if (move.find()) {
-            event.put("moved", true);
-            event.put("leo", Long.valueOf(move.group("leo")));
-            events.accept(move.group("partition"), event);
-            return true;
+            return report(move, new LoggedChange.CompletedMove(node.id(), nanos, number(move, "leo")));
         }
         Matcher recovery = LogPatterns.FAILED_RECOVERY.matcher(rawLine);
         if (recovery.find()) {
-            event.put("truncated-to", Long.valueOf(recovery.group("to")));
-            event.put("recovery", true);
-            events.accept(recovery.group("partition"), event);
-            return true;
+            return report(
+                    recovery,
+                    new LoggedChange.Truncated(
+                            node.id(), nanos, number(recovery, "to"), OptionalLong.empty(), false, true));
         }
         return false;
     }
 
     /** Reports a line in which a leader applies a state that it already has from an AlterPartition response. */
-    private boolean reportReappliedState(Node node, String rawLine, long ms) {
+    private boolean reportReappliedState(Node node, String rawLine, long nanos) {
         Matcher altered = LogPatterns.ALTERED_ISR.matcher(rawLine);
         if (altered.find()) {
             alteredEpochs.put(node.id() + " " + altered.group("partition"), altered.group("epoch"));
@@ -283,15 +278,13 @@ public final class ServerLogs {
                 || !alteredEpochs.remove(node.id() + " " + update.group("partition"), update.group("epoch"))) {
             return false;
         }
-        Map<String, Object> event = newEvent(node, ms);
-        event.put("reapplied", Long.valueOf(update.group("epoch")));
-        event.put("hw", Long.valueOf(update.group("hw")));
-        events.accept(update.group("partition"), event);
-        return true;
+        return report(
+                update,
+                new LoggedChange.ReappliedState(node.id(), nanos, number(update, "epoch"), number(update, "hw")));
     }
 
     /** Reports a line in which a future log deletes the producer snapshot with which it starts from the remote tier. */
-    private boolean reportFutureStart(Node node, String rawLine, long ms) {
+    private boolean reportFutureStart(Node node, String rawLine, long nanos) {
         Matcher reloaded = LogPatterns.RELOADED_SNAPSHOTS.matcher(rawLine);
         if (reloaded.find()) {
             reloading.add(node.id() + " " + reloaded.group("partition"));
@@ -303,28 +296,22 @@ public final class ServerLogs {
                 || deleted.group("future") == null) {
             return false;
         }
-        Map<String, Object> event = newEvent(node, ms);
-        event.put("future-start", Long.valueOf(deleted.group("offset")));
-        events.accept(deleted.group("partition"), event);
-        return true;
+        return report(deleted, new LoggedChange.FutureStart(node.id(), nanos, number(deleted, "offset")));
     }
 
-    private boolean reportFailedFlush(Node node, String rawLine, long ms) {
+    private boolean reportFailedFlush(Node node, String rawLine, long nanos) {
         Matcher flush = LogPatterns.FAILED_FLUSH.matcher(rawLine);
-        if (!flush.find()) {
-            return false;
-        }
-        Map<String, Object> event = newEvent(node, ms);
-        event.put("failed-flush", Long.valueOf(flush.group("offset")));
-        events.accept(flush.group("partition"), event);
+        return flush.find() && report(flush, new LoggedChange.FailedFlush(node.id(), nanos, number(flush, "offset")));
+    }
+
+    /** Reports a change of the partition that a line names, and returns true. */
+    private boolean report(Matcher line, LoggedChange change) {
+        events.accept(new PartitionName(line.group("partition")), change);
         return true;
     }
 
-    private static Map<String, Object> newEvent(Node node, long ms) {
-        Map<String, Object> event = new LinkedHashMap<>();
-        event.put("replica", node.id());
-        event.put("at", TimeUnit.MILLISECONDS.toNanos(ms));
-        return event;
+    private static long number(Matcher line, String group) {
+        return Long.parseLong(line.group(group));
     }
 
     /** Returns the saved lines in time order, or none if the file is absent. Skips an incomplete last line. */

@@ -1,5 +1,4 @@
 package io.sunder.harness.fault;
-import io.sunder.histories.history.PartitionName;
 
 import static io.sunder.harness.yaml.KeySyntax.key;
 
@@ -10,8 +9,8 @@ import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
-import io.sunder.workloads.client.PartitionNames;
 import io.sunder.workloads.client.ReplicaConnection;
 import java.time.Duration;
 import java.util.List;

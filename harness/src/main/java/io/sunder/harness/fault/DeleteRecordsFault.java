@@ -1,5 +1,4 @@
 package io.sunder.harness.fault;
-import io.sunder.histories.history.PartitionName;
 
 import static io.sunder.harness.yaml.KeySyntax.key;
 
@@ -8,7 +7,7 @@ import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects;
-import io.sunder.workloads.client.PartitionNames;
+import io.sunder.histories.history.PartitionName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,4 @@
 package io.sunder.harness.fault;
-import io.sunder.histories.history.PartitionName;
 
 import static io.sunder.harness.yaml.KeySyntax.key;
 
@@ -10,7 +9,7 @@ import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects.Effect;
-import io.sunder.workloads.client.PartitionNames;
+import io.sunder.histories.history.PartitionName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

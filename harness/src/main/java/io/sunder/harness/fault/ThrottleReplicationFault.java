@@ -1,6 +1,4 @@
 package io.sunder.harness.fault;
-import org.apache.kafka.common.TopicPartition;
-import io.sunder.workloads.client.PartitionNames;
 
 import static io.sunder.harness.yaml.KeySyntax.key;
 
@@ -12,6 +10,7 @@ import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects;
+import io.sunder.workloads.client.PartitionNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +21,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -78,7 +78,8 @@ public record ThrottleReplicationFault(String partition, long bytesPerSecond) im
             super(context, List.of(partition), FaultEffects.NONE);
             TopicPartition parsed = PartitionNames.parse(partition);
             String throttledReplicas = context.roles().replicas(partition).stream()
-                    .map(id -> parsed.partition() + ":" + context.cluster().nativeIds().get(id - 1))
+                    .map(id -> parsed.partition() + ":"
+                            + context.cluster().nativeIds().get(id - 1))
                     .collect(Collectors.joining(","));
             addChange(new SettingsOwner.AllBrokers(), "rate", Long.toString(bytesPerSecond));
             addChange(new SettingsOwner.Topic(parsed.topic()), "replicas", throttledReplicas);

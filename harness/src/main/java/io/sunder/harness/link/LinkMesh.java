@@ -1,10 +1,10 @@
 package io.sunder.harness.link;
-import io.sunder.histories.history.PartitionName;
 
 import eu.rekawek.toxiproxy.Proxy;
 import io.sunder.harness.toxiproxy.CaptureSource;
 import io.sunder.harness.toxiproxy.EngineAddress;
 import io.sunder.harness.toxiproxy.FrameCapture;
+import io.sunder.histories.history.PartitionName;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

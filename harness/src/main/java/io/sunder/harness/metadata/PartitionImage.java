@@ -1,8 +1,7 @@
 package io.sunder.harness.metadata;
-import io.sunder.histories.history.PartitionName;
 
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.trace.MetadataChange;
-import io.sunder.workloads.client.PartitionNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

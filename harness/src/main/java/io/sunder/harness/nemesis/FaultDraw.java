@@ -1,10 +1,9 @@
 package io.sunder.harness.nemesis;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.Selector.ClusterRole;
 import io.sunder.harness.fault.Selector.PartitionRole;
-import io.sunder.workloads.client.PartitionNames;
+import io.sunder.histories.history.PartitionName;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;

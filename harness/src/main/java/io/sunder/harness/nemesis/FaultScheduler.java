@@ -4,10 +4,10 @@ import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultContext.Prepared;
 import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.Roles;
+import io.sunder.histories.history.FaultEvent;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,15 +32,7 @@ public final class FaultScheduler implements AutoCloseable {
     /** Receives the events of faults for the run's history. */
     @FunctionalInterface
     public interface EventLog {
-        /**
-         * Records one event.
-         *
-         * @param kind the fault's name in histories
-         * @param value a JSON object with {@code id}, {@code targets} and {@code phase} ({@code begin}, {@code witness} or
-         *     {@code end}). A begin event has the fault's {@code effects}; the others may have a {@code witness} or an
-         *     {@code error} text.
-         */
-        void record(String kind, Map<String, Object> value);
+        void record(FaultEvent event);
 
         /** Returns the index that the next event of the history will get, or empty if events are recorded later. */
         default OptionalLong nextIndex() {

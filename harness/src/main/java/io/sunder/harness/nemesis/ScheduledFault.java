@@ -6,13 +6,12 @@ import io.sunder.harness.fault.Injection;
 import io.sunder.harness.fault.Roles;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.SecretSettings;
-import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.histories.history.FaultEffects;
+import io.sunder.histories.history.FaultEvent;
 import io.sunder.histories.history.SunderException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -330,7 +329,7 @@ final class ScheduledFault {
         if (state == State.WAITING) {
             started = clock.now();
             problem = reason;
-            write("begin", Map.of("effects", FaultEffects.NONE.json()));
+            writeBegin(FaultEffects.NONE, Optional.empty());
             recordEnd();
         }
     }
@@ -352,13 +351,11 @@ final class ScheduledFault {
         if (stopped || state != State.WAITING) {
             return false;
         }
-        Map<String, Object> details = new LinkedHashMap<>(Map.of("effects", effects.json()));
-        Optional.ofNullable(trigger).ifPresent(text -> details.put("trigger", text));
         prepared = ready;
         targets = resolvedTargets;
         started = clock.now();
         state = State.INJECTING;
-        write("begin", details);
+        writeBegin(effects, masked(trigger));
         clock.signal();
         if (logFailure != null) {
             problem = "could not be injected: " + logFailure.getMessage();
@@ -368,41 +365,61 @@ final class ScheduledFault {
 
     private synchronized void recordWitness(String text) {
         if (witness == null) {
-            write("witness", Map.of("witness", text));
+            write(new FaultEvent.Witnessed(
+                    spec.fault().name(),
+                    spec.id(),
+                    targets,
+                    spec.optional(),
+                    SecretSettings.maskedText(text),
+                    spec.atStart()));
         }
         witness = text;
     }
 
     private synchronized void recordEnd() {
-        Map<String, Object> details = new LinkedHashMap<>();
-        Optional.ofNullable(witness).ifPresent(text -> details.put("witness", text));
-        whyNoWitness.filter(text -> witness == null).ifPresent(text -> details.put("note", text));
-        Optional.ofNullable(problem)
-                .filter(text -> !text.equals(error))
-                .ifPresent(text -> details.put(spec.optional() ? "note" : "error", text));
-        Optional.ofNullable(error).ifPresent(text -> details.put("error", text));
-        if (healFailedInCluster) {
-            details.put("error-source", "cluster");
-        }
-        healInvokedEvent.ifPresent(index -> details.put("heal-invoked", index));
+        Optional<String> unplanned = Objects.equals(problem, error) ? Optional.empty() : masked(problem);
+        Optional<String> note = unplanned
+                .filter(text -> spec.optional())
+                .or(() -> whyNoWitness.filter(text -> witness == null).map(SecretSettings::maskedText));
         ended = prepared == null ? started : clock.now();
-        write("end", details);
+        write(new FaultEvent.Ended(
+                spec.fault().name(),
+                spec.id(),
+                targets,
+                spec.optional(),
+                masked(witness),
+                note,
+                masked(error).or(() -> unplanned.filter(text -> !spec.optional())),
+                healFailedInCluster ? Optional.of(FaultEvent.ErrorSource.CLUSTER) : Optional.empty(),
+                healInvokedEvent,
+                spec.atStart()));
         setState(State.ENDED);
     }
 
-    private synchronized void write(String phase, Map<String, Object> details) {
-        Map<String, Object> value = YamlMapping.of("id", spec.id(), "targets", targets, "phase", phase);
-        if (spec.optional()) {
-            value.put("optional", true);
-        }
-        // Witnesses and errors may quote the user's commands.
-        details.forEach((key, detail) ->
-                value.put(key, detail instanceof String text ? SecretSettings.maskedText(text) : detail));
+    /** Witnesses and errors may quote the user's commands. */
+    private static Optional<String> masked(@Nullable String text) {
+        return Optional.ofNullable(text).map(SecretSettings::maskedText);
+    }
+
+    private synchronized void writeBegin(FaultEffects effects, Optional<String> cause) {
+        write(new FaultEvent.Begun(
+                spec.fault().name(),
+                spec.id(),
+                targets,
+                spec.optional(),
+                effects,
+                cause,
+                Optional.empty(),
+                Optional.empty(),
+                spec.atStart()));
+    }
+
+    private synchronized void write(FaultEvent event) {
         try {
-            log.record(spec.fault().name(), value);
+            log.record(event);
         } catch (RuntimeException | Error e) {
             // Nothing may end this thread early, because the end of the run waits for it.
-            LOG.error("could not record the {} of fault {}", phase, spec.id(), e);
+            LOG.error("could not record {}", event, e);
             logFailure = e instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
         }
     }

@@ -4,17 +4,16 @@ import io.sunder.harness.fault.FaultContext.Prepared;
 import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.fault.LinkFault;
+import io.sunder.histories.history.FaultEvent;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /** The faults that are active while the nodes start. Their events are buffered, because the history is not open yet. */
 public final class StartFaults implements AutoCloseable {
-    private final List<Map.Entry<String, Map<String, Object>>> events = new CopyOnWriteArrayList<>();
+    private final List<FaultEvent> events = new CopyOnWriteArrayList<>();
     private final List<ScheduledFault> faults;
     private final NemesisClock clock;
 
@@ -39,7 +38,7 @@ public final class StartFaults implements AutoCloseable {
                                         .apply((LinkFault) spec.fault())
                                         .orElseThrow(() -> new FaultException("the cluster has no such links")))),
                         Optional.empty(),
-                        (kind, value) -> events.add(Map.entry(kind, value)),
+                        events::add,
                         clock))
                 .toList();
     }
@@ -63,13 +62,9 @@ public final class StartFaults implements AutoCloseable {
                 clock.now().plus(timeout));
     }
 
-    /** Writes the buffered events to the history, marked as preceding the workload. */
+    /** Writes the buffered events to the history. */
     public void writeTo(FaultScheduler.EventLog log) {
-        events.forEach(event -> {
-            Map<String, Object> value = new LinkedHashMap<>(event.getValue());
-            value.put("at-start", true);
-            log.record(event.getKey(), value);
-        });
+        events.forEach(log::record);
     }
 
     /** Returns the injected and skipped faults. Their times are not on the run's clock, which starts later. */

@@ -1,7 +1,7 @@
 package io.sunder.harness.report;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.report.FollowerStatistics.Buckets;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.ListOffsetsApi;
 import io.sunder.histories.trace.MessageBody;
@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /** Computes each follower's lag, fetch sizes, waits and throttling from the trace, in bounded memory. */
 final class FollowerFetching {

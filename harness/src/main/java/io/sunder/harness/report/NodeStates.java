@@ -6,6 +6,10 @@ import io.sunder.histories.check.timeline.ApplicationTimeline;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.FaultEffects.Effect;
+import io.sunder.histories.history.LoggedChange;
+import io.sunder.histories.history.NodeEvent;
+import io.sunder.histories.history.ObserverEvent;
+import io.sunder.histories.history.PartitionReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +18,6 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Derives when each node was up from the observer's events. The heal of a kill only launches the process, so a
@@ -49,43 +52,42 @@ final class NodeStates {
 
     private final Map<Integer, TrackedNode> nodes = new TreeMap<>();
 
-    void observed(Event event) {
-        JsonNode value = event.partitions();
-        if (event.f().equals("node")) {
-            if (value.path("node").canConvertToInt()) {
-                processChanged(event, value);
-            }
-            return;
-        }
-        for (JsonNode partition : value) {
-            long asOfEvent = partition.path("as-of").asLong(event.index());
-            partition.path("reported-by").forEach(broker -> responded(broker, asOfEvent, event.time()));
-            if (partition.has("leo")) {
-                // A row with a time of its own comes from the broker's log.
-                responded(
-                        partition.path("replica"),
-                        asOfEvent,
-                        partition.path("at").asLong(event.time()));
-            }
+    void observed(ObserverEvent value, Event event) {
+        if (value instanceof NodeEvent change) {
+            processChanged(event, change);
+        } else if (value instanceof ObserverEvent.PartitionReports all) {
+            all.reports().values().forEach(report -> reported(report, event));
         }
     }
 
-    private void processChanged(Event event, JsonNode value) {
+    private void reported(PartitionReport report, Event event) {
+        if (report instanceof PartitionReport.Leadership state) {
+            state.reportedBy()
+                    .orElse(List.of())
+                    .forEach(broker -> responded(broker, state.asOf().orElse(event.index()), event.time()));
+        } else if (report instanceof PartitionReport.Polled polled
+                && polled.logEnd().isPresent()) {
+            responded(polled.broker(), polled.asOf().orElse(event.index()), event.time());
+        } else if (report instanceof LoggedChange.RoleChange change) {
+            responded(change.broker(), event.index(), change.time());
+        }
+    }
+
+    private void processChanged(Event event, NodeEvent value) {
         TrackedNode node = nodes.computeIfAbsent(
-                value.path("node").asInt(),
-                id -> new TrackedNode(value.path("role").asString("node")));
-        String state = value.path("state").asString("");
-        if (state.equals("started")) {
+                value.node(), id -> new TrackedNode(value.role().toString()));
+
+        if (value instanceof NodeEvent.Started) {
             node.startedEvent = event.index();
             // A node that has never responded, such as a controller, is not polled.
             node.changes.put(event.time(), node.hasResponded ? NodeState.STARTING : NodeState.UP);
-        } else if (state.equals("exited")) {
+        } else if (value instanceof NodeEvent.Exited) {
             node.changes.put(event.time(), NodeState.DOWN);
         }
     }
 
-    private void responded(JsonNode broker, long asOfEvent, long timeNanos) {
-        TrackedNode node = broker.canConvertToInt() ? nodes.get(broker.asInt()) : null;
+    private void responded(int broker, long asOfEvent, long timeNanos) {
+        TrackedNode node = nodes.get(broker);
         if (node == null || node.changes.isEmpty()) {
             return;
         }

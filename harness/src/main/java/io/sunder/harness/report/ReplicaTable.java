@@ -156,7 +156,8 @@ record ReplicaTable(String key, boolean open, List<TableColumn> columns, List<Br
             ReplicaReport role = entered.get();
             String late = role.time() - election.time() > 1_000_000_000 ? " from " + seconds(role.time()) : "";
             return List.of(
-                    new CellLine(role.role() + late, role.leads() ? "strong" : ""), new CellLine(offsets(role), ""));
+                    new CellLine(role.role().orElseThrow() + late, role.leads() ? "strong" : ""),
+                    new CellLine(offsets(role), ""));
         }
         if (ownReports.stream().anyMatch(report -> report.epoch() == election.epoch())) {
             return List.of(new CellLine("in this epoch; role not logged", "faint"));

@@ -6,8 +6,11 @@ import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
+import io.sunder.histories.history.ObserverEvent;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.PartitionReport.Leadership;
 import it.unimi.dsi.fastutil.longs.Long2LongOpenHashMap;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +23,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /** The time series of the HTML report, computed in one pass over a history and in memory independent of its length. */
 final class ReportSeries implements HistoryVisitor {
@@ -153,21 +155,16 @@ final class ReportSeries implements HistoryVisitor {
 
     @Override
     public void observed(Event event) {
-        nodes.observed(event);
+        Optional<ObserverEvent> value = event.observed();
+        value.ifPresent(known -> nodes.observed(known, event));
+        if (!(value.orElse(null) instanceof ObserverEvent.PartitionReports all)) {
+            return;
+        }
         partitions.forEach((name, partition) -> {
-            JsonNode observed = event.partitions().path(name);
-            if (observed.has("leader")) {
-                LeaderState now = new LeaderState(
-                        event.time(),
-                        observed.path("leader").canConvertToInt()
-                                ? observed.path("leader").asInt()
-                                : -1,
-                        observed.path("epoch").asInt(-1),
-                        observed.path("isr")
-                                .valueStream()
-                                .map(id -> id.asInt(-1))
-                                .toList());
-                List<LeaderState> states = event.isFromController() ? partition.ofController : partition.ofBrokers;
+            if (all.reports().get(new PartitionName(name)) instanceof Leadership state) {
+                LeaderState now = new LeaderState(event.time(), state.leader(), state.epoch(), state.isr());
+                List<LeaderState> states =
+                        all.source() == ObserverEvent.Source.CONTROLLER ? partition.ofController : partition.ofBrokers;
                 LeaderState before = states.isEmpty() ? null : states.get(states.size() - 1);
                 // Ignore older epochs, which come from brokers with stale metadata.
                 if (before == null

@@ -1,11 +1,10 @@
 package io.sunder.harness.run;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.trace.InstanceActivity.Snapshot;
 import io.sunder.histories.history.InstanceNames;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.workloads.application.Application;
-import io.sunder.workloads.client.PartitionNames;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

@@ -68,7 +68,7 @@ final class ApplicationPhase implements ApplicationSteps {
             }
             finishExpecting(expected);
         } catch (ListingException e) {
-            history.observeApplication(CatchUp.failed(Map.of(), e.getMessage()));
+            history.record(CatchUp.failed(Map.of(), e.getMessage()));
         }
     }
 
@@ -120,7 +120,7 @@ final class ApplicationPhase implements ApplicationSteps {
 
     private void record(Outcome outcome) {
         outcome.listing().ifPresent(listing -> running.requireIds(listing, "results"));
-        history.observeApplication(outcome.catchUp());
+        history.record(outcome.catchUp());
         outcome.catchUp().problem().ifPresent(problem -> {
             run.console().note("the application did not catch up: " + problem);
             running.logTail().lines().forEach(run.console()::print);
@@ -132,15 +132,14 @@ final class ApplicationPhase implements ApplicationSteps {
     }
 
     private void record(ResultSet set, List<ApplicationResult> results) {
-        Results.chunks(set, results).forEach(history::observeApplication);
+        Results.chunks(set, results).forEach(history::record);
         run.console().print("results   " + results.size() + (set == ResultSet.ACTUAL ? " read" : " expected"));
     }
 
     /** The history gets only the first line. The others are the end of a log. */
     private void recordUnavailable(ResultSet set, String problem) {
         problem.lines().forEach(run.console()::print);
-        history.observeApplication(
-                new ResultsUnavailable(set, problem.lines().findFirst().orElse("")));
+        history.record(new ResultsUnavailable(set, problem.lines().findFirst().orElse("")));
     }
 
     @Override

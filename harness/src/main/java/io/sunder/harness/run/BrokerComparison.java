@@ -50,7 +50,7 @@ record BrokerComparison(Duration limit, Clock clock, BooleanSupplier stopped) {
                                     .committed()
                                     .flatMap(topics -> compare(topics, broker, connections.get(broker), logDirs)));
             if (!run.stop().isRequested()) {
-                journal.quorum(result);
+                journal.observed(result);
             }
         } finally {
             connections.values().forEach(ObserverConnection::close);

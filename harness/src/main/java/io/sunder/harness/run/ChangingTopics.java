@@ -1,13 +1,12 @@
 package io.sunder.harness.run;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.RunningTopics;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.CurrentPartitions;
-import io.sunder.workloads.client.PartitionNames;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.util.ArrayList;

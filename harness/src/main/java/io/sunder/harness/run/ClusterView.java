@@ -1,6 +1,8 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.report.LiveStatus;
+import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.PartitionReport;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -107,27 +110,30 @@ public record ClusterView(SortedMap<String, ReportedState> partitions) {
     }
 
     /**
-     * Returns the value of an observer event, in which a missing leader is -1:
-     * {@code {"orders-0":{"leader":2,"epoch":5,"isr":[2,3],"reported-by":[2,3],"as-of":17},..}}.
+     * Returns the reports for the history.
      *
      * @param requestEvents returns for a broker the next unused event index when its request was sent
      */
-    Map<String, Object> toEvent(IntToLongFunction requestEvents) {
-        Map<String, Object> event = new LinkedHashMap<>();
+    Map<PartitionName, PartitionReport> toReports(IntToLongFunction requestEvents) {
+        Map<PartitionName, PartitionReport> reports = new LinkedHashMap<>();
         partitions.forEach((name, reported) -> {
             PartitionView view = reported.state();
-            Map<String, Object> fields = new LinkedHashMap<>();
-            fields.put("leader", view.leader().orElse(-1));
-            fields.put("epoch", view.epoch());
-            fields.put("isr", view.isr());
-            fields.put("reported-by", reported.reporters());
-            reported.reporters().stream()
+            OptionalLong oldest = reported.reporters().stream()
                     .mapToLong(requestEvents::applyAsLong)
-                    .min()
-                    .ifPresent(oldest -> fields.put("as-of", oldest));
-            event.put(name, fields);
+                    .min();
+            reports.put(
+                    new PartitionName(name),
+                    new PartitionReport.Leadership(
+                            view.leader().orElse(-1),
+                            view.epoch(),
+                            view.isr(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.of(reported.reporters()),
+                            oldest,
+                            false));
         });
-        return event;
+        return reports;
     }
 
     List<LiveStatus.PartitionStatus> toLiveStatus() {

@@ -1,5 +1,4 @@
 package io.sunder.harness.run;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.fault.LogDirState;
 import io.sunder.harness.metadata.CommittedPartition;
@@ -8,7 +7,7 @@ import io.sunder.harness.run.ClusterView.PartitionView;
 import io.sunder.harness.run.ObserverConnection.AllTopics;
 import io.sunder.histories.history.MetadataDifference;
 import io.sunder.histories.history.MetadataDifference.Aspect;
-import io.sunder.workloads.client.PartitionNames;
+import io.sunder.histories.history.PartitionName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -7,6 +7,10 @@ import io.sunder.harness.metadata.PartitionImage.Change;
 import io.sunder.harness.metadata.PartitionState;
 import io.sunder.harness.metadata.QuorumView;
 import io.sunder.harness.target.Node;
+import io.sunder.histories.history.ObserverEvent.Source;
+import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.PartitionReport;
+import io.sunder.histories.history.PartitionReport.Leadership;
 import io.sunder.histories.history.QuorumEvent.CommittedVoterSet;
 import io.sunder.histories.history.QuorumEvent.LeaderVoterSet;
 import java.time.Duration;
@@ -16,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
@@ -66,7 +71,7 @@ final class ControllerObserver implements AutoCloseable {
         Optional<Update> polled = follower.flatMap(MetadataLogFollower::poll);
         upToDate = polled.filter(Update::upToDate).isPresent();
         polled.ifPresent(update -> {
-            events(update, asOfEvent, watchedTopics).forEach(journal::controller);
+            events(update, asOfEvent, watchedTopics).forEach(reports -> journal.observed(Source.CONTROLLER, reports));
             update.states().forEach((partition, state) -> topics.putIfAbsent(state.topicId(), partition.topic()));
         });
         follower.filter(any -> replicated).ifPresent(log -> recordVoters(log, journal));
@@ -79,10 +84,10 @@ final class ControllerObserver implements AutoCloseable {
 
     private static void recordVoters(MetadataLogFollower log, RunJournal journal) {
         log.drainVoterChanges()
-                .forEach(
-                        change -> journal.quorum(new CommittedVoterSet(change.offset(), controllers(change.voters()))));
+                .forEach(change ->
+                        journal.observed(new CommittedVoterSet(change.offset(), controllers(change.voters()))));
         log.describeLeader()
-                .ifPresent(leader -> journal.quorum(new LeaderVoterSet(
+                .ifPresent(leader -> journal.observed(new LeaderVoterSet(
                         Node.controllerOf(leader.leader()), leader.epoch(), controllers(leader.voters()))));
     }
 
@@ -91,45 +96,46 @@ final class ControllerObserver implements AutoCloseable {
     }
 
     /**
-     * Returns the values of the observer events for an update. A state that is new in this update has no {@code as-of},
+     * Returns the reports of each observer event for an update. A state that is new in this update has no {@code as-of},
      * because it may have been committed after the poll started.
      */
-    static List<Map<String, Map<String, Object>>> events(
+    static List<Map<PartitionName, PartitionReport>> events(
             Update update, long asOfEvent, Predicate<String> watchedTopics) {
-        List<Map<String, Map<String, Object>>> events = new ArrayList<>();
+        List<Map<PartitionName, PartitionReport>> events = new ArrayList<>();
         Set<TopicPartition> changed = new HashSet<>();
         for (Change change : update.changes()) {
             if (watchedTopics.test(change.partition().topic())) {
-                add(events, change.partition(), change.state());
+                add(events, change.partition(), change.state(), OptionalLong.empty(), false);
                 changed.add(change.partition());
             }
         }
         update.states().forEach((partition, state) -> {
             if (watchedTopics.test(partition.topic()) && !changed.contains(partition)) {
                 if (update.afterGap()) {
-                    add(events, partition, state).put("gap", true);
+                    add(events, partition, state, OptionalLong.empty(), true);
                 } else if (update.upToDate()) {
-                    add(events, partition, state).put("as-of", asOfEvent);
+                    add(events, partition, state, OptionalLong.of(asOfEvent), false);
                 }
             }
         });
         return events;
     }
 
-    /** Adds a state to the last event, or to a new one if that already has the partition. Returns its fields. */
-    private static Map<String, Object> add(
-            List<Map<String, Map<String, Object>>> events, TopicPartition partition, PartitionState state) {
-        if (events.isEmpty() || events.get(events.size() - 1).containsKey(partition.toString())) {
+    /** Adds a state to the last event, or to a new one if that already has the partition. */
+    private static void add(
+            List<Map<PartitionName, PartitionReport>> events,
+            TopicPartition partition,
+            PartitionState state,
+            OptionalLong asOf,
+            boolean gap) {
+        PartitionName name = PartitionName.of(partition.topic(), partition.partition());
+        if (events.isEmpty() || events.get(events.size() - 1).containsKey(name)) {
             events.add(new LinkedHashMap<>());
         }
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("leader", state.leader());
-        fields.put("epoch", state.epoch());
-        fields.put("isr", state.isr());
-        fields.put("elr", state.elr());
-        fields.put("topic-id", state.topicId().toString());
-        events.get(events.size() - 1).put(partition.toString(), fields);
-        return fields;
+        Optional<String> id = Optional.of(state.topicId().toString());
+        Leadership report = new Leadership(
+                state.leader(), state.epoch(), state.isr(), Optional.of(state.elr()), id, Optional.empty(), asOf, gap);
+        events.get(events.size() - 1).put(name, report);
     }
 
     @Override

@@ -1,5 +1,4 @@
 package io.sunder.harness.run;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.scenario.Scenario;
@@ -7,12 +6,12 @@ import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.ApplicationContract;
 import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.trace.ExternalRead;
 import io.sunder.histories.trace.FinalBatches;
 import io.sunder.histories.trace.FinalBatches.Status;
 import io.sunder.histories.trace.TracedBatch;
 import io.sunder.workloads.client.BrokerConnection;
-import io.sunder.workloads.client.PartitionNames;
 import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
 import java.time.Duration;
@@ -68,7 +67,7 @@ final class ExternalFinalRead {
                 .orElseGet(() -> workload.topics().stream().map(TopicSpec::name).toList());
         String prefix =
                 builtInClient ? workload.workload().get(Workload.PRODUCER).getOrDefault("client.id", "sunder-") : "";
-        journal.recorder().observeExternal(ExternalRead.F, new ExternalRead(own, prefix, required).json());
+        journal.recorder().record(new ExternalRead(own, prefix, required));
         Map<String, Long> written = bed.trace().lowestAcknowledgedOffsets();
         written.keySet().removeIf(partition -> own.contains(PartitionName.topicOf(partition)));
         if (written.isEmpty()) {
@@ -171,7 +170,7 @@ final class ExternalFinalRead {
                     log.endOffset(),
                     log.contract(),
                     batches.subList(from, to));
-            journal.recorder().observeExternal(FinalBatches.F, part.json());
+            journal.recorder().record(part);
             from = to;
         } while (from < batches.size());
     }

@@ -8,6 +8,7 @@ import io.sunder.harness.report.Console;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.NemesisEvent.NoteKind;
 import io.sunder.histories.history.Provenance;
 import io.sunder.workloads.client.Clock;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class FailedStartException extends ClusterException {
         try (RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
             faults.writeTo(journal::fault);
             console.note(getMessage());
-            journal.note("never-ready", List.of(summary));
+            journal.note(NoteKind.NEVER_READY, List.of(summary));
             new ServerLogs(
                             directory.path(),
                             new ServerLogs.LogPositions(

@@ -1,8 +1,7 @@
 package io.sunder.harness.run;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.scenario.TopicSpec;
-import io.sunder.workloads.client.PartitionNames;
+import io.sunder.histories.history.PartitionName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -149,14 +149,14 @@ final class MetadataWorkload implements AutoCloseable {
         List<Integer> created = IntStream.range(first, first + count).boxed().toList();
         MetadataWrite write =
                 new MetadataWrite(EventType.INVOKE, Node.controllerOf(leader), created, drawDeletions(count));
-        journal.quorum(write);
+        journal.observed(write);
         boolean acknowledged = false;
         try {
             acknowledged = writers.get(leader).write(keys, created, write.deleted());
         } catch (IOException e) {
             LOG.debug("the outcome of a metadata write is unknown", e);
         }
-        journal.quorum(write.completed(acknowledged ? EventType.OK : EventType.INFO));
+        journal.observed(write.completed(acknowledged ? EventType.OK : EventType.INFO));
         if (acknowledged) {
             write.deleted().forEach(deleted::set);
             acknowledgedKey = first;
@@ -177,7 +177,7 @@ final class MetadataWorkload implements AutoCloseable {
         try {
             List<Integer> found = keys.read(connection);
             if (!found.equals(reads.get(broker))) {
-                journal.quorum(new MetadataRead(broker, found));
+                journal.observed(new MetadataRead(broker, found));
                 reads.put(broker, found);
             }
         } catch (IOException e) {
@@ -220,7 +220,7 @@ final class MetadataWorkload implements AutoCloseable {
         if (!run.stop().isRequested()) {
             List<Integer> behind =
                     all.stream().filter(id -> !current.contains(id)).toList();
-            journal.quorum(new MetadataRecovery(
+            journal.observed(new MetadataRecovery(
                     TimeUnit.NANOSECONDS.toMillis(journal.nanos() - startNanos), List.copyOf(current), behind));
         }
     }

@@ -7,13 +7,15 @@ import io.sunder.harness.cluster.NodeExit;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.Target;
-import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.histories.history.ExitCause;
+import io.sunder.histories.history.NodeEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -38,7 +40,7 @@ final class NodeJournal implements AutoCloseable {
     private final Function<Node, Duration> registrationTimeout;
     private final BiPredicate<Integer, Long> respondedSince;
     private final LongSupplier nanoTime;
-    private final Consumer<Map<String, Object>> events;
+    private final Consumer<NodeEvent> events;
     private final List<ClusterNode> processes;
 
     /** The time of the last restart of each node that was restarted in this run. */
@@ -49,14 +51,14 @@ final class NodeJournal implements AutoCloseable {
      *
      * @param registrationTimeout returns a broker's {@code initial.broker.registration.timeout.ms}
      * @param respondedSince returns whether a broker has responded to a request since a time of {@code nanoTime}
-     * @param events receives the values of the history's {@code node} events
+     * @param events receives the events for the history
      */
     NodeJournal(
             BrokerCluster cluster,
             Function<Node, Duration> registrationTimeout,
             BiPredicate<Integer, Long> respondedSince,
             LongSupplier nanoTime,
-            Consumer<Map<String, Object>> events) {
+            Consumer<NodeEvent> events) {
         this.cluster = cluster;
         this.registrationTimeout = registrationTimeout;
         this.respondedSince = respondedSince;
@@ -129,7 +131,7 @@ final class NodeJournal implements AutoCloseable {
                 if (!targets.isEmpty()) {
                     restartNanos.put(node, nanoTime.getAsLong());
                 }
-                events.accept(event(node, incarnation, "started"));
+                events.accept(new NodeEvent.Started(node, incarnation, role(node)));
             }
             targets.add(target);
         }
@@ -138,14 +140,15 @@ final class NodeJournal implements AutoCloseable {
         public void exited(int incarnation, NodeExit exit) {
             ExitCause cause = exit.cause() == ExitCause.SELF ? documentedCause() : exit.cause();
             for (int node : cluster.nodesInSameProcess(host.id())) {
-                Map<String, Object> event = event(node, incarnation, "exited");
                 // The exit of a combined node is judged once, as that of its broker.
-                if (Node.Role.of(node) == host.role()) {
-                    event.put("cause", cause.json());
-                    exit.status().ifPresent(status -> event.put("status", status));
-                    exit.exception().ifPresent(exception -> event.put("exception", exception));
-                }
-                events.accept(event);
+                boolean judged = Node.Role.of(node) == host.role();
+                events.accept(new NodeEvent.Exited(
+                        node,
+                        incarnation,
+                        role(node),
+                        judged ? Optional.of(cause) : Optional.empty(),
+                        judged ? exit.status() : OptionalInt.empty(),
+                        judged ? exit.exception() : Optional.empty()));
             }
         }
 
@@ -162,8 +165,8 @@ final class NodeJournal implements AutoCloseable {
             return timedOut ? ExitCause.REGISTRATION_TIMEOUT : ExitCause.SELF;
         }
 
-        private Map<String, Object> event(int node, int incarnation, String state) {
-            return YamlMapping.of("node", node, "incarnation", incarnation, "state", state, "role", Node.Role.of(node));
+        private static NodeEvent.Role role(int node) {
+            return NodeEvent.Role.valueOf(Node.Role.of(node).name());
         }
     }
 }

@@ -1,8 +1,10 @@
 package io.sunder.harness.run;
-import io.sunder.histories.history.PartitionName;
 
+import io.sunder.histories.history.LoggedChange;
+import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.PartitionReport;
+import io.sunder.histories.history.PartitionReport.Leadership;
 import io.sunder.histories.history.TopicIncarnations;
-import io.sunder.workloads.client.PartitionNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -42,30 +44,31 @@ final class ObservedIncarnations {
         settled.put(topic, now);
     }
 
-    /** Returns the value of an observer event with the names of the history. Its entries map fields to values. */
-    synchronized Map<String, ?> rename(Map<String, ?> reports) {
-        if (deletedIds.isEmpty()) {
-            return reports;
-        }
-        Map<String, Object> renamed = new LinkedHashMap<>();
-        reports.forEach((partition, report) -> incarnation(PartitionName.topicOf(partition), (Map<?, ?>) report)
-                .ifPresent(number -> renamed.put(TopicIncarnations.partition(partition, number), report)));
+    /** Returns the reports under the names that their partitions have in the history. */
+    synchronized Map<PartitionName, PartitionReport> rename(Map<PartitionName, PartitionReport> reports) {
+        Map<PartitionName, PartitionReport> renamed = new LinkedHashMap<>();
+        reports.forEach((partition, report) -> incarnation(partition.topic(), report)
+                .ifPresent(number -> renamed.put(partition.inIncarnation(number), report)));
         return renamed;
     }
 
-    private OptionalInt incarnation(String topic, Map<?, ?> report) {
+    private OptionalInt incarnation(String topic, PartitionReport report) {
         List<String> ids = deletedIds.getOrDefault(topic, List.of());
-        if (report.get("topic-id") instanceof String id && ids.contains(id)) {
-            return OptionalInt.of(ids.indexOf(id) + 1);
+        if (report instanceof Leadership state && state.topicId().isPresent()) {
+            int deleted = ids.indexOf(state.topicId().get());
+            return OptionalInt.of((deleted < 0 ? ids.size() : deleted) + 1);
         }
-        boolean latest = ids.isEmpty() || report.containsKey("topic-id") || follows(report, settled.get(topic));
+        boolean latest = ids.isEmpty() || follows(report, settled.get(topic));
         return latest ? OptionalInt.of(ids.size() + 1) : OptionalInt.empty();
     }
 
-    private static boolean follows(Map<?, ?> report, Moment moment) {
-        if (report.get("as-of") instanceof Long event) {
-            return event > moment.event;
+    private static boolean follows(PartitionReport report, Moment moment) {
+        if (report instanceof Leadership state && state.asOf().isPresent()) {
+            return state.asOf().getAsLong() > moment.event;
+        } else if (report instanceof PartitionReport.Polled polled
+                && polled.asOf().isPresent()) {
+            return polled.asOf().getAsLong() > moment.event;
         }
-        return report.get("at") instanceof Long nanos ? nanos > moment.nanos : !moment.equals(NEVER);
+        return report instanceof LoggedChange change ? change.time() > moment.nanos : !moment.equals(NEVER);
     }
 }

@@ -3,6 +3,8 @@ package io.sunder.harness.run;
 import io.sunder.harness.fault.LogDirState;
 import io.sunder.harness.run.ClusterView.PartitionView;
 import io.sunder.harness.target.Target;
+import io.sunder.histories.history.NodeEvent;
+import io.sunder.histories.history.ObserverEvent.Source;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -89,7 +91,8 @@ public final class Observer implements AutoCloseable {
         nextIndex = journal::nextIndex;
         repeat(INTERVAL, () -> {
             Map<Integer, Response> fresh = fresh();
-            journal.observed(ClusterView.merge(states(fresh)).toEvent(broker -> fresh.get(broker).asOfEvent));
+            journal.observed(
+                    Source.CLUSTER, ClusterView.merge(states(fresh)).toReports(broker -> fresh.get(broker).asOfEvent));
         });
     }
 
@@ -97,12 +100,7 @@ public final class Observer implements AutoCloseable {
     void recordReplicas(List<String> partitions, RunJournal journal) {
         for (int broker : brokers.numbers()) {
             ReplicaPoller poller = new ReplicaPoller(broker, connect(broker), partitions);
-            repeat(OFFSETS_INTERVAL, () -> {
-                Map<String, ?> states = poller.poll(journal.nextIndex());
-                if (!states.isEmpty()) {
-                    journal.replicas(states);
-                }
-            });
+            repeat(OFFSETS_INTERVAL, () -> journal.observed(Source.REPLICA, poller.poll(journal.nextIndex())));
         }
     }
 
@@ -117,7 +115,8 @@ public final class Observer implements AutoCloseable {
                     if (directory.online()) {
                         offline.remove(directory.name());
                     } else if (offline.add(directory.name())) {
-                        journal.offlineLogDir(broker, directory.name(), asOfEvent);
+                        journal.observed(new NodeEvent.LogDirOffline(
+                                broker, NodeEvent.Role.BROKER, directory.name(), OptionalLong.of(asOfEvent)));
                     }
                 }
             });

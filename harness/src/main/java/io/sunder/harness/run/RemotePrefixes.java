@@ -1,13 +1,14 @@
 package io.sunder.harness.run;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.histories.history.ObserverEvent.LocalStartOffsets;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.CurrentPartitions;
-import io.sunder.workloads.client.PartitionNames;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -69,7 +70,9 @@ final class RemotePrefixes {
         Map<String, Long> localStartOffsets = new TreeMap<>();
         prefixes.forEach((partition, prefix) ->
                 localStartOffsets.put(current.historyName(partition), prefix.localStartOffset()));
-        journal.recorder().observeLocalStartOffsets(localStartOffsets);
+        Map<PartitionName, Long> offsets = new LinkedHashMap<>();
+        localStartOffsets.forEach((partition, offset) -> offsets.put(new PartitionName(partition), offset));
+        journal.recorder().record(new LocalStartOffsets(offsets));
     }
 
     private boolean coversEachTopic(Map<String, Prefix> prefixes) {

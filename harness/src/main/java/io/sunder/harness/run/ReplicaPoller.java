@@ -1,12 +1,16 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.run.ObserverConnection.LogEnd;
+import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.PartitionReport;
+import io.sunder.histories.history.PartitionReport.Polled;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -24,11 +28,11 @@ final class ReplicaPoller {
     }
 
     /**
-     * Returns the value of an observer event. A replica that stops responding appears once without offsets.
+     * Returns the reports for the history. A replica that stops responding appears once without offsets.
      *
      * @param asOfEvent the next unused event index before this call
      */
-    Map<String, Map<String, Number>> poll(long asOfEvent) {
+    Map<PartitionName, PartitionReport> poll(long asOfEvent) {
         Map<String, LogEnd> ends = new HashMap<>(connection.logEnds(partitions));
         Map<String, Long> highWatermarks = new HashMap<>(connection.highWatermarks(ends));
         // The fetch fails if the replica has entered another epoch. Its high watermark is then recorded without one.
@@ -42,21 +46,21 @@ final class ReplicaPoller {
             ends.put(partition, retries.get(partition));
             highWatermarks.put(partition, highWatermark);
         });
-        Map<String, Map<String, Number>> states = new TreeMap<>();
+        Map<PartitionName, PartitionReport> states = new TreeMap<>(Comparator.comparing(PartitionName::text));
+        OptionalLong none = OptionalLong.empty();
         for (String partition : partitions) {
             LogEnd end = ends.get(partition);
-            Map<String, Number> fields = new LinkedHashMap<>(Map.of("replica", broker));
             if (end != null) {
-                end.epoch().ifPresent(epoch -> fields.put("epoch", epoch));
-                fields.put("leo", Math.max(end.offset(), highWatermarks.getOrDefault(partition, 0L)));
-                if (highWatermarks.containsKey(partition)) {
-                    fields.put("hw", highWatermarks.get(partition));
-                }
-                fields.put("as-of", asOfEvent);
+                OptionalLong highWatermark =
+                        highWatermarks.containsKey(partition) ? OptionalLong.of(highWatermarks.get(partition)) : none;
+                OptionalLong epoch = end.epoch().stream().asLongStream().findAny();
+                OptionalLong logEnd = OptionalLong.of(Math.max(end.offset(), highWatermark.orElse(0)));
                 responsive.add(partition);
-                states.put(partition, fields);
+                states.put(
+                        new PartitionName(partition),
+                        new Polled(broker, epoch, logEnd, highWatermark, OptionalLong.of(asOfEvent)));
             } else if (responsive.remove(partition)) {
-                states.put(partition, fields);
+                states.put(new PartitionName(partition), new Polled(broker, none, none, none, none));
             }
         }
         return states;

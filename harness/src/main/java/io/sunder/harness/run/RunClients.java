@@ -9,6 +9,7 @@ import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.NemesisEvent.NoteKind;
 import io.sunder.workloads.client.AdapterHello;
 import io.sunder.workloads.client.JavaAdapter;
 import io.sunder.workloads.client.ProgramClients;
@@ -80,7 +81,7 @@ public final class RunClients implements AutoCloseable {
                             : "more client program errors occurred; see sunder.log";
                     journal.ifPresent(open -> {
                         console.event(open.elapsed(), "client  " + note);
-                        open.note("client", List.of(note));
+                        open.note(NoteKind.CLIENT, List.of(note));
                     });
                 }
             }

@@ -9,6 +9,7 @@ import io.sunder.harness.report.Console;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.Node.Role;
+import io.sunder.histories.history.NemesisEvent.NoteKind;
 import io.sunder.histories.history.RecoveryReport;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.workload.FinalReader;
@@ -84,14 +85,14 @@ final class RunEnd {
             Duration elapsed = journal.elapsed();
             console.print("stopping  healing, reading the remaining records, checking");
             List<String> waiting = nemesis.cancelPending();
-            journal.note("stopped", List.of(Interruption.duringWorkload(elapsed, plannedLength, waiting)));
+            journal.note(NoteKind.STOPPED, List.of(Interruption.duringWorkload(elapsed, plannedLength, waiting)));
         }
     }
 
     /** Records a stop request that arrived after the workload had ended. */
     void recordStopDuringFinalRead() {
         if (stop.isRequested() && !stoppedDuringWorkload) {
-            journal.note("stopped", List.of(Interruption.duringFinalRead(journal.elapsed())));
+            journal.note(NoteKind.STOPPED, List.of(Interruption.duringFinalRead(journal.elapsed())));
         }
     }
 
@@ -118,7 +119,7 @@ final class RunEnd {
             return; // that exit is judged, and the final recovery waits for the node
         }
         if (lacksQuorum()) {
-            journal.note("untested", List.of("the outage left no majority of the controllers to recover with"));
+            journal.note(NoteKind.UNTESTED, List.of("the outage left no majority of the controllers to recover with"));
             return;
         }
         console.progress("waiting for the rest of the cluster to recover");
@@ -126,7 +127,7 @@ final class RunEnd {
         try (RecoveringCluster rest = recovering.around(down)) {
             report = recovery.await(rest).duringOutageOf(down);
         }
-        journal.recorder().observeRecovery(report);
+        journal.recorder().record(report);
         report.unrecovered()
                 .forEach(partition -> console.note("not recovered during the outage: " + partition.describe()));
         if (report.unrecovered().isEmpty() && !report.isStarting()) {
@@ -163,11 +164,11 @@ final class RunEnd {
         nemesis.close();
         console.progress("healed; waiting for the cluster to recover");
         RecoveryReport report = recovery.await(recovering);
-        journal.recorder().observeRecovery(report);
+        journal.recorder().record(report);
         report.unrecovered().forEach(partition -> console.note("not recovered: " + partition.describe()));
         if (!problems.isEmpty()) {
             problems.forEach(console::note);
-            journal.note("recovery", problems);
+            journal.note(NoteKind.RECOVERY, problems);
         } else if (report.unrecovered().isEmpty()
                 && !report.isStarting()
                 && recovering.deletedPartitions().isEmpty()) {
@@ -187,12 +188,12 @@ final class RunEnd {
 
     /** Records the recovery, from which the checker measures stalls, and which clients then fail to advance. */
     private void awaitProgress() throws InterruptedException {
-        journal.note("recovered", List.of());
+        journal.note(NoteKind.RECOVERED, List.of());
         console.progress("recovered; waiting for every client to advance");
         List<String> pending = progress.await(workload.trackProgress());
         if (!stop.isRequested()) {
             pending.forEach(client -> console.note("no progress after recovery: " + client));
-            journal.note("progress", pending);
+            journal.note(NoteKind.PROGRESS, pending);
         }
     }
 

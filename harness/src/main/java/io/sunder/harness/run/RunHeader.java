@@ -1,5 +1,4 @@
 package io.sunder.harness.run;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.fault.CleanFault;
 import io.sunder.harness.fault.ClockSkewFault;
@@ -16,12 +15,12 @@ import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.ProgressLimits;
 import io.sunder.histories.history.Provenance;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
-import io.sunder.workloads.client.PartitionNames;
 import io.sunder.workloads.client.WorkloadRecords;
 import io.sunder.workloads.workload.Workload;
 import java.time.Duration;

@@ -17,7 +17,7 @@ final class RunInstances {
                 run.directory().application(),
                 bed::bootstrapServersOfInstance,
                 (instance, change) -> {
-                    journal.recorder().observeApplication(change);
+                    journal.recorder().record(change);
                     if (change.state() == InstanceState.EXITED) {
                         run.console().event(journal.elapsed(), describeExit(instance, change));
                     }

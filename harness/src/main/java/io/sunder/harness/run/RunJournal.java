@@ -2,13 +2,18 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.nemesis.FaultScheduler;
 import io.sunder.harness.report.Console;
-import io.sunder.harness.yaml.YamlMapping;
-import io.sunder.histories.check.timeline.NodeIncarnations;
 import io.sunder.histories.history.ExitCause;
+import io.sunder.histories.history.FaultEvent;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.histories.history.LinkNames;
-import io.sunder.histories.history.QuorumEvent;
+import io.sunder.histories.history.NemesisEvent;
+import io.sunder.histories.history.NemesisEvent.NoteKind;
+import io.sunder.histories.history.NodeEvent;
+import io.sunder.histories.history.ObserverEvent;
+import io.sunder.histories.history.ObserverEvent.Source;
+import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.PartitionReport;
 import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
@@ -82,74 +88,44 @@ final class RunJournal implements AutoCloseable {
         return recorder.nextIndex();
     }
 
-    /** Records the partition states in the brokers' metadata. Called several times a second. */
-    synchronized void observed(Map<String, ?> states) {
+    /** Records an observer event. The observers may call this shortly after the journal is closed. */
+    synchronized void observed(ObserverEvent event) {
         if (!closed) {
-            recorder.observe(incarnations.rename(states));
+            recorder.record(event);
         }
     }
 
-    /** Records partition states that the controller has committed. */
-    synchronized void controller(Map<String, ?> states) {
-        if (!closed) {
-            recorder.observeController(incarnations.rename(states));
-        }
-    }
-
-    /** Records replica states by partition. The observer may call this shortly after the journal is closed. */
-    synchronized void replicas(Map<String, ?> states) {
-        Map<String, ?> renamed = incarnations.rename(states);
-        if (!closed && !renamed.isEmpty()) {
-            recorder.observeReplicas(renamed);
-        }
-    }
-
-    /** Records an event of the controller quorum or of the metadata workload. */
-    synchronized void quorum(QuorumEvent event) {
-        if (!closed) {
-            recorder.observeQuorum(event);
+    /** Records reports on partitions, under their names in the history. Called several times a second. */
+    synchronized void observed(Source source, Map<PartitionName, PartitionReport> reports) {
+        Map<PartitionName, PartitionReport> renamed = incarnations.rename(reports);
+        if (source != Source.REPLICA || !renamed.isEmpty()) {
+            observed(new ObserverEvent.PartitionReports(source, renamed));
         }
     }
 
     /** Records the start or the exit of a node, and prints an exit that Sunder did not cause. */
-    synchronized void node(Map<String, Object> event) {
-        if (!closed) {
-            recorder.observeNode(event);
-            ExitCause.named(String.valueOf(event.get("cause")))
+    synchronized void node(NodeEvent event) {
+        observed(event);
+        if (!closed && event instanceof NodeEvent.Exited exit) {
+            exit.cause()
                     .filter(cause -> cause != ExitCause.HARNESS)
-                    .ifPresent(cause -> console.event(
-                            elapsed(),
-                            "exit    " + event.get("role") + "-" + event.get("node") + ": " + cause.description()));
+                    .ifPresent(
+                            cause -> console.event(elapsed(), "exit    " + exit.name() + ": " + cause.description()));
         }
-    }
-
-    /** Records that a broker reported a log directory as offline, in response to a request sent at {@code asOfEvent}. */
-    void offlineLogDir(int broker, String name, long asOfEvent) {
-        node(YamlMapping.of(
-                "node",
-                broker,
-                "state",
-                NodeIncarnations.LOG_DIR_OFFLINE,
-                "role",
-                "broker",
-                "log-dir",
-                name,
-                "as-of",
-                asOfEvent));
     }
 
     /** Records that a partition no longer exists. */
     void gone(String partition) {
         console.note(partition + " is gone: the cluster reports that it does not exist");
-        observed(Map.of(partition, Map.of("exists", false)));
+        observed(Source.CLUSTER, Map.of(new PartitionName(partition), new PartitionReport.Gone()));
     }
 
     /** Returns the log for faults whose events are recorded as they happen. */
     FaultScheduler.EventLog faultLog() {
         return new FaultScheduler.EventLog() {
             @Override
-            public void record(String kind, Map<String, Object> value) {
-                fault(kind, value);
+            public void record(FaultEvent event) {
+                fault(event);
             }
 
             @Override
@@ -160,31 +136,34 @@ final class RunJournal implements AutoCloseable {
     }
 
     /** Records that a fault was injected, took effect or was healed. */
-    void fault(String kind, Map<String, Object> value) {
-        recorder.nemesis(kind, value);
-        String targets = ((List<?>) value.get("targets"))
-                .stream()
-                        .map(target -> " " + LinkNames.printed(target.toString()))
-                        .collect(Collectors.joining());
-        String detail = List.of("error", "witness", "note", "trigger").stream()
-                .filter(value::containsKey)
-                .findFirst()
-                .map(key -> (key.equals("trigger") ? "  since " : "  ") + value.get(key))
-                .orElse("");
-        String line = String.format(
-                Locale.ROOT, "%-7s %s: %s%s%s", value.get("phase"), value.get("id"), kind, targets, detail);
-        console.event(elapsed(), line);
+    void fault(FaultEvent event) {
+        recorder.record(event);
+        if (event instanceof FaultEvent.Begun begun) {
+            print("begin", event, begun.trigger().map(trigger -> "since " + trigger));
+        } else if (event instanceof FaultEvent.Witnessed seen) {
+            print("witness", event, Optional.of(seen.witness()));
+        } else if (event instanceof FaultEvent.Ended end) {
+            print("end", event, end.error().or(end::witness).or(end::note));
+        }
+    }
+
+    private void print(String phase, FaultEvent event, Optional<String> detail) {
+        String targets = event.targets().stream()
+                .map(target -> " " + LinkNames.printed(target))
+                .collect(Collectors.joining());
+        String line = String.format(Locale.ROOT, "%-7s %s: %s%s", phase, event.id(), event.f(), targets);
+        console.event(elapsed(), line + detail.map(text -> "  " + text).orElse(""));
     }
 
     /** Records that the harness was suspended. */
     void suspended(SuspensionDetector.Gap gap) {
-        recorder.nemesis("harness", gap.event());
+        recorder.record(gap.event());
         console.note(elapsed(), gap.describe());
     }
 
     /** Records why the run is incomplete, which makes the verdict unknown at best. */
-    void note(String kind, List<String> problems) {
-        recorder.nemesis(kind, Map.of("id", kind, "phase", "note", "targets", List.of(), "problems", problems));
+    void note(NoteKind kind, List<String> problems) {
+        recorder.record(new NemesisEvent.Note(kind, problems));
     }
 
     /** Throws {@link RunException} if the history can no longer be written. */

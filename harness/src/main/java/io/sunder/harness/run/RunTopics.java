@@ -1,12 +1,11 @@
 package io.sunder.harness.run;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.yaml.ScenarioException;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.workloads.client.BrokerConnection;
 import io.sunder.workloads.client.Clock;
-import io.sunder.workloads.client.PartitionNames;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

@@ -19,6 +19,8 @@ import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.NemesisEvent.NoteKind;
+import io.sunder.histories.history.ObserverEvent.Source;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.workloads.client.AdapterHello;
 import io.sunder.workloads.client.ClientDefaults;
@@ -239,7 +241,7 @@ public final class ScenarioRun {
                 controller.poll(journal, recorded);
                 conclusion(directory).saveEvidence("the nodes' last log lines", () -> logs.poll(journal.elapsed()));
                 if (target.jvm().isPresent()) {
-                    logs.unusableLogs().ifPresent(warning -> journal.note("warning", List.of(warning)));
+                    logs.unusableLogs().ifPresent(warning -> journal.note(NoteKind.WARNING, List.of(warning)));
                 }
             }
         } finally {
@@ -334,7 +336,7 @@ public final class ScenarioRun {
                 bed.cluster().target().logPatterns(),
                 journal.started(),
                 settings.cluster().faultSupport().adjustableClocks(),
-                (partition, event) -> journal.replicas(Map.of(partition, event)));
+                (partition, event) -> journal.observed(Source.REPLICA, Map.of(partition, event)));
         observer.repeat(LOG_POLL_INTERVAL, () -> logs.poll(journal.elapsed()));
         return logs;
     }

@@ -1,11 +1,9 @@
 package io.sunder.harness.run;
 
+import io.sunder.histories.history.NemesisEvent.HarnessPause;
 import io.sunder.workloads.client.Clock;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -30,16 +28,9 @@ final class SuspensionDetector implements AutoCloseable {
      * @param duration the actual duration
      */
     record Gap(long from, long to, String cause, Duration duration) {
-        /** Returns the value of the history event. */
-        Map<String, Object> event() {
-            Map<String, Object> event = new LinkedHashMap<>();
-            event.put("id", "harness");
-            event.put("phase", "note");
-            event.put("targets", List.of());
-            event.put("from", from);
-            event.put("to", to);
-            event.put("by", cause);
-            return event;
+        /** Returns the event for the history. */
+        HarnessPause event() {
+            return new HarnessPause(from, to, cause);
         }
 
         /** Returns a description for the console. */

@@ -1,5 +1,4 @@
 package io.sunder.harness.run;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.nemesis.FaultScheduler;
@@ -10,7 +9,8 @@ import io.sunder.harness.report.LiveStatus.ActiveFault;
 import io.sunder.harness.run.RunListener.LiveRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
-import io.sunder.workloads.client.PartitionNames;
+import io.sunder.histories.history.NemesisEvent.NoteKind;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.workloads.client.ProgramException;
 import io.sunder.workloads.client.Recording.Totals;
 import io.sunder.workloads.workload.RunningWorkload;
@@ -128,10 +128,12 @@ final class WorkloadPhase {
                 application.finish();
                 admin.coordinators(journal.recorder(), workload.newProcess(), topics.current())
                         .record(listener.workloadScenario(scenario), admin::supports);
-                admin.agedIds().missingWitness().ifPresent(problem -> journal.note("untested", List.of(problem)));
+                admin.agedIds()
+                        .missingWitness()
+                        .ifPresent(problem -> journal.note(NoteKind.UNTESTED, List.of(problem)));
             }
             RunWorkload.untested(listener.workloadScenario(scenario))
-                    .ifPresent(problem -> journal.note("untested", List.of(problem)));
+                    .ifPresent(problem -> journal.note(NoteKind.UNTESTED, List.of(problem)));
             if (listener.hasExternalClients() || journal.header().application().isPresent()) {
                 new ExternalFinalRead(run, bed, journal, created, observer)
                         .record(
@@ -140,7 +142,7 @@ final class WorkloadPhase {
                                 listener.requiresCheckedClients());
             }
             BrokerComparison.record(run, bed.cluster(), controllers, journal);
-            listener.conclude().forEach(problem -> journal.note("client", List.of(problem)));
+            listener.conclude().forEach(problem -> journal.note(NoteKind.CLIENT, List.of(problem)));
             end.recordStopDuringFinalRead();
         }
     }

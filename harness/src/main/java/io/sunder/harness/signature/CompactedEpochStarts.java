@@ -2,9 +2,9 @@ package io.sunder.harness.signature;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
-import io.sunder.histories.check.timeline.ReplicaTimeline.CompletedMove;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.Contract.CleanupPolicy;
+import io.sunder.histories.history.LoggedChange.CompletedMove;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.TraceFile;
@@ -104,7 +104,8 @@ final class CompactedEpochStarts {
                         && role.epoch() <= end.currentEpoch
                         && role.logEnd() < end.endOffset) {
                     KeptOffsets offsets = new KeptOffsets(end.response, role.logEnd(), end.endOffset);
-                    if (wereNotFetched(offsets, role, log) || wereNotMoved(offsets, role, replicas.moves(name))) {
+                    if (wereNotFetched(offsets, role, log)
+                            || wereNotMoved(offsets, role, replicas.changes(name, CompletedMove.class))) {
                         kept.add(offsets);
                     }
                 }

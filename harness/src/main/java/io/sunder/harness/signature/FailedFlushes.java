@@ -5,9 +5,9 @@ import io.sunder.histories.check.timeline.ClusterTimeline.Recovery;
 import io.sunder.histories.check.timeline.NodeIncarnations.Incarnation;
 import io.sunder.histories.check.timeline.NodeIncarnations.OfflineLogDir;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
-import io.sunder.histories.check.timeline.ReplicaTimeline.CompletedMove;
-import io.sunder.histories.check.timeline.ReplicaTimeline.FailedFlush;
 import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.LoggedChange.CompletedMove;
+import io.sunder.histories.history.LoggedChange.FailedFlush;
 import io.sunder.histories.history.RecoveryReport.ReplicaStatus;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.EnumSet;
@@ -45,13 +45,14 @@ final class FailedFlushes {
     static Set<Fact> between(HistoryIndex history, int broker, long fromEvent, long toEvent) {
         ReplicaTimeline replicas = history.cluster().replicas();
         Set<Fact> facts = EnumSet.noneOf(Fact.class);
-        for (FailedFlush flush : replicas.failedFlushes()) {
+        for (var logged : replicas.logged(FailedFlush.class).toList()) {
+            FailedFlush flush = logged.change();
             if (flush.broker() != broker
                     || flush.time() < history.times().earliestNanos(fromEvent)
                     || flush.time() > history.times().latestNanos(toEvent)) {
                 continue;
             }
-            for (CompletedMove move : replicas.moves(flush.partition())) {
+            for (CompletedMove move : replicas.changes(logged.partition(), CompletedMove.class)) {
                 if (move.broker() == broker && move.time() <= flush.time() && move.logEnd() >= flush.offset()) {
                     facts.add(Fact.FLUSH_FAILED_AFTER_MOVE);
                     if (flush.time() - move.time() >= deleteDelayNanos(history, broker)) {

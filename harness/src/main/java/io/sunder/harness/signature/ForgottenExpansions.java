@@ -1,6 +1,7 @@
 package io.sunder.harness.signature;
 
 import io.sunder.histories.check.timeline.ReplicaTimeline;
+import io.sunder.histories.history.LoggedChange.ReappliedState;
 import io.sunder.histories.trace.AlterPartitionApi;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MessageBody;
@@ -103,7 +104,7 @@ final class ForgottenExpansions {
     private void onAltered(AlterPartitionApi.Result state) {
         resetsOf(state.partition()).forEach(reset -> reset.onState(state.partitionEpoch(), state.isr()));
         String partition = incarnations.historyName(state.partition());
-        replicas.reappliedStates(partition).stream()
+        replicas.changes(partition, ReappliedState.class).stream()
                 .filter(again -> again.broker() == state.leader() && again.partitionEpoch() == state.partitionEpoch())
                 .forEach(again -> resets.computeIfAbsent(partition, unused -> new ArrayList<>())
                         .add(new IsrReset(state, again)));

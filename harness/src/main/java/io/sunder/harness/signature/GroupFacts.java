@@ -1,5 +1,4 @@
 package io.sunder.harness.signature;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -7,6 +6,7 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.Provenance.ChangedSetting;
 import java.util.EnumSet;
 import java.util.List;
@@ -116,8 +116,9 @@ final class GroupFacts {
     private boolean wasAdded() {
         String name = partition.index().name();
         List<Phase> own = partition.timeline().phases();
-        List<Phase> first =
-                history.cluster().partition(PartitionName.of(PartitionName.topicOf(name), 0).text()).phases();
+        List<Phase> first = history.cluster()
+                .partition(PartitionName.of(PartitionName.topicOf(name), 0).text())
+                .phases();
         return !own.isEmpty()
                 && !first.isEmpty()
                 && first.get(0).observedEvent() < own.get(0).observedEvent();

@@ -1,6 +1,6 @@
 package io.sunder.harness.signature;
 
-import io.sunder.histories.check.timeline.ReplicaTimeline.ReappliedState;
+import io.sunder.histories.history.LoggedChange.ReappliedState;
 import io.sunder.histories.trace.AlterPartitionApi;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.TraceMessage;

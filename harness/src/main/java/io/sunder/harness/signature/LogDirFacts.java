@@ -4,9 +4,10 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
-import io.sunder.histories.check.timeline.ReplicaTimeline.BegunMove;
-import io.sunder.histories.check.timeline.ReplicaTimeline.CompletedMove;
 import io.sunder.histories.history.FaultEffects.Effect;
+import io.sunder.histories.history.LoggedChange.BegunMove;
+import io.sunder.histories.history.LoggedChange.BlockedPromotion;
+import io.sunder.histories.history.LoggedChange.CompletedMove;
 import io.sunder.histories.history.MetadataDifference;
 import io.sunder.histories.history.MetadataDifference.Aspect;
 import io.sunder.histories.history.QuorumEvent.MetadataComparison;
@@ -81,7 +82,7 @@ final class LogDirFacts {
         return replicas.roles(partition).stream()
                 .filter(role -> role.broker() == broker && role.logEnd() == 0)
                 .filter(role -> role.time() >= history.times().earliestNanos(lastExit))
-                .filter(role -> replicas.begunMoves(partition).stream()
+                .filter(role -> replicas.changes(partition, BegunMove.class).stream()
                         .noneMatch(move -> move.broker() == broker && move.time() >= role.time()))
                 .anyMatch(role -> faults.stream()
                         .anyMatch(fault -> fault.effects().on(partition, Effect.REASSIGNMENT)
@@ -93,11 +94,11 @@ final class LogDirFacts {
      * can have applied to the last; see {@code docs/findings/kafka-unreported-move.md}.
      */
     private static boolean completedRepeatedMove(ReplicaTimeline replicas, int broker, String partition) {
-        List<BegunMove> begun = replicas.begunMoves(partition).stream()
+        List<BegunMove> begun = replicas.changes(partition, BegunMove.class).stream()
                 .filter(move -> move.broker() == broker)
                 .toList();
         return begun.size() > 1
-                && replicas.moves(partition).stream()
+                && replicas.changes(partition, CompletedMove.class).stream()
                         .anyMatch(move -> move.broker() == broker
                                 && move.time() > begun.get(begun.size() - 1).time());
     }
@@ -119,7 +120,10 @@ final class LogDirFacts {
     static boolean followsBlockedPromotion(HistoryIndex history, Exit exit) {
         long startNanos = history.times().earliestNanos(exit.startedEvent());
         long exitNanos = history.times().latestNanos(exit.exitedEvent());
-        return history.cluster().replicas().blockedPromotions().stream()
+        return history.cluster()
+                .replicas()
+                .logged(BlockedPromotion.class)
+                .map(ReplicaTimeline.Logged::change)
                 .anyMatch(promotion -> promotion.broker() == exit.node()
                         && startNanos <= promotion.time()
                         && promotion.time() <= exitNanos);
@@ -130,7 +134,7 @@ final class LogDirFacts {
      * A future log learns leader epochs only from records, so it then lacks the current one (KAFKA-20961).
      */
     static boolean movedInEmptyEpoch(ReplicaTimeline replicas, String partition, long nanos) {
-        return replicas.moves(partition).stream()
+        return replicas.changes(partition, CompletedMove.class).stream()
                 .anyMatch(move -> move.time() <= nanos && isInEmptyEpoch(move, replicas, partition, nanos));
     }
 

@@ -1,6 +1,7 @@
 package io.sunder.harness.signature;
 
 import io.sunder.histories.check.timeline.ReplicaTimeline;
+import io.sunder.histories.history.LoggedChange.CompletedMove;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceFile;
@@ -57,7 +58,7 @@ final class ReadsAfterMoves {
         long lastOffset = result.batches().get(result.batches().size() - 1).lastOffset();
         // A follower's position in the old log is at most the log end offset at the move.
         if (lastOffset >= result.highWatermark()
-                && replicas.moves(partition).stream()
+                && replicas.changes(partition, CompletedMove.class).stream()
                         .anyMatch(move -> move.broker() == response.fromNode()
                                 && move.time() <= response.timeNanos()
                                 && result.highWatermark() <= move.logEnd())) {

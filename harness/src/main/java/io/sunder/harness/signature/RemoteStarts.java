@@ -1,8 +1,10 @@
 package io.sunder.harness.signature;
 
 import io.sunder.histories.check.timeline.ReplicaTimeline;
-import io.sunder.histories.check.timeline.ReplicaTimeline.FutureStart;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.history.LoggedChange.BegunMove;
+import io.sunder.histories.history.LoggedChange.CompletedMove;
+import io.sunder.histories.history.LoggedChange.FutureStart;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceEntry;
@@ -51,7 +53,7 @@ final class RemoteStarts {
 
     /** Like {@link #separate}, for a log from a move between log directories. The trace lacks its fetches. */
     static boolean separateAfterMove(ReplicaTimeline replicas, String partition, long batchOffset, long markerOffset) {
-        return replicas.futureStarts(partition).stream()
+        return replicas.changes(partition, FutureStart.class).stream()
                 .filter(start -> batchOffset < start.offset() && start.offset() <= markerOffset)
                 .anyMatch(start -> promotion(replicas, partition, start).stream()
                         .anyMatch(time -> leadsAtOrAfter(replicas.of(partition), start.broker(), time)));
@@ -59,13 +61,13 @@ final class RemoteStarts {
 
     /** Returns when a future log became the current log, unless another future log had replaced it. */
     private static OptionalLong promotion(ReplicaTimeline replicas, String partition, FutureStart start) {
-        return replicas.moves(partition).stream()
+        return replicas.changes(partition, CompletedMove.class).stream()
                 .filter(move -> move.broker() == start.broker() && move.time() >= start.time())
-                .filter(move -> replicas.begunMoves(partition).stream()
+                .filter(move -> replicas.changes(partition, BegunMove.class).stream()
                         .noneMatch(next -> next.broker() == start.broker()
                                 && start.time() < next.time()
                                 && next.time() < move.time()))
-                .mapToLong(ReplicaTimeline.CompletedMove::time)
+                .mapToLong(CompletedMove::time)
                 .min();
     }
 

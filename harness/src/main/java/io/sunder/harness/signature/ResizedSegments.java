@@ -1,12 +1,11 @@
 package io.sunder.harness.signature;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.FaultEffects.Effect;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.RecoveryReport.PartitionStatus;
 import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.workloads.client.PartitionNames;
 import java.util.Optional;
 import java.util.Set;
 

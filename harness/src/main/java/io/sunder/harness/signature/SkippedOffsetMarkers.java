@@ -1,7 +1,7 @@
 package io.sunder.harness.signature;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.check.timeline.ClusterTimeline;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.trace.GroupApi;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.MetadataChange;

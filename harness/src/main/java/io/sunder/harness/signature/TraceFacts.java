@@ -9,6 +9,8 @@ import io.sunder.harness.signature.SkippedFirstBatches.BatchSequence;
 import io.sunder.harness.signature.TruncatedCommits.TruncatedCommit;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.LoggedChange.CompletedMove;
+import io.sunder.histories.history.LoggedChange.ReappliedState;
 import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.trace.GroupApi;
 import io.sunder.histories.trace.TraceFile;
@@ -184,7 +186,7 @@ final class TraceFacts {
 
     private Optional<Set<Fact>> ofReadAfterMove(
             HistoryIndex history, String partition, Predicate<UncommittedRead> explains) {
-        if (history.cluster().replicas().moves(partition).isEmpty()) {
+        if (history.cluster().replicas().changes(partition, CompletedMove.class).isEmpty()) {
             return Optional.empty();
         }
         if (readsAfterMoves == null) {
@@ -198,7 +200,10 @@ final class TraceFacts {
 
     /** Returns the facts of an offset that a leader had committed, by an event, without a member that it had proposed. */
     Optional<Set<Fact>> ofForgottenExpansion(HistoryIndex history, String partition, long offset, long event) {
-        if (history.cluster().replicas().reappliedStates(partition).isEmpty()) {
+        if (history.cluster()
+                .replicas()
+                .changes(partition, ReappliedState.class)
+                .isEmpty()) {
             return Optional.empty();
         }
         if (forgottenExpansions == null) {

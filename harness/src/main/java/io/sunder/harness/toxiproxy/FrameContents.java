@@ -1,7 +1,7 @@
 package io.sunder.harness.toxiproxy;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.toxiproxy.ProtocolState.RequestHead;
+import io.sunder.histories.history.PartitionName;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,10 +43,10 @@ final class FrameContents {
         static Partition parse(String name, String id) {
             Uuid topicId = id.isEmpty() ? Uuid.ZERO_UUID : Uuid.fromString(id);
             PartitionName parsed = new PartitionName(name);
-if (parsed.topic().isEmpty() || parsed.number().isEmpty()) {
-            throw new IllegalArgumentException("'" + name + "' is not a partition such as orders-0");
-}
-return new Partition(parsed.topic(), topicId, parsed.number().getAsInt());
+            if (parsed.topic().isEmpty() || parsed.number().isEmpty()) {
+                throw new IllegalArgumentException("'" + name + "' is not a partition such as orders-0");
+            }
+            return new Partition(parsed.topic(), topicId, parsed.number().getAsInt());
         }
     }
 

@@ -1,8 +1,8 @@
 package io.sunder.harness.trace;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.metadata.MetadataDecoder;
 import io.sunder.harness.metadata.PartitionImage;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.trace.MetadataChange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,11 +1,10 @@
 package io.sunder.harness.trace;
-import io.sunder.histories.history.PartitionName;
 
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.GroupApi;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.ProduceApi;
-import io.sunder.workloads.client.PartitionNames;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

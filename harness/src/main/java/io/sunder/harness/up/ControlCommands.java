@@ -1,5 +1,4 @@
 package io.sunder.harness.up;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.fault.PauseFault;
@@ -14,8 +13,8 @@ import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.history.LinkNames;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.workloads.client.Clock;
-import io.sunder.workloads.client.PartitionNames;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

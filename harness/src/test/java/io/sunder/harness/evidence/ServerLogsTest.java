@@ -7,6 +7,10 @@ import io.sunder.harness.evidence.ServerLogs.LogLine;
 import io.sunder.harness.evidence.ServerLogs.LogPositions;
 import io.sunder.harness.target.LogPatterns;
 import io.sunder.harness.target.Node;
+import io.sunder.histories.history.LoggedChange;
+import io.sunder.histories.history.ObserverEvent.PartitionReports;
+import io.sunder.histories.history.ObserverEvent.Source;
+import io.sunder.histories.history.PartitionName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +18,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 class ServerLogsTest {
     /** Log lines of Kafka 3.9.0. */
@@ -172,11 +178,17 @@ class ServerLogsTest {
                 LogPatterns.KAFKA,
                 Instant.parse(start),
                 skewed,
-                (key, row) -> rows.add(key + " " + row));
+                (key, row) -> rows.add(key + " " + fields(key, row)));
     }
 
     private void print(String text) throws IOException {
         Files.createDirectories(NodeFiles.of(run, NODE).directory());
         Files.writeString(NodeFiles.of(run, NODE).log(), text);
+    }
+
+    private static Object fields(PartitionName name, LoggedChange change) {
+        return JsonMapper.shared()
+                .convertValue(new PartitionReports(Source.REPLICA, Map.of(name, change)).json(), Map.class)
+                .get(name.text());
     }
 }

@@ -78,7 +78,7 @@ class EventTriggerTest {
                 (fault, random) -> Optional.of(new Prepared(fault, new Logged(fault.name() + " " + fault.yaml()))),
                 roles,
                 progress,
-                (kind, value) -> {},
+                event -> {},
                 id -> new SplittableRandom(1)));
         nemesis.get().start();
     }

@@ -18,6 +18,7 @@ import io.sunder.harness.fault.Selector;
 import io.sunder.harness.link.Cut;
 import io.sunder.harness.link.Direction;
 import io.sunder.histories.history.FaultEffects;
+import io.sunder.histories.history.FaultEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs in virtual time. Calls and events are logged with their time in milliseconds. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -452,12 +455,13 @@ class FaultSchedulerTest {
             early.begin();
             assertFalse(early.awaitOver(ofMillis(49)));
             assertTrue(early.awaitOver(ofMillis(2)));
-            early.writeTo((kind, value) -> events.add(kind + " " + value.get("phase")));
+            early.writeTo(event ->
+                    events.add(event.f() + " " + event.json().get("phase").asString() + " " + event.atStart()));
         }
         start(atStart(50));
         clock.runUntilMs(1000);
 
-        assertEquals(List.of("cut begin", "cut witness", "cut end"), events);
+        assertEquals(List.of("cut begin true", "cut witness true", "cut end true"), events);
         assertEquals(List.of("0 begin", "50 heal"), calls);
     }
 
@@ -492,8 +496,9 @@ class FaultSchedulerTest {
                 },
                 new FaultScheduler.EventLog() {
                     @Override
-                    public void record(String kind, Map<String, Object> value) {
-                        write(value);
+                    public void record(FaultEvent event) {
+                        write(JsonMapper.shared()
+                                .convertValue(event.json(), new TypeReference<Map<String, Object>>() {}));
                     }
 
                     @Override

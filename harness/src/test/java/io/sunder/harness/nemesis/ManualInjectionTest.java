@@ -37,7 +37,7 @@ class ManualInjectionTest {
             (fault, random) -> roleExists ? context.prepare(fault, random) : Optional.empty(),
             new FakeRoles(),
             () -> 0,
-            (kind, value) -> events.add(value.get("id") + " " + value.get("phase")),
+            event -> events.add(event.id() + " " + event.json().get("phase").asString()),
             () -> Duration.ofNanos(System.nanoTime() - origin),
             id -> new SplittableRandom(1));
 

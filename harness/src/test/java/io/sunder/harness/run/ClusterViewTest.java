@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.run.ClusterView.PartitionView;
+import io.sunder.histories.history.ObserverEvent.PartitionReports;
+import io.sunder.histories.history.ObserverEvent.Source;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,8 +69,10 @@ class ClusterViewTest {
                 3, Map.of("a-0", new PartitionView(OptionalInt.of(2), 5, List.of(2, 3), List.of(1, 2, 3)))));
 
         assertEquals(
-                "{a-0={leader=2, epoch=5, isr=[2, 3], reported-by=[2, 3], as-of=17}}",
-                view.toEvent(broker -> broker == 3 ? 17 : 40).toString());
+                "{'a-0':{'leader':2,'epoch':5,'isr':[2,3],'reported-by':[2,3],'as-of':17}}".replace('\'', '"'),
+                new PartitionReports(Source.CLUSTER, view.toReports(broker -> broker == 3 ? 17 : 40))
+                        .json()
+                        .toString());
     }
 
     @Test
@@ -76,6 +80,6 @@ class ClusterViewTest {
         ClusterView view = ClusterView.merge(
                 Map.of(1, Map.of("a-0", new PartitionView(OptionalInt.empty(), 6, List.of(1), List.of(1)))));
 
-        assertTrue(view.toEvent(broker -> 0).toString().contains("leader=-1"));
+        assertTrue(view.toReports(broker -> 0).toString().contains("leader=-1"));
     }
 }

@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.sunder.harness.metadata.MetadataLogFollower.Update;
 import io.sunder.harness.metadata.PartitionImage.Change;
 import io.sunder.harness.metadata.PartitionState;
+import io.sunder.histories.history.ObserverEvent.PartitionReports;
+import io.sunder.histories.history.ObserverEvent.Source;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 class ControllerObserverTest {
     private static final TopicPartition WATCHED = new TopicPartition("a", 0);
@@ -43,6 +46,10 @@ class ControllerObserverTest {
     }
 
     private static String events(Update update) {
-        return ControllerObserver.events(update, 17, "a"::equals).toString();
+        return ControllerObserver.events(update, 17, "a"::equals).stream()
+                .map(reports -> JsonMapper.shared()
+                        .convertValue(new PartitionReports(Source.CONTROLLER, reports).json(), Map.class))
+                .toList()
+                .toString();
     }
 }

@@ -14,6 +14,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
 class NodeJournalTest {
     private final FakeCluster cluster = new FakeCluster();
@@ -24,7 +26,12 @@ class NodeJournalTest {
 
     private NodeJournal open() {
         return new NodeJournal(
-                cluster, node -> Duration.ofSeconds(60), (node, since) -> responded, () -> nanos, events::add);
+                cluster,
+                node -> Duration.ofSeconds(60),
+                (node, since) -> responded,
+                () -> nanos,
+                event -> events.add(
+                        JsonMapper.shared().convertValue(event.json(), new TypeReference<Map<String, Object>>() {})));
     }
 
     private List<String> eventsOf(int node) {

@@ -39,7 +39,10 @@ class SuspensionDetectorTest {
     void itsEventHasThePeriodAndTheCause() {
         assertEquals(
                 "{\"id\":\"harness\",\"phase\":\"note\",\"targets\":[],\"from\":1,\"to\":5,\"by\":\"the machine slept\"}",
-                new JsonMapper().writeValueAsString(new Gap(1, 5, "the machine slept", Duration.ofHours(1)).event()));
+                new JsonMapper()
+                        .writeValueAsString(new Gap(1, 5, "the machine slept", Duration.ofHours(1))
+                                .event()
+                                .json()));
     }
 
     @Test

@@ -8,11 +8,11 @@ import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
-import io.sunder.histories.check.timeline.RunNotes;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.HistorySource;
+import io.sunder.histories.history.NemesisEvent.HarnessPause;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.Finding;
@@ -176,7 +176,7 @@ public final class HistoryCheck {
     private static List<String> warnings(HistoryIndex history) {
         List<String> warnings = new ArrayList<>(history.summary().warnings());
         warnings.addAll(history.faults().notes().warnings());
-        for (RunNotes.HarnessPause pause : history.faults().notes().harnessPauses()) {
+        for (HarnessPause pause : history.faults().notes().harnessPauses()) {
             warnings.add("nothing was recorded from " + EventTimes.seconds(pause.from()) + " to "
                     + EventTimes.seconds(pause.to()) + ": " + pause.cause()
                     + "; the cluster is not responsible for this gap");

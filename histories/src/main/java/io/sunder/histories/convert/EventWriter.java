@@ -1,10 +1,10 @@
 package io.sunder.histories.convert;
-import io.sunder.histories.history.PartitionName;
 
 import static io.sunder.histories.convert.ImportedEvents.NODES;
 
 import io.sunder.histories.convert.ImportedEvents.Polled;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.PartitionName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

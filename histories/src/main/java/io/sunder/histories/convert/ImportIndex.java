@@ -1,10 +1,10 @@
 package io.sunder.histories.convert;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.convert.DumpedReplica.Content;
 import io.sunder.histories.convert.DumpedReplica.DumpedRecord;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.PartitionName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

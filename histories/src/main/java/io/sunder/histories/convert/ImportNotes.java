@@ -1,7 +1,7 @@
 package io.sunder.histories.convert;
 
-import static io.sunder.histories.convert.ImportedEvents.NODES;
-
+import io.sunder.histories.history.NemesisEvent.Note;
+import io.sunder.histories.history.NemesisEvent.NoteKind;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -55,13 +55,14 @@ final class ImportNotes {
 
     /** Writes the warnings and alarms as events. */
     void write(ImportedEvents out) {
-        write(out, "warning", List.copyOf(warnings.values()));
-        write(out, "alarm", alarms());
+        write(out, NoteKind.WARNING, List.copyOf(warnings.values()));
+        write(out, NoteKind.ALARM, alarms());
     }
 
-    private static void write(ImportedEvents out, String f, List<String> problems) {
+    private static void write(ImportedEvents out, NoteKind kind, List<String> problems) {
         if (!problems.isEmpty()) {
-            out.fault(f, NODES.objectNode().put("phase", "note").set("problems", ImportedEvents.strings(problems)));
+            Note note = new Note(kind, problems);
+            out.fault(note.f(), note.json());
         }
     }
 

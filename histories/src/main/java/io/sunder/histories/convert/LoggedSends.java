@@ -1,7 +1,7 @@
 package io.sunder.histories.convert;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.PartitionName;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -41,8 +41,8 @@ final class LoggedSends {
     private void requireOneSender(String topic, String value) {
         if (hasFailed(topic, value)
                 && partitions.stream()
-                        .anyMatch(partition ->
-                                PartitionName.topicOf(partition).equals(topic) && acknowledged.contains(partition, value))) {
+                        .anyMatch(partition -> PartitionName.topicOf(partition).equals(topic)
+                                && acknowledged.contains(partition, value))) {
             throw new MalformedEventException("value " + value + " of topic " + topic
                     + " both failed and was acknowledged; give each verifiable producer its own --value-prefix");
         }
@@ -70,5 +70,4 @@ final class LoggedSends {
     int timesListed(String value) {
         return listed.count(value);
     }
-
 }

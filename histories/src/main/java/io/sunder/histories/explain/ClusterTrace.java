@@ -4,12 +4,16 @@ import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.history.ApplicationEvent;
 import io.sunder.histories.history.Event;
+import io.sunder.histories.history.FaultEvent;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
+import io.sunder.histories.history.NodeEvent;
+import io.sunder.histories.history.ObserverEvent;
 import io.sunder.histories.history.QuorumEvent;
 import io.sunder.histories.history.RecoveryReport;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Collects the last fault, node and recovery events up to an event, for a finding that is not about a record. */
 final class ClusterTrace implements HistoryVisitor {
@@ -30,40 +34,38 @@ final class ClusterTrace implements HistoryVisitor {
 
     @Override
     public void nemesis(Event event) {
-        event.value()
-                .filter(value ->
-                        List.of("begin", "end").contains(value.path("phase").asString("")))
-                .ifPresent(value -> add(
-                        event,
-                        Kind.FAULT,
-                        "fault " + value.path("id").asString("") + " (" + event.f() + " " + value.path("targets") + ") "
-                                + (value.path("phase").asString("").equals("begin") ? "is injected" : "is healed")));
+        if (event.nemesis().orElse(null) instanceof FaultEvent fault && !(fault instanceof FaultEvent.Witnessed)) {
+            String targets = JsonMapper.shared().writeValueAsString(fault.targets());
+            String verb = fault instanceof FaultEvent.Begun ? "is injected" : "is healed";
+            add(event, Kind.FAULT, "fault " + fault.id() + " (" + fault.f() + " " + targets + ") " + verb);
+        }
     }
 
     @Override
     public void observed(Event event) {
-        event.value().ifPresent(value -> {
-            if (event.f().equals("node")) {
-                String cause = value.has("cause") ? " (" + value.path("cause").asString("") + ")" : "";
-                add(
-                        event,
-                        Kind.CLUSTER,
-                        "node " + value.path("node") + " " + value.path("state").asString("") + cause);
-            } else if (event.f().equals(RecoveryReport.F)) {
-                add(event, Kind.CLUSTER, "the wait for recovery ends");
-            } else if (event.f().equals(ApplicationEvent.F)) {
-                ApplicationEvent.read(value)
-                        .filter(one -> !(one instanceof ApplicationEvent.Results) || proof.contains(event.index()))
-                        .ifPresent(one -> add(event, Kind.CLUSTER, one.describe()));
-            } else if (event.f().equals(QuorumEvent.F)) {
-                // Reads and writes are too many for a timeline, so it has only those that the finding refers to.
-                QuorumEvent.read(value)
-                        .filter(quorum -> proof.contains(event.index())
-                                || !(quorum instanceof QuorumEvent.MetadataWrite
-                                        || quorum instanceof QuorumEvent.MetadataRead))
-                        .ifPresent(quorum -> add(event, Kind.CLUSTER, quorum.describe()));
-            }
-        });
+        ObserverEvent value = event.observed().orElse(null);
+        // Results, reads and writes are too many for a timeline, so it has only those that the finding refers to.
+        boolean frequent = value instanceof ApplicationEvent.Results
+                || value instanceof QuorumEvent.MetadataWrite
+                || value instanceof QuorumEvent.MetadataRead;
+        if (frequent && !proof.contains(event.index())) {
+            return;
+        }
+        if (value instanceof NodeEvent.Exited exit) {
+            String cause = exit.cause().map(known -> " (" + known.json() + ")").orElse("");
+            add(event, Kind.CLUSTER, "node " + exit.node() + " exited" + cause);
+        } else if (value instanceof NodeEvent node) {
+            add(
+                    event,
+                    Kind.CLUSTER,
+                    "node " + node.node() + (node instanceof NodeEvent.Started ? " started" : " log-dir-offline"));
+        } else if (value instanceof RecoveryReport) {
+            add(event, Kind.CLUSTER, "the wait for recovery ends");
+        } else if (value instanceof ApplicationEvent application) {
+            add(event, Kind.CLUSTER, application.describe());
+        } else if (value instanceof QuorumEvent quorum) {
+            add(event, Kind.CLUSTER, quorum.describe());
+        }
     }
 
     private void add(Event event, Kind kind, String text) {

@@ -2,13 +2,12 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.explain.Selection.SliceOperation;
-import io.sunder.histories.history.ApplicationEvent;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
+import io.sunder.histories.history.ObserverEvent;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.OperationKind;
-import io.sunder.histories.history.QuorumEvent;
-import io.sunder.histories.history.RecoveryReport;
+import io.sunder.histories.history.PartitionName;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.util.ArrayList;
@@ -102,15 +101,16 @@ final class Collector implements HistoryVisitor {
 
     @Override
     public void observed(Event event) {
-        if (event.f().equals("node")
-                || event.f().equals(RecoveryReport.F)
-                || event.f().equals(ApplicationEvent.F)
-                || event.f().equals(QuorumEvent.F)) {
+        ObserverEvent value = event.observed().orElse(null);
+        if (value instanceof ObserverEvent.PartitionReports reports) {
+            for (int partition : proof.partitions()) {
+                observerRows.add(
+                        event.index(),
+                        reports,
+                        new PartitionName(historyIndex.partition(partition).name()));
+            }
+        } else {
             contextEvents.add(event.index());
-            return;
-        }
-        for (int partition : proof.partitions()) {
-            observerRows.add(event, historyIndex.partition(partition).name());
         }
     }
 }

@@ -1,13 +1,16 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.history.Event;
+import io.sunder.histories.history.ObserverEvent;
+import io.sunder.histories.history.ObserverEvent.PartitionReports;
+import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.PartitionReport;
+import io.sunder.histories.history.PartitionReport.Leadership;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Selects the observer events that a slice needs. For each source, these are the first event of a state, the first one
@@ -17,15 +20,15 @@ final class ObserverRows {
     private static final long NONE = -1;
 
     /** The brokers' metadata, the controller or one replica, for one partition. */
-    private record Source(String partition, String f, JsonNode replica) {}
+    private record Source(PartitionName partition, ObserverEvent.Source origin, int replica) {}
 
     /** Consecutive events of a source with the same state. */
     private static final class Series {
-        private final List<JsonNode> state;
-        private final Set<JsonNode> reporters = new HashSet<>();
+        private final List<?> state;
+        private final Set<Integer> reporters = new HashSet<>();
         private long confirmedEvent = NONE;
 
-        Series(List<JsonNode> state) {
+        Series(List<?> state) {
             this.state = state;
         }
     }
@@ -34,16 +37,32 @@ final class ObserverRows {
     private final LongArrayList selected = new LongArrayList();
 
     /** Considers what an observer event reports about a partition. */
-    void add(Event event, String partition) {
-        JsonNode row = event.partitions().path(partition);
-        if (row.has("at") || row.has("gap")) {
-            selected.add(event.index());
+    void add(long event, PartitionReports all, PartitionName partition) {
+        PartitionReport report = all.reports().get(partition);
+        boolean ofController = all.source() == ObserverEvent.Source.CONTROLLER;
+        if (report instanceof Leadership state) {
+            Series series = series(
+                    event,
+                    new Source(partition, all.source(), -1),
+                    List.of(state.leader(), state.epoch(), state.isr(), state.elr()));
+            if (series.reporters.addAll(state.reportedBy().orElse(List.of())) || state.gap()) {
+                selected.add(event);
+            }
+            if (state.asOf().isPresent() || !ofController) {
+                series.confirmedEvent = event;
+            }
+        } else if (report instanceof PartitionReport.Polled polled) {
+            if (polled.epoch().isPresent()) {
+                series(event, new Source(partition, all.source(), polled.broker()), List.of(polled.epoch()))
+                        .confirmedEvent = event;
+            }
+        } else if (report != null) {
+            selected.add(event);
         }
-        if (row.isMissingNode() || row.has("at") || (row.has("replica") && !row.has("epoch"))) {
-            return;
-        }
-        Source source = new Source(partition, event.f(), row.path("replica"));
-        List<JsonNode> state = List.of(row.path("leader"), row.path("epoch"), row.path("isr"), row.path("elr"));
+    }
+
+    /** Returns the series of a state, which an event begins if the source had another one. */
+    private Series series(long event, Source source, List<?> state) {
         Series series = current.get(source);
         if (series == null || !series.state.equals(state)) {
             if (series != null && series.confirmedEvent != NONE) {
@@ -51,14 +70,9 @@ final class ObserverRows {
             }
             series = new Series(state);
             current.put(source, series);
-            selected.add(event.index());
+            selected.add(event);
         }
-        if (series.reporters.addAll(row.path("reported-by").valueStream().toList())) {
-            selected.add(event.index());
-        }
-        if (row.has("as-of") || !event.isFromController()) {
-            series.confirmedEvent = event.index();
-        }
+        return series;
     }
 
     /** Returns the indexes of the selected events, unordered and possibly repeated. */

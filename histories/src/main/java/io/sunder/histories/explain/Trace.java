@@ -10,13 +10,16 @@ import io.sunder.histories.explain.RecordFinder.Subject;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
+import io.sunder.histories.history.ObserverEvent;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.PartitionReport.Leadership;
 import io.sunder.histories.history.ValueIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
+import java.util.stream.Collectors;
 
 /** The second pass: collects the timeline of the values and offsets of a {@link Subject}. */
 final class Trace implements HistoryVisitor {
@@ -157,8 +160,9 @@ final class Trace implements HistoryVisitor {
     @Override
     public void observed(Event event) {
         lastTime = event.time();
-        JsonNode entry = event.partitions().path(subject.partitionName());
-        if (entry.has("leader") && !event.isFromController()) {
+        if (event.observed().orElse(null) instanceof ObserverEvent.PartitionReports all
+                && all.source() != ObserverEvent.Source.CONTROLLER
+                && all.reports().get(new PartitionName(subject.partitionName())) instanceof Leadership entry) {
             String state = describeState(entry);
             if (!state.equals(lastState) && stateChanges.size() < MAX_STATE_CHANGES) {
                 stateChanges.add(new TimelineEntry(event.index(), event.time(), Kind.CLUSTER, "cluster: " + state));
@@ -175,18 +179,10 @@ final class Trace implements HistoryVisitor {
         }
     }
 
-    private static String describeState(JsonNode entry) {
-        JsonNode leader = entry.get("leader");
-        boolean led = leader.isIntegralNumber() && leader.asLong() >= 0;
-        StringBuilder description = new StringBuilder(led ? "leader " + leader.asLong() : "no leader");
-        if (entry.path("epoch").isIntegralNumber()) {
-            description.append(", epoch ").append(entry.get("epoch").asLong());
-        }
-        if (entry.path("isr").isArray()) {
-            List<String> isr = new ArrayList<>();
-            entry.get("isr").forEach(replica -> isr.add(replica.asString("?")));
-            description.append(", ISR ").append(isr.isEmpty() ? "empty" : String.join(",", isr));
-        }
-        return description.toString();
+    private static String describeState(Leadership state) {
+        String isr = state.isr().stream().map(String::valueOf).collect(Collectors.joining(","));
+        return (state.leader() >= 0 ? "leader " + state.leader() : "no leader")
+                + (state.epoch() >= 0 ? ", epoch " + state.epoch() : "")
+                + ", ISR " + (isr.isEmpty() ? "empty" : isr);
     }
 }

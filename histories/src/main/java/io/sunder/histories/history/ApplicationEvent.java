@@ -2,27 +2,28 @@ package io.sunder.histories.history;
 
 import static io.sunder.histories.history.ApplicationContract.jsonName;
 
+import io.sunder.histories.history.RecordJson.JsonField;
+import io.sunder.histories.history.RecordJson.Tag;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The value of an observer event about the application under test. The events are specified in
  * {@code docs/reference/history-format.md}. Instances are numbered from 1.
  */
-public sealed interface ApplicationEvent {
+public sealed interface ApplicationEvent extends ObserverEvent {
     /** The {@code f} of the events. */
     String F = "application";
 
-    /** Returns the value of the event. */
-    Map<String, Object> json();
+    @Override
+    default String f() {
+        return F;
+    }
 
     /** Returns a description for a timeline. */
     String describe();
@@ -63,16 +64,10 @@ public sealed interface ApplicationEvent {
     }
 
     /** A change in the state of an instance, with the exit status if it exited by itself. */
+    @Tag("instance")
     record InstanceChanged(int instance, InstanceState state, OptionalInt status) implements ApplicationEvent {
         public InstanceChanged(int instance, InstanceState state) {
             this(instance, state, OptionalInt.empty());
-        }
-
-        @Override
-        public Map<String, Object> json() {
-            Map<String, Object> json = fields("instance", Map.of("instance", instance, "state", jsonName(state)));
-            status.ifPresent(code -> json.put("status", code));
-            return json;
         }
 
         @Override
@@ -88,6 +83,7 @@ public sealed interface ApplicationEvent {
      * @param offsets for each input partition, the offset below which the application has finished all input
      * @param problem why the application did not catch up; empty if it did
      */
+    @Tag("catch-up")
     record CatchUp(Map<String, Long> offsets, Optional<String> problem) implements ApplicationEvent {
         public CatchUp {
             offsets = Collections.unmodifiableMap(new TreeMap<>(offsets));
@@ -104,13 +100,6 @@ public sealed interface ApplicationEvent {
         }
 
         @Override
-        public Map<String, Object> json() {
-            Map<String, Object> json = fields("catch-up", Map.of("offsets", offsets));
-            problem.ifPresent(text -> json.put("problem", text));
-            return json;
-        }
-
-        @Override
         public String describe() {
             return "the application " + (problem.isEmpty() ? "caught up, at " : "did not catch up, and is at ")
                     + offsets;
@@ -123,7 +112,9 @@ public sealed interface ApplicationEvent {
      *
      * @param last whether this chunk completes the set
      */
-    record Results(ResultSet set, List<ApplicationResult> results, boolean last) implements ApplicationEvent {
+    @Tag("results")
+    record Results(@JsonField("of") ResultSet set, List<ApplicationResult> results, boolean last)
+            implements ApplicationEvent {
         private static final int CHUNK_SIZE = 500;
 
         public Results {
@@ -141,78 +132,18 @@ public sealed interface ApplicationEvent {
         }
 
         @Override
-        public Map<String, Object> json() {
-            List<Map<String, Object>> listed =
-                    results.stream().map(ApplicationResult::json).toList();
-            return fields("results", Map.of("of", jsonName(set), "last", last, "results", listed));
-        }
-
-        @Override
         public String describe() {
             return results.size() + " " + jsonName(set) + " result(s) are recorded";
         }
     }
 
     /** The failure to obtain a complete set of results. */
-    record ResultsUnavailable(ResultSet set, String problem) implements ApplicationEvent {
-        @Override
-        public Map<String, Object> json() {
-            return fields("results-unavailable", Map.of("of", jsonName(set), "problem", problem));
-        }
+    @Tag("results-unavailable")
+    record ResultsUnavailable(@JsonField("of") ResultSet set, String problem) implements ApplicationEvent {
 
         @Override
         public String describe() {
             return "the " + jsonName(set) + " results are unavailable: " + problem;
         }
-    }
-
-    /** Reads an observer event. Returns empty for another {@code f}, and for a kind that this version does not know. */
-    static Optional<ApplicationEvent> of(Event event) {
-        return event.f().equals(F) ? event.value().flatMap(ApplicationEvent::read) : Optional.empty();
-    }
-
-    /** Reads the value of an event. Returns empty for a kind that this version does not know. */
-    static Optional<ApplicationEvent> read(JsonNode json) {
-        Optional<ResultSet> set = constant(ResultSet.values(), json.path("of"));
-        Optional<String> problem =
-                json.hasNonNull("problem") ? Optional.of(json.get("problem").asString("")) : Optional.empty();
-        return switch (json.path("kind").asString("")) {
-            case "instance" ->
-                constant(InstanceState.values(), json.path("state"))
-                        .map(state -> new InstanceChanged(
-                                json.path("instance").asInt(-1),
-                                state,
-                                json.path("status").asIntOpt()));
-            case "catch-up" -> Optional.of(new CatchUp(offsets(json.path("offsets")), problem));
-            case "results" ->
-                set.map(of -> new Results(
-                        of,
-                        json.path("results")
-                                .valueStream()
-                                .map(ApplicationResult::read)
-                                .toList(),
-                        json.path("last").asBoolean(false)));
-            case "results-unavailable" -> set.map(of -> new ResultsUnavailable(of, problem.orElse("")));
-            default -> Optional.empty();
-        };
-    }
-
-    private static Map<String, Long> offsets(JsonNode json) {
-        Map<String, Long> offsets = new TreeMap<>();
-        json.properties()
-                .forEach(field -> offsets.put(field.getKey(), field.getValue().asLong(0)));
-        return offsets;
-    }
-
-    private static <E extends Enum<E>> Optional<E> constant(E[] all, JsonNode name) {
-        return Stream.of(all)
-                .filter(one -> jsonName(one).equals(name.asString("")))
-                .findFirst();
-    }
-
-    private static Map<String, Object> fields(String kind, Map<String, Object> others) {
-        Map<String, Object> json = new LinkedHashMap<>(Map.of("kind", kind));
-        json.putAll(new TreeMap<>(others));
-        return json;
     }
 }

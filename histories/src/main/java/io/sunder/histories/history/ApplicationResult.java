@@ -1,12 +1,10 @@
 package io.sunder.histories.history;
 
+import io.sunder.histories.history.RecordJson.JsonField;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32C;
-import tools.jackson.databind.JsonNode;
 
 /**
  * One actual or expected result of an application.
@@ -18,14 +16,17 @@ import tools.jackson.databind.JsonNode;
  * @param content the result's content in the form of {@link #shortForm}
  */
 public record ApplicationResult(
-        Optional<String> id, Optional<Position> position, Optional<String> key, Optional<String> content) {
+        Optional<String> id,
+        @JsonField(inline = true) Optional<Position> position,
+        Optional<String> key,
+        Optional<String> content) {
     /** The content of a result without a value. */
     public static final String TOMBSTONE = "null";
 
     private static final int MAX_TEXT_LENGTH = 120;
 
     /** A record of an output partition, such as {@code invoices-0}. */
-    public record Position(String partition, long offset) {
+    public record Position(@JsonField(identifies = true) String partition, long offset) {
         /** Returns a description such as {@code offset 12 of invoices-0}. */
         public String describe() {
             return "offset " + offset + " of " + partition;
@@ -71,30 +72,5 @@ public record ApplicationResult(
         checksum.update(text.getBytes(StandardCharsets.UTF_8));
         String start = text.substring(0, text.offsetByCodePoints(0, MAX_TEXT_LENGTH - 12));
         return String.format(Locale.ROOT, "%s...#%08x", start, checksum.getValue());
-    }
-
-    Map<String, Object> json() {
-        Map<String, Object> json = new LinkedHashMap<>();
-        id.ifPresent(text -> json.put("id", text));
-        position.ifPresent(at -> {
-            json.put("partition", at.partition);
-            json.put("offset", at.offset);
-        });
-        key.ifPresent(text -> json.put("key", text));
-        content.ifPresent(text -> json.put("content", text));
-        return json;
-    }
-
-    static ApplicationResult read(JsonNode json) {
-        return new ApplicationResult(
-                text(json, "id"),
-                text(json, "partition")
-                        .map(name -> new Position(name, json.path("offset").asLong(-1))),
-                text(json, "key"),
-                text(json, "content"));
-    }
-
-    private static Optional<String> text(JsonNode json, String field) {
-        return json.hasNonNull(field) ? Optional.of(json.get(field).asString("")) : Optional.empty();
     }
 }

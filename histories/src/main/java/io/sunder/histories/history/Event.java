@@ -222,15 +222,15 @@ public final class Event {
         return value;
     }
 
-    /** For an observer event, returns whether its states come from the controller and not from brokers' metadata. */
-    public boolean isFromController() {
-        return f.equals("controller");
+    /** For an observer event, reads its value. Returns empty for a kind that this version does not know. */
+    public Optional<ObserverEvent> observed() {
+        return value.flatMap(json -> EventJson.observer(f, json, time));
     }
 
-    /** For an observer event, returns an object with one field per observed partition, or a missing node. */
-    public JsonNode partitions() {
-        JsonNode seen = value.filter(JsonNode::isObject).orElse(MissingNode.getInstance());
-        return seen.path("partitions").isObject() ? seen.path("partitions") : seen;
+    /** For a nemesis event, reads its value. Returns empty for a kind of note that this version does not know. */
+    public Optional<NemesisEvent> nemesis() {
+        return EventJson.nemesis(f, value.orElse(MissingNode.getInstance()), time)
+                .map(NemesisEvent.class::cast);
     }
 
     public int sends() {

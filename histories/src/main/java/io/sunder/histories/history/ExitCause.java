@@ -1,8 +1,6 @@
 package io.sunder.histories.history;
 
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Why a node's process exited, as recorded in the field {@code cause} of its {@code exited} event. */
 public enum ExitCause {
@@ -31,13 +29,6 @@ public enum ExitCause {
     /** Returns the name used in files, for example {@code out-of-memory}. */
     public String json() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    /** Returns the cause with this {@link #json()} name, or empty if there is none. */
-    public static Optional<ExitCause> named(String json) {
-        return Arrays.stream(values())
-                .filter(cause -> cause.json().equals(json))
-                .findFirst();
     }
 
     /** Returns a clause about the node, for example {@code it ran out of memory}. */

@@ -1,5 +1,6 @@
 package io.sunder.histories.history;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -194,6 +195,7 @@ public final class FaultEffects {
     }
 
     /** Returns the value of the field {@code effects}. Effects without targets are omitted. */
+    @JsonValue
     public Map<String, List<?>> json() {
         Map<String, List<?>> json = new LinkedHashMap<>();
         affected.forEach((effect, names) -> json.put(

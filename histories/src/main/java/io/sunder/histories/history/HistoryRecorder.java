@@ -382,60 +382,10 @@ public final class HistoryRecorder implements AutoCloseable {
         return append(tail);
     }
 
-    /**
-     * Records a phase of a fault.
-     *
-     * @param kind the fault kind, such as {@code blackhole}
-     * @param value {@code {"id","targets","phase":"begin|witness|end",...}}, made of maps, lists, strings, numbers and
-     *     booleans
-     */
-    public long nemesis(String kind, Map<String, ?> value) {
-        return appendInfo("nemesis", kind, value);
-    }
-
-    /** Records the observed state of each partition: {@code {"orders-0":{"leader":2,"epoch":5,"isr":[2,3]}}}. */
-    public long observe(Map<String, ?> value) {
-        return appendInfo("observer", "cluster", value);
-    }
-
-    /** Records partition states that the controller has committed. */
-    public long observeController(Map<String, ?> value) {
-        return appendInfo("observer", "controller", value);
-    }
-
-    /** Records the replica states that one broker reported, by partition. */
-    public long observeReplicas(Map<String, ?> value) {
-        return appendInfo("observer", "replica", value);
-    }
-
-    /** Records the start or the exit of a node's process: {@code {"node":2,"incarnation":1,"state":"started"}}. */
-    public long observeNode(Map<String, ?> value) {
-        return appendInfo("observer", "node", value);
-    }
-
-    /** Records the state of the cluster when the wait for its recovery ended. */
-    public long observeRecovery(RecoveryReport report) {
-        return appendInfo("observer", RecoveryReport.F, report.json());
-    }
-
-    /** Records, for each partition of the tiered topics, the offset below which no replica has records on its disk. */
-    public long observeLocalStartOffsets(Map<String, Long> offsets) {
-        return appendInfo("observer", "local-start-offsets", offsets);
-    }
-
-    /** Records an event of the controller quorum or of the metadata workload. */
-    public long observeQuorum(QuorumEvent event) {
-        return appendInfo("observer", QuorumEvent.F, event.json());
-    }
-
-    /** Records an event of the application under test. */
-    public long observeApplication(ApplicationEvent event) {
-        return appendInfo("observer", ApplicationEvent.F, event.json());
-    }
-
-    /** Records a step of the final read of the partitions that external clients wrote to. */
-    public long observeExternal(String f, Map<String, ?> value) {
-        return appendInfo("observer", f, value);
+    /** Records an event of the nemesis or the observer. */
+    public long record(RunEvent event) {
+        String process = event instanceof NemesisEvent ? "nemesis" : "observer";
+        return append(encodeGeneric(tail().put(PROCESS).putString(process), EventType.INFO, event.f(), event.json()));
     }
 
     /** Blocks until all recorded events have been written to the operating system. */
@@ -454,11 +404,7 @@ public final class HistoryRecorder implements AutoCloseable {
         writer.close();
     }
 
-    private long appendInfo(String process, String f, Map<String, ?> value) {
-        return append(encodeGeneric(tail().put(PROCESS).putString(process), EventType.INFO, f, value));
-    }
-
-    private static LineBuffer encodeGeneric(LineBuffer tail, EventType type, String f, Object value) {
+    private static LineBuffer encodeGeneric(LineBuffer tail, EventType type, String f, JsonNode value) {
         tail.put(TYPES.get(type)).put(F).putString(f);
         return tail.put(VALUE).put(JSON.writeValueAsBytes(value));
     }

@@ -1,11 +1,7 @@
 package io.sunder.histories.history;
 
-import java.util.LinkedHashMap;
+import io.sunder.histories.history.RecordJson.JsonField;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * A fact that a broker reports differently than the committed metadata log has it. The texts only describe the finding.
@@ -18,12 +14,12 @@ import tools.jackson.databind.JsonNode;
  */
 public record MetadataDifference(
         int broker,
-        Aspect aspect,
+        @JsonField(value = "of", absent = "metadata") Aspect aspect,
         String subject,
         String committed,
         String reported,
-        long idleMs,
-        List<String> misplaced) {
+        @JsonField(absent = "0") long idleMs,
+        @JsonField(sparse = true) List<String> misplaced) {
     public MetadataDifference {
         misplaced = List.copyOf(misplaced);
     }
@@ -41,11 +37,7 @@ public record MetadataDifference(
         /** The log directories in which it has its replicas. */
         LOG_DIRS,
         /** The log directory of one replica, for which the metadata log has none. */
-        UNASSIGNED_DIR;
-
-        private String json() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
-        }
+        UNASSIGNED_DIR
     }
 
     /** Returns a copy with another idle time. */
@@ -57,36 +49,5 @@ public record MetadataDifference(
     public String describe() {
         return "broker-" + broker + " reported " + (aspect == Aspect.LOG_DIRS ? "its replicas" : subject) + " "
                 + reported + ", but the metadata log has " + (aspect == Aspect.LOG_DIRS ? "them " : "it ") + committed;
-    }
-
-    Map<String, Object> json() {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("broker", broker);
-        json.put("of", aspect.json());
-        json.put("subject", subject);
-        json.put("committed", committed);
-        json.put("reported", reported);
-        json.put("idle-ms", idleMs);
-        if (!misplaced.isEmpty()) {
-            json.put("misplaced", misplaced);
-        }
-        return json;
-    }
-
-    static MetadataDifference read(JsonNode json) {
-        return new MetadataDifference(
-                json.path("broker").asInt(-1),
-                Stream.of(Aspect.values())
-                        .filter(aspect -> aspect.json().equals(json.path("of").asString("")))
-                        .findFirst()
-                        .orElse(Aspect.METADATA),
-                json.path("subject").asString(""),
-                json.path("committed").asString(""),
-                json.path("reported").asString(""),
-                json.path("idle-ms").asLong(0),
-                json.path("misplaced")
-                        .valueStream()
-                        .map(name -> name.asString(""))
-                        .toList());
     }
 }

@@ -1,9 +1,8 @@
 package io.sunder.histories.history;
 
-import java.util.Arrays;
+import io.sunder.histories.history.RecordJson.JsonField;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,13 +10,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The state of the cluster when the wait for its recovery ended: the value of the observer's {@code recovery} event.
  *
  * <p>An idle time counts from the last progress, and includes only the time during which Sunder was observing. A node
- * that is starting or changes its state, and a change of the controller's state, are progress for every partition.
+ * that is starting or changes its state, and a change of the controller's state, are progress for every partition. A field
+ * that a history lacks has a value from which no stall can be concluded.
  *
  * @param limitMs the idle time after which a partition or a replica counts as stalled
  * @param retryTimeoutMs the longest time for which the cluster's settings let a correct node wait before it retries
@@ -27,14 +26,20 @@ import tools.jackson.databind.JsonNode;
  *     directories
  */
 public record RecoveryReport(
-        long limitMs,
-        long retryTimeoutMs,
-        NodeStatus controller,
+        @JsonField(absent = "" + Long.MAX_VALUE) long limitMs,
+        @JsonField(absent = "" + Long.MAX_VALUE) long retryTimeoutMs,
+        @JsonField(absent = "starting") NodeStatus controller,
+
+        @JsonField(
+                entry = {"node", "state"},
+                absent = "starting")
         Map<Integer, NodeStatus> nodes,
+
         List<PartitionStatus> partitions,
-        Optional<List<Integer>> outage) {
+        Optional<List<Integer>> outage)
+        implements ObserverEvent {
     /** The {@code f} of the event. */
-    public static final String F = "recovery";
+    static final String F = "recovery";
 
     /** The state of a node, or of the controller quorum. */
     public enum NodeStatus {
@@ -49,14 +54,6 @@ public record RecoveryReport(
         public String json() {
             return name().toLowerCase(Locale.ROOT);
         }
-
-        /** An unknown name gives {@code STARTING}, from which nothing can be concluded. */
-        private static NodeStatus read(JsonNode name) {
-            return Arrays.stream(values())
-                    .filter(status -> name.isString() && status.json().equals(name.asString()))
-                    .findFirst()
-                    .orElse(STARTING);
-        }
     }
 
     /**
@@ -67,8 +64,13 @@ public record RecoveryReport(
      * @param replicas empty if no broker described the partition
      */
     public record PartitionStatus(
-            String name, boolean recovered, OptionalInt leader, long idleMs, List<ReplicaStatus> replicas) {
+            @JsonField("partition") String name,
+            boolean recovered,
+            @JsonField(absent = "-1") OptionalInt leader,
+            @JsonField(absent = "0") long idleMs,
+            List<ReplicaStatus> replicas) {
         public PartitionStatus {
+            leader = leader.stream().filter(id -> id >= 0).findAny();
             replicas = List.copyOf(replicas);
         }
 
@@ -84,26 +86,6 @@ public record RecoveryReport(
                             .toList() + " of "
                     + replicas.stream().map(ReplicaStatus::node).toList() + ")";
         }
-
-        private Map<String, Object> json() {
-            Map<String, Object> json = new LinkedHashMap<>();
-            json.put("partition", name);
-            json.put("recovered", recovered);
-            json.put("leader", leader.orElse(-1));
-            json.put("idle-ms", idleMs);
-            json.put("replicas", replicas.stream().map(ReplicaStatus::json).toList());
-            return json;
-        }
-
-        private static PartitionStatus read(JsonNode json) {
-            int leader = json.path("leader").asInt(-1);
-            return new PartitionStatus(
-                    json.path("partition").asString(""),
-                    json.path("recovered").asBoolean(false),
-                    leader < 0 ? OptionalInt.empty() : OptionalInt.of(leader),
-                    json.path("idle-ms").asLong(0),
-                    json.path("replicas").valueStream().map(ReplicaStatus::read).toList());
-        }
     }
 
     /**
@@ -112,23 +94,13 @@ public record RecoveryReport(
      * @param logEndOffset the last log end offset that the replica reported during the wait, if any
      * @param idleMs the time since that offset or the partition last changed
      */
-    public record ReplicaStatus(int node, boolean inSync, OptionalLong logEndOffset, long idleMs) {
-        private Map<String, Object> json() {
-            Map<String, Object> json = new LinkedHashMap<>();
-            json.put("node", node);
-            json.put("in-sync", inSync);
-            logEndOffset.ifPresent(offset -> json.put("leo", offset));
-            json.put("idle-ms", idleMs);
-            return json;
-        }
-
-        private static ReplicaStatus read(JsonNode json) {
-            long logEndOffset = json.path("leo").asLong(-1);
-            return new ReplicaStatus(
-                    json.path("node").asInt(-1),
-                    json.path("in-sync").asBoolean(false),
-                    logEndOffset < 0 ? OptionalLong.empty() : OptionalLong.of(logEndOffset),
-                    json.path("idle-ms").asLong(0));
+    public record ReplicaStatus(
+            int node,
+            boolean inSync,
+            @JsonField("leo") OptionalLong logEndOffset,
+            @JsonField(absent = "0") long idleMs) {
+        public ReplicaStatus {
+            logEndOffset = logEndOffset.stream().filter(offset -> offset >= 0).findAny();
         }
     }
 
@@ -169,35 +141,8 @@ public record RecoveryReport(
                 || partition.replicas().stream().anyMatch(replica -> !replica.inSync() && replica.idleMs() < limitMs);
     }
 
-    /** Returns the value of the event. */
-    Map<String, Object> json() {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("limit-ms", limitMs);
-        json.put("retry-timeout-ms", retryTimeoutMs);
-        json.put("controller", controller.json());
-        json.put(
-                "nodes",
-                nodes.entrySet().stream()
-                        .map(node -> new TreeMap<>(Map.of(
-                                "node", node.getKey(), "state", node.getValue().json())))
-                        .toList());
-        json.put("partitions", partitions.stream().map(PartitionStatus::json).toList());
-        outage.ifPresent(down -> json.put("outage", down));
-        return json;
-    }
-
-    /** Reads the value of the event. Missing fields have values from which no stall can be concluded. */
-    public static RecoveryReport read(JsonNode json) {
-        Map<Integer, NodeStatus> nodes = new TreeMap<>();
-        json.path("nodes").forEach(node -> nodes.put(node.path("node").asInt(-1), NodeStatus.read(node.path("state"))));
-        return new RecoveryReport(
-                json.path("limit-ms").asLong(Long.MAX_VALUE),
-                json.path("retry-timeout-ms").asLong(Long.MAX_VALUE),
-                NodeStatus.read(json.path("controller")),
-                nodes,
-                json.path("partitions").valueStream().map(PartitionStatus::read).toList(),
-                json.optional("outage")
-                        .map(down ->
-                                down.valueStream().map(node -> node.asInt(-1)).toList()));
+    @Override
+    public String f() {
+        return F;
     }
 }

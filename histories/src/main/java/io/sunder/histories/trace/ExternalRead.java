@@ -1,9 +1,11 @@
 package io.sunder.histories.trace;
 
+import io.sunder.histories.history.ObserverEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The start of the final read of the partitions that external clients wrote to. External clients are those that record no
@@ -13,7 +15,8 @@ import tools.jackson.databind.JsonNode;
  * @param ownClientPrefix the start of the client ids of Sunder's own producers; empty if they may have any id
  * @param required whether the run cannot be valid unless all writes of external clients are checked
  */
-public record ExternalRead(List<String> workloadTopics, String ownClientPrefix, boolean required) {
+public record ExternalRead(List<String> workloadTopics, String ownClientPrefix, boolean required)
+        implements ObserverEvent.External {
     /** The {@code f} of the observer's event. */
     public static final String F = "external-read";
 
@@ -21,10 +24,21 @@ public record ExternalRead(List<String> workloadTopics, String ownClientPrefix, 
         workloadTopics = List.copyOf(workloadTopics);
     }
 
-    /** Returns the value of the event. */
-    public Map<String, Object> json() {
-        return new TreeMap<>(
-                Map.of("workload-topics", workloadTopics, "own-client-prefix", ownClientPrefix, "required", required));
+    @Override
+    public String f() {
+        return F;
+    }
+
+    @Override
+    public JsonNode json() {
+        return JsonMapper.shared()
+                .valueToTree(new TreeMap<>(Map.of(
+                        "workload-topics",
+                        workloadTopics,
+                        "own-client-prefix",
+                        ownClientPrefix,
+                        "required",
+                        required)));
     }
 
     /** Reads the value of an event. */

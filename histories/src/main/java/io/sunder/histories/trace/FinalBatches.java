@@ -2,12 +2,14 @@ package io.sunder.histories.trace;
 
 import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.ObserverEvent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The batch headers in a partition at the end of a run; see {@link ExternalRead}. They include markers and aborted
@@ -24,7 +26,8 @@ public record FinalBatches(
         long startOffset,
         long endOffset,
         ContractOverrides contract,
-        List<TracedBatch> batches) {
+        List<TracedBatch> batches)
+        implements ObserverEvent.External {
     /** The {@code f} of the observer's event. */
     public static final String F = "external-batches";
 
@@ -48,8 +51,13 @@ public record FinalBatches(
         return new FinalBatches(partition, status, 0, 0, ContractOverrides.NONE, List.of());
     }
 
-    /** Returns the value of the event. */
-    public Map<String, Object> json() {
+    @Override
+    public String f() {
+        return F;
+    }
+
+    @Override
+    public JsonNode json() {
         Map<String, Object> value = new LinkedHashMap<>();
         value.put("partition", partition);
         value.put("status", name(status));
@@ -57,7 +65,7 @@ public record FinalBatches(
         value.put("end", endOffset);
         value.put("contract", contract.toJson());
         value.put("batches", batches.stream().map(FinalBatches::json).toList());
-        return value;
+        return JsonMapper.shared().valueToTree(value);
     }
 
     private static List<Object> json(TracedBatch batch) {

@@ -1,7 +1,7 @@
 package io.sunder.histories.trace;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.history.InstanceNames;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.trace.ProtocolEvent.Kind;
 import io.sunder.histories.trace.ProtocolEvent.Role;
 import java.util.ArrayList;
@@ -34,9 +34,7 @@ public final class ProtocolEvents {
         } else if (change.state() instanceof MetadataChange.Broker broker) {
             events = changed(broker);
         } else if (change.state() instanceof MetadataChange.DeletedTopic deleted) {
-            partitions
-                    .keySet()
-                    .removeIf(name -> PartitionName.topicOf(name).equals(deleted.topic()));
+            partitions.keySet().removeIf(name -> PartitionName.topicOf(name).equals(deleted.topic()));
         }
         return change.initial() ? List.of() : events;
     }

@@ -28,10 +28,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** External clients write to {@code orders-0}, after the first three events of a history whose own partition is a. */
@@ -386,7 +386,7 @@ class ExternalWritesTest {
         return HistoryCheck.check(Files.write(directory.resolve("history.jsonl"), lines));
     }
 
-    private static String observed(int index, String f, Map<String, Object> value) {
+    private static String observed(int index, String f, JsonNode value) {
         return "{\"index\":" + index + ",\"time\":2000000000,\"process\":\"observer\",\"type\":\"info\",\"f\":\"" + f
                 + "\",\"value\":" + JSON.writeValueAsString(value) + "}";
     }

@@ -10,6 +10,10 @@ import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.histories.history.HistoryRecorder.ProducerInfo;
+import io.sunder.histories.history.ObserverEvent.PartitionReports;
+import io.sunder.histories.history.ObserverEvent.Source;
+import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.PartitionReport.Leadership;
 import io.sunder.histories.history.PolledRecords;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -64,10 +68,12 @@ class StatedAcksTest {
                 List.of(new HeaderTopic("orders", 1, 3)),
                 Expectations.none());
         try (HistoryRecorder recorder = HistoryRecorder.create(file, header, new AtomicLong()::incrementAndGet)) {
-            recorder.observe(Map.of("orders-0", Map.of("leader", 1, "epoch", 1, "isr", List.of(1, 2, 3))));
+            recorder.record(new PartitionReports(
+                    Source.CLUSTER, Map.of(new PartitionName("orders-0"), Leadership.of(1, 1, List.of(1, 2, 3)))));
             recorder.invokeSend(1, "orders-0", 10, new ProducerInfo(1, Optional.of(stated)), null);
             recorder.completeSend(EventType.OK, 1, "orders-0", 0, 10, null);
-            recorder.observe(Map.of("orders-0", Map.of("leader", 2, "epoch", 2, "isr", List.of(2, 3))));
+            recorder.record(new PartitionReports(
+                    Source.CLUSTER, Map.of(new PartitionName("orders-0"), Leadership.of(2, 2, List.of(2, 3)))));
             recorder.invokeSend(1, "orders-0", 11, new ProducerInfo(1, Optional.of(Acks.ALL)), null);
             recorder.completeSend(EventType.OK, 1, "orders-0", 0, 11, null);
             recorder.assign(EventType.INVOKE, 2, List.of("orders-0"), true, null);

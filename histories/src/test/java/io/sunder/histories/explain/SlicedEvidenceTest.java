@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
+import io.sunder.histories.history.ObserverEvent.PartitionReports;
 import io.sunder.histories.history.PartitionIds;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.ValueIds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +44,7 @@ class SlicedEvidenceTest {
         HistoryVisitor visitor = new HistoryVisitor() {
             @Override
             public void observed(Event event) {
-                rows.add(event, "a");
+                rows.add(event.index(), (PartitionReports) event.observed().orElseThrow(), new PartitionName("a"));
             }
         };
         HistoryReader.read(
@@ -52,7 +54,7 @@ class SlicedEvidenceTest {
     }
 
     private static String row(int index, String f, int epoch, int asOf) {
-        return "{'index':%d,'process':'observer','type':'info','f':'%s','value':{'a':{'epoch':%d,'as-of':%d}}}\n"
+        return "{'index':%d,'process':'observer','type':'info','f':'%s','value':{'a':{'leader':1,'epoch':%d,'as-of':%d}}}\n"
                 .formatted(index, f, epoch, asOf)
                 .replace('\'', '"');
     }

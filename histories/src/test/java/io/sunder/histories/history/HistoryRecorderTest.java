@@ -56,8 +56,12 @@ class HistoryRecorderTest {
             recorder.invokeEndOffsets(5, List.of("orders-0"));
             recorder.okEndOffsets(5, Map.of("orders-0", 1010L));
             recorder.crash(5, "gone");
-            recorder.nemesis("cut", Map.of("id", "f1"));
-            assertEquals(12, recorder.observe(Map.of("orders-0", Map.of("leader", 2))));
+            recorder.record(new FaultEvent.Witnessed("cut", "f1", List.of(), false, "x", false));
+            assertEquals(
+                    12,
+                    recorder.record(new ObserverEvent.PartitionReports(
+                            ObserverEvent.Source.CLUSTER,
+                            Map.of(new PartitionName("orders-0"), new PartitionReport.Gone()))));
             recorder.invokeSend(3, "orders-0", 320, new ProducerInfo(4, Optional.of(Acks.LEADER)), null);
             recorder.invokeSend(
                     6, "orders-0", 321, new ProducerInfo(5, Optional.empty()), new RecordKey("user-1", true));
@@ -83,9 +87,10 @@ class HistoryRecorderTest {
                         "{'index':8,'time':7,'process':5,'type':'invoke','f':'end-offsets','value':['orders-0']}",
                         "{'index':9,'time':7,'process':5,'type':'ok','f':'end-offsets','value':{'orders-0':1010}}",
                         "{'index':10,'time':7,'process':5,'type':'info','f':'crash','value':null,'error':'gone'}",
-                        "{'index':11,'time':7,'process':'nemesis','type':'info','f':'cut','value':{'id':'f1'}}",
+                        "{'index':11,'time':7,'process':'nemesis','type':'info','f':'cut','value':"
+                                + "{'id':'f1','targets':[],'phase':'witness','witness':'x'}}",
                         "{'index':12,'time':7,'process':'observer','type':'info','f':'cluster',"
-                                + "'value':{'orders-0':{'leader':2}}}",
+                                + "'value':{'orders-0':{'exists':false}}}",
                         "{'index':13,'time':7,'process':3,'type':'invoke','f':'send','value':[['send','orders-0',320]],"
                                 + "'producer':4,'acks':'1'}",
                         "{'index':14,'time':7,'process':6,'type':'invoke','f':'send','value':[['send','orders-0',321]],"

@@ -1,6 +1,6 @@
 package io.sunder.workloads.client;
-import io.sunder.histories.history.PartitionName;
 
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.TopicIncarnations;
 import java.util.Collection;
 import java.util.Map;

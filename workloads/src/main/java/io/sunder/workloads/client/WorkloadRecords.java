@@ -1,6 +1,6 @@
 package io.sunder.workloads.client;
-import io.sunder.histories.history.PartitionName;
 
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.RecordKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

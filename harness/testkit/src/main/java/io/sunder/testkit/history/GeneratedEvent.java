@@ -4,6 +4,7 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryRecorder;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.ReplicaLogRead;
+import io.sunder.histories.history.RunEvent;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -199,19 +200,11 @@ public sealed interface GeneratedEvent {
         }
     }
 
-    /** A phase of a fault, or a note on the cluster's recovery. */
-    record Nemesis(long time, String kind, Map<String, Object> value) implements GeneratedEvent {
+    /** An event of the nemesis or the observer. */
+    record OfRun(long time, RunEvent event) implements GeneratedEvent {
         @Override
         public void write(HistoryRecorder recorder) {
-            recorder.nemesis(kind, value);
-        }
-    }
-
-    /** The partition states that the observer saw. */
-    record Observation(long time, Map<String, Object> partitions) implements GeneratedEvent {
-        @Override
-        public void write(HistoryRecorder recorder) {
-            recorder.observe(partitions);
+            recorder.record(event);
         }
     }
 

@@ -2,6 +2,7 @@ package io.sunder.testkit.history;
 
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.RunEvent;
 import io.sunder.testkit.history.GeneratedEvent.ReplicaView;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,11 +84,7 @@ final class Journal {
         events.add(new GeneratedEvent.Crash(tick(), process));
     }
 
-    void nemesis(String kind, Map<String, Object> value) {
-        events.add(new GeneratedEvent.Nemesis(tick(), kind, value));
-    }
-
-    void observed(Map<String, Object> partitions) {
-        events.add(new GeneratedEvent.Observation(tick(), partitions));
+    void record(RunEvent event) {
+        events.add(new GeneratedEvent.OfRun(tick(), event));
     }
 }

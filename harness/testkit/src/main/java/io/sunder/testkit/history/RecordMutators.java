@@ -7,7 +7,10 @@ import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.ObserverEvent.PartitionReports;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.PartitionReport.Leadership;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
@@ -16,7 +19,6 @@ import io.sunder.testkit.history.SendsAndReads.Read;
 import io.sunder.testkit.history.SendsAndReads.Send;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -187,10 +189,10 @@ final class RecordMutators {
     }
 
     private static int leader(GeneratedEvent event, String partition) {
-        return event instanceof GeneratedEvent.Observation seen
-                        && seen.partitions().get(partition) instanceof Map<?, ?> state
-                        && state.get("leader") instanceof Integer leader
-                ? leader
+        return event instanceof GeneratedEvent.OfRun ofRun
+                        && ofRun.event() instanceof PartitionReports seen
+                        && seen.reports().get(new PartitionName(partition)) instanceof Leadership state
+                ? state.leader()
                 : 0;
     }
 }

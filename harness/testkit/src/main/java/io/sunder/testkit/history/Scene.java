@@ -1,7 +1,11 @@
 package io.sunder.testkit.history;
 
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.ObserverEvent.PartitionReports;
+import io.sunder.histories.history.ObserverEvent.Source;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.PartitionReport.Leadership;
 import io.sunder.testkit.history.Mutator.Location;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -120,8 +123,9 @@ final class Scene {
     private void leads(int leader, List<String> partitionAndFollowers) {
         List<Integer> isr = new ArrayList<>(List.of(leader));
         partitionAndFollowers.stream().skip(1).map(Integer::valueOf).forEach(isr::add);
-        Map<String, Object> state = new TreeMap<>(Map.of("leader", leader, "epoch", 0, "isr", isr));
-        events.add(new GeneratedEvent.Observation(time, Map.of(partition(partitionAndFollowers.get(0)), state)));
+        PartitionName name = new PartitionName(partition(partitionAndFollowers.get(0)));
+        events.add(new GeneratedEvent.OfRun(
+                time, new PartitionReports(Source.CLUSTER, Map.of(name, Leadership.of(leader, 0, isr)))));
     }
 
     private void lacks(int process, int node, String record) {

@@ -3,6 +3,14 @@ package io.sunder.testkit.history;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.RecordRetention;
+import io.sunder.histories.history.FaultEffects;
+import io.sunder.histories.history.FaultEvent;
+import io.sunder.histories.history.NemesisEvent;
+import io.sunder.histories.history.ObserverEvent.PartitionReports;
+import io.sunder.histories.history.ObserverEvent.Source;
+import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.PartitionReport;
+import io.sunder.histories.history.PartitionReport.Leadership;
 import io.sunder.testkit.history.GeneratedEvent.ReplicaView;
 import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
 import io.sunder.testkit.history.SimulatedPartition.RecordWrite;
@@ -12,8 +20,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
-import java.util.TreeMap;
+import tools.jackson.databind.node.MissingNode;
 
 /** Simulates partitions and their leaders, with replication, elections, faults and deletion. */
 final class SimulatedBrokers {
@@ -30,8 +39,9 @@ final class SimulatedBrokers {
     /** Each partition's high watermark when all replicas were last reported in its ISR. They all have that prefix. */
     private final Map<String, Long> inSyncOffsets = new HashMap<>();
 
-    private Optional<Map<String, Object>> fault = Optional.empty();
-    private String faultKind = "";
+    /** The event that will end the active fault. */
+    private Optional<FaultEvent> fault = Optional.empty();
+
     private int faults;
 
     SimulatedBrokers(HistoryShape shape, Random random, Journal journal) {
@@ -74,21 +84,18 @@ final class SimulatedBrokers {
     }
 
     void observe() {
-        Map<String, Object> partitions = new LinkedHashMap<>();
+        Map<PartitionName, PartitionReport> partitions = new LinkedHashMap<>();
         logs.keySet()
                 .forEach(partition -> partitions.put(
-                        partition, state(partition, leaders.get(partition), isr(leaders.get(partition)))));
-        journal.observed(partitions);
+                        new PartitionName(partition),
+                        Leadership.of(leaders.get(partition), epochs.get(partition), isr(leaders.get(partition)))));
+        journal.record(new PartitionReports(Source.CLUSTER, partitions));
         logs.forEach((partition, log) -> inSyncOffsets.put(partition, log.highWatermark()));
     }
 
-    private Map<String, Object> state(String partition, int leader, List<Integer> isr) {
-        return sorted(Map.of("leader", leader, "epoch", epochs.get(partition), "isr", isr));
-    }
-
-    /** The iteration order of {@code Map.of} differs between JVMs, but a seed must always produce the same text. */
-    private static Map<String, Object> sorted(Map<String, Object> fields) {
-        return new TreeMap<>(fields);
+    private void observe(String partition, int leader, List<Integer> isr) {
+        PartitionReport state = Leadership.of(leader, epochs.get(partition), isr);
+        journal.record(new PartitionReports(Source.CLUSTER, Map.of(new PartitionName(partition), state)));
     }
 
     private static List<Integer> isr(int first) {
@@ -125,26 +132,23 @@ final class SimulatedBrokers {
         }
         faults++;
         int victim = 1 + random.nextInt(BROKERS);
-        faultKind = KINDS.get(random.nextInt(KINDS.size()));
+        String faultKind = KINDS.get(random.nextInt(KINDS.size()));
         boolean node = faultKind.equals("pause") || faultKind.equals("kill") || faultKind.equals("isolate");
         String target = node ? "broker-" + victim : victim + ">" + (1 + victim % BROKERS);
-        Map<String, Object> value = sorted(Map.of("id", "f" + faults, "targets", List.of(target)));
-        fault = Optional.of(value);
-        journal.nemesis(faultKind, with(value, "begin"));
-        Map<String, Object> witness = with(value, "witness");
-        witness.put("witness", (1 + random.nextInt(90_000)) + " bytes were blocked");
-        journal.nemesis(faultKind, witness);
+        List<String> targets = List.of(target);
+        String id = "f" + faults;
+        FaultEffects effects = FaultEffects.of(faultKind, targets, MissingNode.getInstance());
+        Optional<String> none = Optional.empty();
+        journal.record(new FaultEvent.Begun(faultKind, id, targets, false, effects, none, none, none, false));
+        String witness = (1 + random.nextInt(90_000)) + " bytes were blocked";
+        journal.record(new FaultEvent.Witnessed(faultKind, id, targets, false, witness, false));
+        fault = Optional.of(new FaultEvent.Ended(
+                faultKind, id, targets, false, none, none, none, Optional.empty(), OptionalLong.empty(), false));
     }
 
     void heal() {
-        fault.ifPresent(value -> journal.nemesis(faultKind, with(value, "end")));
+        fault.ifPresent(journal::record);
         fault = Optional.empty();
-    }
-
-    private static Map<String, Object> with(Map<String, Object> value, String phase) {
-        Map<String, Object> event = new LinkedHashMap<>(value);
-        event.put("phase", phase);
-        return event;
     }
 
     /** Elects an ISR member or, if unclean elections are allowed, a replica that may lack committed records. */
@@ -154,7 +158,7 @@ final class SimulatedBrokers {
         boolean unclean = shape.contract().uncleanLeaderElection() && random.nextBoolean();
         long kept = unclean ? Math.max(log.start(), inSyncOffsets.get(log.name())) : log.highWatermark();
         List<Integer> before = unclean ? List.of(old) : isr(old);
-        journal.observed(Map.of(log.name(), state(log.name(), old, before)));
+        observe(log.name(), old, before);
         epochs.merge(log.name(), 1, Integer::sum);
         leaders.put(log.name(), next);
         long newEnd = kept + (log.end() == kept ? 0 : random.nextInt((int) (log.end() - kept) + 1));
@@ -162,7 +166,7 @@ final class SimulatedBrokers {
             log.truncate(newEnd);
         }
         log.startEpoch(epochs.get(log.name()));
-        journal.observed(Map.of(log.name(), state(log.name(), next, isr(next))));
+        observe(log.name(), next, isr(next));
         inSyncOffsets.put(log.name(), log.highWatermark());
     }
 
@@ -219,9 +223,7 @@ final class SimulatedBrokers {
         heal();
         logs.values().forEach(log -> log.replicate(log.end()));
         observe();
-        journal.nemesis(
-                "recovery",
-                sorted(Map.of("id", "recovery", "phase", "note", "targets", List.of(), "problems", List.of())));
+        journal.record(new NemesisEvent.Note(NemesisEvent.NoteKind.RECOVERY, List.of()));
     }
 
     /** A client of a simulated run. */

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** The final read of the partitions that external clients wrote to. */
 public final class ExternalLogs {
@@ -36,10 +38,11 @@ public final class ExternalLogs {
 
     /** Adds an event of the observer, and returns whether it belongs to this read. */
     boolean onObserved(Event event) {
+        JsonNode value = event.value().orElse(MissingNode.getInstance());
         if (event.f().equals(ExternalRead.F)) {
-            start = Optional.of(new Start(ExternalRead.read(event.partitions()), event.index()));
+            start = Optional.of(new Start(ExternalRead.read(value), event.index()));
         } else if (event.f().equals(FinalBatches.F)) {
-            FinalBatches part = FinalBatches.read(event.partitions());
+            FinalBatches part = FinalBatches.read(value);
             NavigableMap<Long, TracedBatch> batches =
                     log(part.partition()).map(Log::batches).orElseGet(TreeMap::new);
             part.batches().forEach(batch -> batches.put(batch.baseOffset(), batch));

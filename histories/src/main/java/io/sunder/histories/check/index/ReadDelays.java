@@ -3,8 +3,8 @@ package io.sunder.histories.check.index;
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.timeline.EventTimes;
-import io.sunder.histories.check.timeline.RunNotes.HarnessPause;
 import io.sunder.histories.history.Event;
+import io.sunder.histories.history.NemesisEvent.HarnessPause;
 import io.sunder.histories.history.OperationKind;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntOpenHashSet;

@@ -2,17 +2,17 @@ package io.sunder.histories.check.progress;
 
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.FaultEvent;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
+import io.sunder.histories.history.NemesisEvent;
+import io.sunder.histories.history.NemesisEvent.NoteKind;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.PartitionIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * Finds what stalls after the last heal: a partition, a producer, a transactional id, a consumer or a group.
@@ -25,8 +25,6 @@ import tools.jackson.databind.node.MissingNode;
  * which every pass of a multi-pass check has.
  */
 public final class ProgressTracker implements HistoryVisitor {
-    private static final Set<String> RESTARTING_NOTES = Set.of("recovered", "harness");
-
     private final PartitionIds partitionIds;
     private final QuietPeriod period = new QuietPeriod();
     private final Service acknowledgements = new Service(period);
@@ -143,20 +141,21 @@ public final class ProgressTracker implements HistoryVisitor {
 
     @Override
     public void nemesis(Event event) {
-        JsonNode value = event.value().orElse(MissingNode.getInstance());
-        boolean note = value.path("phase").asString("").equals("note");
-        if (note && event.f().equals("progress")) {
-            awaited = Optional.of(value.path("problems")
-                    .valueStream()
-                    .map(client -> client.asString(""))
-                    .toList());
-        } else if (!note || RESTARTING_NOTES.contains(event.f())) {
-            if (!note && awaited.isPresent()) {
+        NemesisEvent value = event.nemesis().orElse(null);
+        if (value instanceof NemesisEvent.Note note) {
+            if (note.kind() == NoteKind.PROGRESS) {
+                awaited = Optional.of(note.problems());
+            } else if (note.kind() == NoteKind.RECOVERED) {
+                period.restart(event);
+            }
+        } else if (value != null) {
+            if (!(value instanceof NemesisEvent.HarnessPause) && awaited.isPresent()) {
                 endOutage();
             }
             period.restart(event);
-            lastStartFaultEvent = value.path("at-start").asBoolean(false) ? event.index() : lastStartFaultEvent;
-            faultsUnknown |= !value.hasNonNull("id") || !value.hasNonNull("phase");
+            lastStartFaultEvent =
+                    value instanceof FaultEvent fault && fault.atStart() ? event.index() : lastStartFaultEvent;
+            faultsUnknown |= value instanceof NemesisEvent.Unpaired;
         }
     }
 

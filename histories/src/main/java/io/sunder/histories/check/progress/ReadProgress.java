@@ -1,5 +1,4 @@
 package io.sunder.histories.check.progress;
-import io.sunder.histories.history.PartitionName;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
@@ -8,6 +7,7 @@ import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.PartitionName;
 import it.unimi.dsi.fastutil.ints.Int2ObjectLinkedOpenHashMap;
 import it.unimi.dsi.fastutil.longs.Long2ObjectLinkedOpenHashMap;
 import java.util.HashSet;
@@ -151,8 +151,7 @@ final class ReadProgress {
     private void matchTopics(Reader member, long process, int count) {
         for (; !member.topics.isEmpty() && member.partitionsMatched < count; member.partitionsMatched++) {
             String name = partitions.apply(member.partitionsMatched).name();
-            if (member.topics.contains(name)
-                    || member.topics.contains(PartitionName.topicOf(name))) {
+            if (member.topics.contains(name) || member.topics.contains(PartitionName.topicOf(name))) {
                 position(member, process, member.partitionsMatched);
             }
         }

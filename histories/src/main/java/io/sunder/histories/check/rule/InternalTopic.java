@@ -3,6 +3,7 @@ package io.sunder.histories.check.rule;
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.history.LoggedChange.Resignation;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -77,14 +78,18 @@ final class InternalTopic {
      */
     private long resignedBy(PartitionTimeline timeline, Election election) {
         long steppedDown = steppedDownBy(timeline, election);
-        return partition.history().cluster().replicas().resignations(timeline.name()).stream()
+        return partition
+                .history()
+                .cluster()
+                .replicas()
+                .logged(timeline.name(), Resignation.class)
                 .filter(resigned -> election.wasObserved()
-                        && resigned.broker() == election.from()
-                        && resigned.epoch() >= election.after().epoch())
+                        && resigned.change().broker() == election.from()
+                        && resigned.change().epoch() >= election.after().epoch())
                 .findFirst()
                 .filter(resigned -> !partition
                         .nodes()
-                        .mayHaveRestarted(resigned.broker(), election.earliestEvent(), resigned.event()))
+                        .mayHaveRestarted(election.from(), election.earliestEvent(), resigned.event()))
                 .map(resigned -> Math.max(steppedDown, resigned.event()))
                 .orElse(steppedDown);
     }

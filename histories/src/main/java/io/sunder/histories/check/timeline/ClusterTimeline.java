@@ -1,9 +1,14 @@
 package io.sunder.histories.check.timeline;
-import io.sunder.histories.history.PartitionName;
 
 import io.sunder.histories.history.ApplicationEvent;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.NodeEvent;
+import io.sunder.histories.history.ObserverEvent;
+import io.sunder.histories.history.ObserverEvent.PartitionReports;
+import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.PartitionReport;
+import io.sunder.histories.history.PartitionReport.Leadership;
 import io.sunder.histories.history.QuorumEvent;
 import io.sunder.histories.history.RecoveryReport;
 import java.util.ArrayDeque;
@@ -17,7 +22,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Collects the events of the nemesis and the observer, and builds the timelines of the nodes and partitions from them.
@@ -60,43 +64,39 @@ public final class ClusterTimeline {
 
     /** Adds an event of the observer. */
     public void onObserved(Event event) {
-        if (event.f().equals("node")) {
-            incarnations.onEvent(event);
-            return;
+        ObserverEvent value = event.observed().orElse(null);
+        if (value instanceof PartitionReports reports) {
+            onReports(reports, event);
+        } else if (value instanceof NodeEvent node) {
+            incarnations.add(node, event.index());
+        } else if (value instanceof RecoveryReport report) {
+            recoveries.add(new Recovery(report, event.index()));
+        } else if (value instanceof ObserverEvent.LocalStartOffsets starts) {
+            starts.offsets()
+                    .forEach((name, offset) -> localStarts.put(name.text(), new LocalStart(offset, event.index())));
+        } else if (value instanceof QuorumEvent ofQuorum) {
+            quorum.put(event.index(), ofQuorum);
+        } else if (value instanceof ApplicationEvent ofApplication) {
+            application.add(ofApplication, event.index(), event.time());
         }
-        if (event.f().equals(RecoveryReport.F)) {
-            event.value().ifPresent(value -> recoveries.add(new Recovery(RecoveryReport.read(value), event.index())));
-            return;
-        }
-        if (event.f().equals("local-start-offsets")) {
-            event.partitions()
-                    .properties()
-                    .forEach(field -> localStarts.put(
-                            field.getKey(), new LocalStart(field.getValue().asLong(0), event.index())));
-            return;
-        }
-        if (event.f().equals(QuorumEvent.F)) {
-            event.value().flatMap(QuorumEvent::read).ifPresent(value -> quorum.put(event.index(), value));
-            return;
-        }
-        if (event.f().equals(ApplicationEvent.F)) {
-            ApplicationEvent.of(event).ifPresent(value -> application.add(value, event.index(), event.time()));
-            return;
-        }
-        replicas.onEvent(event, precision);
-        boolean ofController = event.isFromController();
+    }
+
+    private void onReports(PartitionReports all, Event event) {
+        boolean ofController = all.source() == ObserverEvent.Source.CONTROLLER;
         boolean hasStates = false;
-        for (Map.Entry<String, JsonNode> field : event.partitions().properties()) {
-            JsonNode entry = field.getValue();
-            if (entry.path("exists").isBoolean() && !entry.path("exists").asBoolean()) {
-                observedPartition(field.getKey()).deleted(event.index());
-            } else if (entry.has("leader")) {
-                Observation observation = observation(entry, event, ofController);
-                observedPartition(field.getKey()).add(observation, ofController, precision);
-                if (PartitionName.topicOf(field.getKey()).equals(OFFSETS_TOPIC)) {
+        for (Map.Entry<PartitionName, PartitionReport> entry : all.reports().entrySet()) {
+            PartitionName name = entry.getKey();
+            if (entry.getValue() instanceof PartitionReport.Gone) {
+                observedPartition(name.text()).deleted(event.index());
+            } else if (entry.getValue() instanceof Leadership state) {
+                Observation observation = observation(state, event, ofController);
+                observedPartition(name.text()).add(observation, ofController, precision);
+                if (name.topic().equals(OFFSETS_TOPIC)) {
                     faults.addPossibleCoordinators(observation.state());
                 }
                 hasStates = true;
+            } else {
+                replicas.add(name.text(), entry.getValue(), event, precision);
             }
         }
         if (hasStates && !ofController) {
@@ -111,36 +111,20 @@ public final class ClusterTimeline {
         return observed.computeIfAbsent(name, unused -> new ObservedPartition());
     }
 
-    private Observation observation(JsonNode entry, Event event, boolean ofController) {
+    private Observation observation(Leadership state, Event event, boolean ofController) {
         long defaultAsOf = event.index();
         if (precision == Precision.LAGGING) {
             defaultAsOf = ofController || recentRows.size() < LEGACY_LAG_ROWS ? EventIndex.NONE : recentRows.getFirst();
         }
         return new Observation(
                 new ObservedState(
-                        Math.max(ObservedState.NO_LEADER, integer(entry.path("leader"))),
-                        integer(entry.path("epoch")),
-                        integers(entry.path("isr")),
-                        integers(entry.path("elr"))),
-                Optional.of(entry.path("reported-by")).filter(JsonNode::isArray).map(ClusterTimeline::integers),
-                entry.path("topic-id").asString(""),
+                        state.leader(), state.epoch(), state.isr(), state.elr().orElse(List.of())),
+                state.reportedBy(),
+                state.topicId().orElse(""),
                 event.index(),
                 event.time(),
-                Math.min(event.index(), entry.path("as-of").asLong(defaultAsOf)),
-                entry.path("gap").asBoolean(false));
-    }
-
-    private static int integer(JsonNode node) {
-        return node.isIntegralNumber() && node.canConvertToInt() ? node.asInt() : -1;
-    }
-
-    private static List<Integer> integers(JsonNode node) {
-        return node.isArray()
-                ? node.valueStream()
-                        .map(ClusterTimeline::integer)
-                        .filter(id -> id >= 0)
-                        .toList()
-                : List.of();
+                Math.min(event.index(), state.asOf().orElse(defaultAsOf)),
+                state.gap());
     }
 
     public Precision precision() {

@@ -3,6 +3,11 @@ package io.sunder.histories.check.timeline;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.FaultEffects.Effect;
+import io.sunder.histories.history.FaultEvent;
+import io.sunder.histories.history.FaultEvent.Begun;
+import io.sunder.histories.history.FaultEvent.Ended;
+import io.sunder.histories.history.FaultEvent.Witnessed;
+import io.sunder.histories.history.NemesisEvent;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,15 +21,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
- * Collects the faults of a run from nemesis events of the form
- * {@code {"id":"f1","targets":["2>1"],"phase":"begin|witness|end", "witness":"81234 bytes swallowed"}}. A witness
- * counts if it is recorded no later than the fault's end, and the last one wins. An id that begins again after its end
- * denotes a new fault. An {@code error} on a begin or end event means that injection or healing failed. Events without
- * an id and a phase, as written by other tools, cannot be paired: they are only counted, and neither prove nor allow
- * anything. Other nemesis events are {@link RunNotes}.
+ * Pairs the events of each fault. A witness counts if it is recorded no later than the fault's end, and the last one
+ * wins. An id that begins again after its end denotes a new fault. The events of other tools are only counted, and all
+ * remaining nemesis events are {@link RunNotes}.
  */
 public final class Faults {
     /**
@@ -121,86 +122,75 @@ public final class Faults {
 
     /** Processes a nemesis event, and returns whether it begins or ends a fault. */
     public boolean onEvent(Event event) {
-        JsonNode value = event.value().orElse(null);
-        if (value == null || !value.isObject()) {
-            return unpaired(event);
+        NemesisEvent value = event.nemesis().orElse(null);
+        if (value instanceof Begun begun) {
+            begin(begun, event);
+        } else if (value instanceof Witnessed seen) {
+            active.computeIfPresent(seen.id(), (id, fault) -> fault.withWitness(seen.witness(), event));
+        } else if (value instanceof Ended end) {
+            end(end, event);
+        } else if (value instanceof NemesisEvent.Note note) {
+            notes.add(note);
+        } else if (value instanceof NemesisEvent.HarnessPause pause) {
+            notes.add(pause, event.index());
+        } else if (value instanceof NemesisEvent.Unpaired other) {
+            unpaired.merge(other.f(), 1, Integer::sum);
         }
-        if (notes.onEvent(event, value)) {
-            return false;
-        }
-        if (!value.hasNonNull("id") || !value.hasNonNull("phase")) {
-            return unpaired(event);
-        }
-        String id = value.get("id").asString("");
-        switch (value.path("phase").asString("")) {
-            case "begin" -> begin(id, event, value);
-            case "witness" -> {
-                active.computeIfPresent(id, (i, fault) -> fault.withWitness(proof(value), event));
-                return false;
-            }
-            case "end" -> end(id, event, value);
-            default -> {
-                return false;
-            }
-        }
-        return true;
+        return value instanceof Begun || value instanceof Ended;
     }
 
-    private boolean unpaired(Event event) {
-        unpaired.merge(event.f(), 1, Integer::sum);
-        return false;
-    }
-
-    private void begin(String id, Event event, JsonNode value) {
+    private void begin(Begun value, Event event) {
+        String id = value.id();
         RecordedFault before = active.remove(id);
         if (before != null) {
             ended.add(before); // keep it as a fault that was never healed
         }
         RecordedFault started = new RecordedFault(
                 id,
-                event.f(),
-                RunNotes.strings(value.path("targets")),
+                value.f(),
+                value.targets(),
                 event.index(),
                 event.time(),
                 OptionalLong.empty(),
                 OptionalLong.empty(),
-                value.path("optional").asBoolean(false),
-                optionalText(value.path("witness")),
+                value.optional(),
+                value.witness(),
                 OptionalLong.empty(),
-                FaultEffects.of(event.f(), RunNotes.strings(value.path("targets")), value.path("effects")),
-                optionalText(value.path("error")),
+                value.effects(),
+                value.error(),
                 OptionalLong.empty(),
                 OptionalLong.empty());
         active.put(id, started);
     }
 
-    private void end(String id, Event event, JsonNode value) {
+    private void end(Ended value, Event event) {
+        String id = value.id();
         RecordedFault started = active.remove(id);
-        Optional<String> error = optionalText(value.path("error"));
+        Optional<String> error = value.error();
         if (started == null) {
             error.ifPresent(text ->
-                    unmatchedEndErrors.add(id + " (" + event.f() + ") failed without having been injected: " + text));
+                    unmatchedEndErrors.add(id + " (" + value.f() + ") failed without having been injected: " + text));
             return;
         }
-        if (value.path("error-source").asString("").equals("cluster")) {
+        if (value.errorSource().equals(Optional.of(FaultEvent.ErrorSource.CLUSTER))) {
             failedInCluster.add(started.beginIndex());
         }
-        optionalText(value.path("note")).ifPresent(note -> notesByBeginEvent.put(started.beginIndex(), note));
+        value.note().ifPresent(note -> notesByBeginEvent.put(started.beginIndex(), note));
         ended.add(new RecordedFault(
                 id,
                 started.kind(),
-                started.targets().isEmpty() ? RunNotes.strings(value.path("targets")) : started.targets(),
+                started.targets().isEmpty() ? value.targets() : started.targets(),
                 started.beginIndex(),
                 started.beginTime(),
                 OptionalLong.of(event.index()),
                 OptionalLong.of(event.time()),
                 started.optional(),
-                optionalText(value.path("witness")).or(started::witness),
+                value.witness().or(started::witness),
                 started.witnessTime(),
                 started.effects(),
                 joinErrors(started.problem(), error),
                 started.witnessEvent(),
-                value.path("heal-invoked").asLongOpt()));
+                value.healInvoked()));
         if (disruptsClients(started)) {
             lastDisruptionEvent = event.index();
         }
@@ -221,31 +211,6 @@ public final class Faults {
             return first.or(() -> second);
         }
         return Optional.of(first.get() + "; " + second.get());
-    }
-
-    /** Returns the text of an optional field, or empty if it is missing or blank. */
-    private static Optional<String> optionalText(JsonNode field) {
-        boolean blank = field.isString() && field.asString().isBlank();
-        if (field.isMissingNode() || field.isNull() || blank) {
-            return Optional.empty();
-        }
-        return Optional.of(field.isString() ? field.asString() : field.toString());
-    }
-
-    /** Returns the {@code witness} field of a witness event, or else all fields other than id, phase and targets. */
-    private static String proof(JsonNode value) {
-        Optional<String> optionalText = optionalText(value.path("witness"));
-        if (optionalText.isPresent()) {
-            return optionalText.get();
-        }
-        List<String> rest = new ArrayList<>();
-        value.properties().forEach(field -> {
-            if (!List.of("id", "phase", "targets", "witness").contains(field.getKey())) {
-                JsonNode content = field.getValue();
-                rest.add(field.getKey() + " " + (content.isString() ? content.asString() : content.toString()));
-            }
-        });
-        return rest.isEmpty() ? "seen" : String.join(", ", rest);
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.sunder.histories.check.timeline;
 
-import io.sunder.histories.history.Event;
 import io.sunder.histories.history.ExitCause;
+import io.sunder.histories.history.NodeEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import tools.jackson.databind.JsonNode;
 
 /** Collects the lifetimes of node processes from the observer's {@code node} events. */
 public final class NodeIncarnations {
@@ -47,56 +46,36 @@ public final class NodeIncarnations {
      */
     public record OfflineLogDir(int broker, String name, long asOfEvent, long event) {}
 
-    /** The {@code state} of an event that reports an {@link OfflineLogDir}. */
-    public static final String LOG_DIR_OFFLINE = "log-dir-offline";
-
     private final List<OfflineLogDir> offlineLogDirs = new ArrayList<>();
     private final List<Exit> exits = new ArrayList<>();
     private final Set<Integer> controllers = new TreeSet<>();
-    private final Map<Integer, NavigableMap<Long, Incarnation>> byNode = new TreeMap<>();
+    private final Map<Integer, NavigableMap<Integer, Incarnation>> byNode = new TreeMap<>();
 
-    void onEvent(Event event) {
-        JsonNode value = event.partitions();
-        if (!value.path("node").canConvertToInt()) {
-            return;
-        }
-        int node = value.path("node").asInt();
-        long number = value.path("incarnation").asLong(0);
-        Map<Long, Incarnation> all = byNode.computeIfAbsent(node, unused -> new TreeMap<>());
-        String state = value.path("state").asString("");
-        String role = value.path("role").asString("node");
-        if (role.equals("controller")) {
+    void add(NodeEvent value, long event) {
+        int node = value.node();
+        Map<Integer, Incarnation> all = byNode.computeIfAbsent(node, unused -> new TreeMap<>());
+        if (value.role() == NodeEvent.Role.CONTROLLER) {
             controllers.add(node);
         }
-        if (state.equals("started")) {
-            all.put(number, new Incarnation(node, event.index(), EventIndex.NEVER));
-        } else if (state.equals(LOG_DIR_OFFLINE)) {
-            offlineLogDirs.add(new OfflineLogDir(
-                    node,
-                    value.path("log-dir").asString(""),
-                    value.path("as-of").asLong(event.index()),
-                    event.index()));
-        } else if (state.equals("exited")) {
+        if (value instanceof NodeEvent.Started start) {
+            all.put(start.incarnation(), new Incarnation(node, event, EventIndex.NEVER));
+        } else if (value instanceof NodeEvent.LogDirOffline offline) {
+            offlineLogDirs.add(
+                    new OfflineLogDir(node, offline.logDir(), offline.asOf().orElse(event), event));
+        } else if (value instanceof NodeEvent.Exited exit) {
+            int number = exit.incarnation();
             long startedEvent = all.containsKey(number) ? all.get(number).startedEvent() : EventIndex.NONE;
-            all.put(number, new Incarnation(node, startedEvent, event.index()));
-            ExitCause.named(value.path("cause").asString(""))
+            all.put(number, new Incarnation(node, startedEvent, event));
+            exit.cause()
                     .ifPresent(cause -> exits.add(new Exit(
-                            node,
-                            role + "-" + node,
-                            startedEvent,
-                            event.index(),
-                            cause,
-                            details(value, cause),
-                            value.path("exception").asStringOpt())));
+                            node, exit.name(), startedEvent, event, cause, details(exit, cause), exit.exception())));
         }
     }
 
-    private static String details(JsonNode exit, ExitCause cause) {
-        return (exit.has("status") ? " with status " + exit.path("status") : "")
+    private static String details(NodeEvent.Exited exit, ExitCause cause) {
+        return (exit.status().isPresent() ? " with status " + exit.status().getAsInt() : "")
                 + (cause == ExitCause.SELF ? "" : ": " + cause.description())
-                + (exit.has("exception")
-                        ? "; its log: " + exit.path("exception").asString("")
-                        : "");
+                + exit.exception().map(text -> "; its log: " + text).orElse("");
     }
 
     /** Returns the exits of all nodes in event order. */

@@ -3,6 +3,9 @@ package io.sunder.histories.check.timeline;
 import static io.sunder.histories.verdict.Extent.seconds;
 
 import io.sunder.histories.history.Event;
+import io.sunder.histories.history.LoggedChange;
+import io.sunder.histories.history.LoggedChange.Role;
+import io.sunder.histories.history.PartitionReport;
 import io.sunder.histories.verdict.Extent.Cause;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,27 +14,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The state of each replica's log over time, from the observer's {@code replica} events. Polled rows are evidence for the rules; the truncations in server logs only explain findings.
- *
- * <pre>
- * {"orders-0":{"replica":3,"leo":64,"hw":60}}                                  polled; no offsets if there was no response
- * {"orders-0":{"replica":3,"at":9500000000,"role":"follower","epoch":1,"leo":64,"hw":0}}   from the server log
- * {"orders-0":{"replica":3,"at":9500000000,"truncated-to":0,"leo":64}}                     likewise; leo is optional
- * {"orders-0":{"replica":3,"at":9500000000,"moved":true,"leo":64}}                         likewise; a move has ended
- * {"orders-0":{"replica":3,"at":9500000000,"move-begun":true}}                             likewise
- * {"orders-0":{"replica":3,"at":9500000000,"future-start":20}}                             likewise; from the remote tier
- * {"orders-0":{"replica":3,"at":9500000000,"promotion-blocked":true}}                      likewise; at startup
- * {"orders-0":{"replica":3,"at":9500000000,"reapplied":14,"hw":60}}                        likewise; a partition epoch
- * {"orders-0":{"replica":3,"at":9500000000,"failed-flush":60}}                             likewise; up to this offset
- * {"__consumer_offsets-0":{"replica":3,"at":9500000000,"resigned-in":1}}                   likewise; the coordinator
- * </pre>
- *
- * <p>Times are nanoseconds since start. {@code at} is the time of the change, if it precedes the event.
+ * Times are nanoseconds since start.
  */
 public final class ReplicaTimeline {
     /** Represents an offset or epoch that the event does not contain. */
@@ -50,62 +41,20 @@ public final class ReplicaTimeline {
         RECOVERY
     }
 
-    /**
-     * The start of a move between log directories, at which a broker created a future log.
-     *
-     * @param time nanoseconds since start
-     */
-    public record BegunMove(int broker, long time) {}
-
-    /**
-     * A future log has started at the end of a remote segment, and has deleted that segment's producer snapshot.
-     *
-     * @param time nanoseconds since start
-     */
-    public record FutureStart(int broker, long time, long offset) {}
-
-    /**
-     * The end of a move between log directories, at which a running broker replaced its log with the future log.
-     *
-     * @param time nanoseconds since start
-     */
-    public record CompletedMove(int broker, long time, long logEnd) {}
-
-    /**
-     * A starting broker has tried to promote a future log that is in the same log directory as the current log.
-     *
-     * @param time nanoseconds since start
-     */
-    public record BlockedPromotion(int broker, long time) {}
-
-    /**
-     * A leader has applied the metadata record of a state that it already had from an AlterPartition response.
-     *
-     * @param time nanoseconds since start, rounded down to a millisecond
-     */
-    public record ReappliedState(int broker, long time, long partitionEpoch, long highWatermark) {}
-
-    /**
-     * A broker has failed to flush a log up to an offset.
-     *
-     * @param time nanoseconds since start
-     */
-    public record FailedFlush(String partition, int broker, long time, long offset) {}
-
-    /** A broker has unloaded the coordinator of a partition, because another broker leads it in {@code epoch}. */
-    public record Resignation(long event, int broker, long epoch) {}
+    /** A change that a broker has logged for a partition, and the index of its event. */
+    public record Logged<T extends LoggedChange>(String partition, long event, T change) {}
 
     /**
      * One observation of a replica.
      *
-     * @param role {@code leader} or {@code follower} for a role change, otherwise empty
+     * @param role present for a role change
      * @param logEnd the log end offset; for a truncation, the offset before it
      */
     public record ReplicaReport(
             long event,
             long time,
             int broker,
-            String role,
+            Optional<Role> role,
             long epoch,
             long logEnd,
             long highWatermark,
@@ -118,7 +67,7 @@ public final class ReplicaTimeline {
         }
 
         public boolean leads() {
-            return role.equals("leader");
+            return role.equals(Optional.of(Role.LEADER));
         }
     }
 
@@ -138,94 +87,76 @@ public final class ReplicaTimeline {
     }
 
     private final Map<String, List<ReplicaReport>> reports = new HashMap<>();
-    private final Map<String, List<BegunMove>> begunMoves = new HashMap<>();
-    private final Map<String, List<CompletedMove>> moves = new HashMap<>();
-    private final Map<String, List<FutureStart>> futureStarts = new HashMap<>();
-    private final List<BlockedPromotion> blockedPromotions = new ArrayList<>();
-    private final Map<String, List<ReappliedState>> reapplied = new HashMap<>();
-    private final Map<String, List<Resignation>> resignations = new HashMap<>();
-    private final List<FailedFlush> failedFlushes = new ArrayList<>();
+    /** The logged changes that are no {@link ReplicaReport}, in event order. */
+    private final Map<String, List<Logged<?>>> otherChanges = new TreeMap<>();
 
-    void onEvent(Event event, Precision precision) {
-        long defaultAsOf = precision == Precision.EXACT ? event.index() : EventIndex.NONE;
-        for (Map.Entry<String, JsonNode> field : event.partitions().properties()) {
-            JsonNode entry = field.getValue();
-            if (entry.path("moved").asBoolean(false)) {
-                moves.computeIfAbsent(field.getKey(), partition -> new ArrayList<>())
-                        .add(new CompletedMove(
-                                entry.path("replica").asInt(-1),
-                                entry.path("at").asLong(event.time()),
-                                longField(entry, "leo")));
-            } else if (entry.path("move-begun").asBoolean(false)) {
-                begunMoves
-                        .computeIfAbsent(field.getKey(), partition -> new ArrayList<>())
-                        .add(new BegunMove(
-                                entry.path("replica").asInt(-1),
-                                entry.path("at").asLong(event.time())));
-            } else if (entry.has("future-start")) {
-                futureStarts
-                        .computeIfAbsent(field.getKey(), partition -> new ArrayList<>())
-                        .add(new FutureStart(
-                                entry.path("replica").asInt(-1),
-                                entry.path("at").asLong(event.time()),
-                                longField(entry, "future-start")));
-            } else if (entry.path("promotion-blocked").asBoolean(false)) {
-                blockedPromotions.add(new BlockedPromotion(
-                        entry.path("replica").asInt(-1), entry.path("at").asLong(event.time())));
-            } else if (entry.has("reapplied")) {
-                reapplied
-                        .computeIfAbsent(field.getKey(), partition -> new ArrayList<>())
-                        .add(new ReappliedState(
-                                entry.path("replica").asInt(-1),
-                                entry.path("at").asLong(event.time()),
-                                longField(entry, "reapplied"),
-                                longField(entry, "hw")));
-            } else if (entry.has("failed-flush")) {
-                failedFlushes.add(new FailedFlush(
-                        field.getKey(),
-                        entry.path("replica").asInt(-1),
-                        entry.path("at").asLong(event.time()),
-                        longField(entry, "failed-flush")));
-            } else if (entry.has("resigned-in")) {
-                resignations
-                        .computeIfAbsent(field.getKey(), partition -> new ArrayList<>())
-                        .add(new Resignation(
-                                event.index(), entry.path("replica").asInt(-1), longField(entry, "resigned-in")));
-            } else if (entry.path("replica").canConvertToInt()) {
-                reports.computeIfAbsent(field.getKey(), partition -> new ArrayList<>())
-                        .add(new ReplicaReport(
-                                event.index(),
-                                entry.path("at").asLong(event.time()),
-                                entry.path("replica").asInt(),
-                                entry.path("role").asString(""),
-                                longField(entry, "epoch"),
-                                longField(entry, "leo"),
-                                longField(entry, "hw"),
-                                longField(entry, "truncated-to"),
-                                Math.min(event.index(), entry.path("as-of").asLong(defaultAsOf)),
-                                truncatedBy(entry)));
-            }
+    void add(String partition, PartitionReport report, Event event, Precision precision) {
+        long index = event.index();
+        long asOf = precision == Precision.EXACT ? index : EventIndex.NONE;
+        List<ReplicaReport> all = reports.computeIfAbsent(partition, name -> new ArrayList<>());
+        if (report instanceof PartitionReport.Polled polled) {
+            all.add(new ReplicaReport(
+                    index,
+                    event.time(),
+                    polled.broker(),
+                    Optional.empty(),
+                    polled.epoch().orElse(ABSENT),
+                    polled.logEnd().orElse(ABSENT),
+                    polled.highWatermark().orElse(ABSENT),
+                    ABSENT,
+                    Math.min(index, polled.asOf().orElse(asOf)),
+                    TruncatedBy.REPLICATION));
+        } else if (report instanceof LoggedChange.RoleChange role) {
+            all.add(new ReplicaReport(
+                    index,
+                    role.time(),
+                    role.broker(),
+                    Optional.of(role.role()),
+                    role.epoch(),
+                    role.logEnd(),
+                    role.highWatermark(),
+                    ABSENT,
+                    asOf,
+                    TruncatedBy.REPLICATION));
+        } else if (report instanceof LoggedChange.Truncated cut) {
+            TruncatedBy by = cut.recovery() ? TruncatedBy.RECOVERY : TruncatedBy.REPLICATION;
+            all.add(new ReplicaReport(
+                    index,
+                    cut.time(),
+                    cut.broker(),
+                    Optional.empty(),
+                    ABSENT,
+                    cut.logEnd().orElse(ABSENT),
+                    ABSENT,
+                    cut.truncatedTo(),
+                    asOf,
+                    cut.futureLog() ? TruncatedBy.FUTURE_LOG : by));
+        } else if (report instanceof LoggedChange change) {
+            otherChanges
+                    .computeIfAbsent(partition, name -> new ArrayList<>())
+                    .add(new Logged<>(partition, index, change));
         }
     }
 
-    private static TruncatedBy truncatedBy(JsonNode entry) {
-        if (entry.path("future-log").asBoolean(false)) {
-            return TruncatedBy.FUTURE_LOG;
-        }
-        return entry.path("recovery").asBoolean(false) ? TruncatedBy.RECOVERY : TruncatedBy.REPLICATION;
+    /** Returns the changes of one type in a partition, in event order. Role changes and truncations are in {@link #of}. */
+    public <T extends LoggedChange> Stream<Logged<T>> logged(String partition, Class<T> type) {
+        return otherChanges.getOrDefault(partition, List.of()).stream()
+                .filter(one -> type.isInstance(one.change()))
+                .map(one -> new Logged<>(partition, one.event(), type.cast(one.change())));
     }
 
-    private static long longField(JsonNode entry, String field) {
-        return entry.path(field).isIntegralNumber() ? entry.path(field).asLong(ABSENT) : ABSENT;
+    /** Returns the changes of one type in all partitions. */
+    public <T extends LoggedChange> Stream<Logged<T>> logged(Class<T> type) {
+        return otherChanges.keySet().stream().flatMap(partition -> logged(partition, type));
+    }
+
+    /** Like {@link #logged(String, Class)}, without the indexes of the events. */
+    public <T extends LoggedChange> List<T> changes(String partition, Class<T> type) {
+        return logged(partition, type).map(Logged::change).toList();
     }
 
     List<ReplicaReport> inEventOrder(String partition) {
         return Collections.unmodifiableList(reports.getOrDefault(partition, List.of()));
-    }
-
-    /** Returns the future logs of a partition that started from the remote tier. */
-    public List<FutureStart> futureStarts(String partition) {
-        return Collections.unmodifiableList(futureStarts.getOrDefault(partition, List.of()));
     }
 
     /** Returns all observations of a partition, by time. */
@@ -233,36 +164,6 @@ public final class ReplicaTimeline {
         return reports.getOrDefault(partition, List.of()).stream()
                 .sorted(Comparator.comparingLong(ReplicaReport::time))
                 .toList();
-    }
-
-    /** Returns the starts of all moves of a partition's replicas between log directories. */
-    public List<BegunMove> begunMoves(String partition) {
-        return List.copyOf(begunMoves.getOrDefault(partition, List.of()));
-    }
-
-    /** Returns the completed moves of a partition's replicas between log directories. */
-    public List<CompletedMove> moves(String partition) {
-        return List.copyOf(moves.getOrDefault(partition, List.of()));
-    }
-
-    /** Returns the blocked promotions of all partitions. */
-    public List<BlockedPromotion> blockedPromotions() {
-        return List.copyOf(blockedPromotions);
-    }
-
-    /** Returns the failed flushes of all partitions. */
-    public List<FailedFlush> failedFlushes() {
-        return List.copyOf(failedFlushes);
-    }
-
-    /** Returns the states that the leaders of a partition have applied twice. */
-    public List<ReappliedState> reappliedStates(String partition) {
-        return List.copyOf(reapplied.getOrDefault(partition, List.of()));
-    }
-
-    /** Returns the resignations of a partition's coordinators, in event order. */
-    public List<Resignation> resignations(String partition) {
-        return List.copyOf(resignations.getOrDefault(partition, List.of()));
     }
 
     /** Returns the role changes of a partition, by time. */
@@ -330,8 +231,8 @@ public final class ReplicaTimeline {
         String description = "truncated " + partition + (from == ABSENT ? "" : " from " + from) + " to "
                 + report.truncatedTo + " at " + seconds(report.time);
         if (role != null) {
-            description += (report.time - role.time <= ROLE_CHANGE_NANOS ? ", when it became " : ", as ") + role.role
-                    + " in epoch " + role.epoch;
+            description += (report.time - role.time <= ROLE_CHANGE_NANOS ? ", when it became " : ", as ")
+                    + role.role.orElseThrow() + " in epoch " + role.epoch;
         }
         boolean recentlyReported = role != null && role.logEnd == from && report.time - role.time <= ROLE_CHANGE_NANOS;
         return newTruncation(

@@ -1,0 +1,100 @@
+package io.sunder.histories.history;
+
+import io.sunder.histories.history.RecordJson.JsonField;
+import io.sunder.histories.history.RecordJson.Tag;
+import java.util.OptionalLong;
+
+/** A change of a replica that its broker has logged. A {@code logEnd} is a log end offset. */
+public sealed interface LoggedChange extends PartitionReport {
+    @JsonField("replica")
+    int broker();
+
+    /** Returns the time of the change, in nanoseconds since the start of the run, rounded down to a millisecond. */
+    @JsonField("at")
+    long time();
+
+    /** The role of a replica. */
+    enum Role {
+        LEADER,
+        FOLLOWER;
+
+        @Override
+        public String toString() {
+            return ApplicationContract.jsonName(this);
+        }
+    }
+
+    /** The broker has become leader or follower in a leader epoch. */
+    record RoleChange(
+            int broker,
+            long time,
+            @JsonField(identifies = true) Role role,
+            long epoch,
+            @JsonField("leo") long logEnd,
+            @JsonField("hw") long highWatermark)
+            implements LoggedChange {}
+
+    /**
+     * The broker has truncated its log, by default in its replica fetcher.
+     *
+     * @param logEnd the offset before the truncation, if it is known
+     * @param futureLog whether the broker, at startup, replaced the log with a shorter future log
+     * @param recovery whether log recovery deleted a segment that it had failed to recover, and all later ones
+     */
+    record Truncated(
+            int broker,
+            long time,
+            @JsonField(identifies = true) long truncatedTo,
+            @JsonField("leo") OptionalLong logEnd,
+            @JsonField(sparse = true) boolean futureLog,
+            @JsonField(sparse = true) boolean recovery)
+            implements LoggedChange {}
+
+    /** The start of a move between log directories, at which the broker created a future log. */
+    @Tag(key = "move-begun", value = "true", position = 2)
+    record BegunMove(int broker, long time) implements LoggedChange {}
+
+    /** The end of a move between log directories, at which the running broker replaced its log with the future log. */
+    @Tag(key = "moved", value = "true", position = 2)
+    record CompletedMove(
+            int broker, long time, @JsonField("leo") long logEnd) implements LoggedChange {}
+
+    /** A future log has started at the end of a remote segment, and has deleted that segment's producer snapshot. */
+    record FutureStart(
+            int broker,
+            long time,
+
+            @JsonField(value = "future-start", identifies = true)
+            long offset) implements LoggedChange {}
+
+    /** The starting broker has tried to promote a future log that is in the same log directory as the current log. */
+    @Tag(key = "promotion-blocked", value = "true", position = 2)
+    record BlockedPromotion(int broker, long time) implements LoggedChange {}
+
+    /** The leader has applied the metadata record of a state that it already had from an AlterPartition response. */
+    record ReappliedState(
+            int broker,
+            long time,
+
+            @JsonField(value = "reapplied", identifies = true)
+            long partitionEpoch,
+
+            @JsonField("hw") long highWatermark)
+            implements LoggedChange {}
+
+    /** The broker has failed to flush its log up to an offset. */
+    record FailedFlush(
+            int broker,
+            long time,
+
+            @JsonField(value = "failed-flush", identifies = true)
+            long offset) implements LoggedChange {}
+
+    /** The broker has unloaded the coordinator of the partition, because another broker leads it in {@code epoch}. */
+    record Resignation(
+            int broker,
+            long time,
+
+            @JsonField(value = "resigned-in", identifies = true)
+            long epoch) implements LoggedChange {}
+}

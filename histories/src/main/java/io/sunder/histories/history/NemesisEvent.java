@@ -1,0 +1,62 @@
+package io.sunder.histories.history;
+
+import static io.sunder.histories.history.ApplicationContract.jsonName;
+
+import io.sunder.histories.history.RecordJson.JsonField;
+import java.util.List;
+
+/** An event of the process {@code nemesis}: a phase of a fault, or a note on the run. */
+public sealed interface NemesisEvent extends RunEvent
+        permits FaultEvent, NemesisEvent.Note, NemesisEvent.HarnessPause, NemesisEvent.Unpaired {
+    /** The subject of a {@link Note}. */
+    enum NoteKind {
+        /** The cluster could not be restored before the final read. */
+        RECOVERY,
+        /** The cluster has recovered, so stalls are measured from here. */
+        RECOVERED,
+        /** The run has stopped waiting for the listed clients. */
+        PROGRESS,
+        /** The run was stopped early, perhaps before some faults were injected. */
+        STOPPED,
+        /** The run did not reach something that its scenario was meant to test. */
+        UNTESTED,
+        /** The cluster never became ready. */
+        NEVER_READY,
+        /** An external client program has failed. */
+        CLIENT,
+        /** A tool whose log was imported has itself reported a problem. */
+        ALARM,
+        /** Missing evidence limits the check, in a run or in the input of an import. */
+        WARNING
+    }
+
+    /** A note on the run, with a text for each problem. */
+    record Note(NoteKind kind, List<String> problems) implements NemesisEvent {
+        public Note {
+            problems = List.copyOf(problems);
+        }
+
+        @Override
+        public String f() {
+            return jsonName(kind);
+        }
+    }
+
+    /** A pause of the harness, in nanoseconds since start. The cluster is not responsible for inactivity during it. */
+    record HarnessPause(
+            long from,
+            long to,
+
+            @JsonField(value = "by", absent = "the harness was paused")
+            String cause) implements NemesisEvent {
+        static final String F = "harness";
+
+        @Override
+        public String f() {
+            return F;
+        }
+    }
+
+    /** An event of another tool. It has no id or no known phase, so it neither proves nor allows anything. */
+    record Unpaired(String f) implements NemesisEvent {}
+}
