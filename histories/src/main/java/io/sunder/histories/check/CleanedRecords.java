@@ -36,7 +36,7 @@ final class CleanedRecords {
                 .filter(row -> records.isAcknowledgedOccurrence(row) && records.completed(row) < read.requestEvent())
                 .filter(row -> records.offset(row) >= 0 && records.offset(row) < read.targetOffset())
                 .filter(row -> !partition.survived(row))
-                .filter(row -> rules.cleanup().isByPolicy(row, read.responseEvent()))
+                .filter(row -> rules.cleanup().isByPolicy(row, read))
                 .filter(row -> rules.losses()
                         .ofVisibleRecord(row, read.responseEvent())
                         .isForbidden())

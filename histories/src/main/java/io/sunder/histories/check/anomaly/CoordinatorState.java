@@ -2,12 +2,12 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
-import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.GroupProgress.HighFetch;
 import io.sunder.histories.check.index.GroupProgress.LowFetch;
 import io.sunder.histories.check.index.GroupProgress.RedeliveryAfterAck;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.CommittedOffsets;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
@@ -85,8 +85,7 @@ final class CoordinatorState {
                         row,
                         () -> partition.losses().ofPosition(fetch.offset(), EventIndex.NONE, fetch.event()),
                         fetch.offset(),
-                        Gaps.Kind.BETWEEN_POLLS,
-                        fetch.event())
+                        Absence.by(fetch.event()))
                 .or(() -> partition
                         .rules()
                         .shares()

@@ -44,7 +44,7 @@ public final class Durability {
         partition
                 .finalRead()
                 .ifPresent(read -> IntStream.range(0, gaps.size())
-                        .filter(gap -> gaps.process(gap) == read.process() && gaps.seekEvent(gap) == read.seekEvent())
+                        .filter(gap -> read.includes(gaps, gap))
                         .forEach(gap -> partition.forEachSkipped(gap, skipped::set)));
     }
 
@@ -130,11 +130,7 @@ public final class Durability {
         if (isLost(row) || records.rowsAt(offset).intStream().anyMatch(other -> isReturnedBy(read, other))) {
             return Fate.LOST;
         }
-        return switch (partition
-                .rules()
-                .cleanup()
-                .deletion(row, Gaps.Kind.FROM_BEGINNING, read.responseEvent())
-                .answer()) {
+        return switch (partition.rules().cleanup().inFinalRead(row, read).answer()) {
             case PERMITTED -> Fate.DELETED;
             case UNDECIDED -> Fate.UNDECIDED;
             case FORBIDDEN -> readLater ? Fate.UNDECIDED : Fate.LOST;

@@ -5,11 +5,11 @@ import static io.sunder.histories.history.ClientRole.CONSUMER;
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Commits;
-import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.GroupProgress.CommitAhead;
 import io.sunder.histories.check.index.GroupProgress.Move;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -103,7 +103,7 @@ public final class GroupOrder {
     private boolean mayBeLogStart(Move move) {
         IntPredicate retained = row -> partition.isConsistent(row)
                 && partition
-                        .skip(row, () -> Ruling.FORBIDDEN, move.to(), Gaps.Kind.BETWEEN_POLLS, move.event())
+                        .skip(row, () -> Ruling.FORBIDDEN, move.to(), absence(move))
                         .isForbidden();
         return records.firstBetween(0, move.to(), retained) == Records.NONE;
     }
@@ -192,6 +192,17 @@ public final class GroupOrder {
     private void skipped(Move move, long from) {
         int unreceived = first(from, move.to(), false);
         if (unreceived == Records.NONE) {
+            unreceived = records.firstBetween(
+                    from,
+                    move.to(),
+                    row -> isSkippable(row, false)
+                            && partition
+                                    .rules()
+                                    .cleanup()
+                                    .deletion(row, absence(move))
+                                    .isForbidden());
+        }
+        if (unreceived == Records.NONE) {
             int elsewhere =
                     move.hasPreviousPosition() && from == move.from() ? first(from, move.to(), true) : Records.NONE;
             if (elsewhere != Records.NONE) {
@@ -222,13 +233,12 @@ public final class GroupOrder {
                 row,
                 () -> partition.losses().ofPosition(from, EventIndex.NONE, move.event()),
                 move.to(),
-                Gaps.Kind.BETWEEN_POLLS,
-                move.event());
+                absence(move));
         partition
                 .strictest(
                         from,
                         move.to(),
-                        row -> isCandidate(row, false)
+                        row -> isSkippable(row, false)
                                 && !found.reportedRecords().skipped(progress, records.offset(row)),
                         rule)
                 .ifPresent(skipped -> {
@@ -262,14 +272,13 @@ public final class GroupOrder {
         Optional<PartitionCheck.RuledRecord> strictest = partition.strictest(
                 from,
                 move.to(),
-                row -> isCandidate(row, received),
+                row -> isSkippable(row, received),
                 row -> partition
                         .skip(
                                 row,
                                 () -> partition.losses().ofPosition(from, positionEvent, move.event()),
                                 move.to(),
-                                Gaps.Kind.BETWEEN_POLLS,
-                                move.event())
+                                absence(move))
                         .or(() -> reset));
         if (strictest.isEmpty()) {
             return;
@@ -289,6 +298,18 @@ public final class GroupOrder {
                 () -> found.evidence(
                                 records.offset(row), row, text, positionEvent, records.firstRead(row), move.event())
                         .withContext(positionEvent, move.event()));
+    }
+
+    /** With auto-commit, another member may have passed the offsets, and committed the position beyond them. */
+    private Absence absence(Move move) {
+        return progress.group().autoCommits()
+                ? Absence.by(move.event())
+                : Absence.between(partition.history().firstAssignmentEvent(move.process()), move.event());
+    }
+
+    /** A record that is deleted before anyone reads it can still be skipped too early. */
+    private boolean isSkippable(int row, boolean received) {
+        return isCandidate(row, received) || (!received && !records.wasRead(row) && partition.wasDeleted(row));
     }
 
     private boolean isCandidate(int row, boolean received) {

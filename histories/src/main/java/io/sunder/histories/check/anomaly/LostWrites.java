@@ -9,6 +9,7 @@ import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex.CompleteRead;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.Acks;
@@ -110,8 +111,10 @@ public final class LostWrites {
 
     private void findSkips(int gap) {
         partition.forEachSkipped(gap, row -> {
-            if (isUnread(row) && !partition.losses().mayBeOfEarlierLog(gap, row)) {
-                Ruling deletion = partition.rules().cleanup().deletion(row, gaps.kind(gap), gaps.completed(gap));
+            if (isUnread(row)
+                    && !partition.losses().mayBeOfEarlierLog(gap, row)
+                    && !partition.wasOnlySkipped(row, gap)) {
+                Ruling deletion = partition.rules().cleanup().deletion(row, partition.absence(gap));
                 Skip skip = new Skip(
                         gap, deletion, deletion.or(() -> partition.losses().ofSkippedRecord(row, gap)));
                 skips.merge(row, skip, (first, later) -> later.ruling.isStricterThan(first.ruling) ? later : first);
@@ -209,7 +212,7 @@ public final class LostWrites {
         if (pending.isForbidden()) {
             lost(
                     row,
-                    beyondEnd ? Ruling.FORBIDDEN : deletion(row, read.responseEvent()),
+                    beyondEnd ? Ruling.FORBIDDEN : partition.rules().cleanup().inFinalRead(row, read),
                     read.responseEvent(),
                     notFound(partition, read));
         } else if (!ofDuplicates) {
@@ -246,7 +249,7 @@ public final class LostWrites {
     }
 
     private Ruling deletion(int row, long detectedEvent) {
-        return partition.rules().cleanup().deletion(row, Gaps.Kind.FROM_BEGINNING, detectedEvent);
+        return partition.rules().cleanup().deletion(row, Absence.by(detectedEvent));
     }
 
     private void lost(int row, Ruling deletion, long detectedEvent, String detail) {

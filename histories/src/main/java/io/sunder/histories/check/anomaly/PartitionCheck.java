@@ -12,10 +12,12 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.RowsByOffset;
 import io.sunder.histories.check.index.ShareFetches;
 import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.Losses;
 import io.sunder.histories.check.rule.PartitionEvidence;
 import io.sunder.histories.check.rule.PartitionRules;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
@@ -204,6 +206,41 @@ public final class PartitionCheck {
         return records().wasRead(row) && !records().failed(row) && !hasViolation(row);
     }
 
+    /** Returns what a gap shows about the offsets inside it. */
+    Absence absence(int gap) {
+        return Absence.inGap(history(), index().gaps(), gap);
+    }
+
+    /**
+     * Returns whether a gap shows a skip and not a loss, even if the committed record is deleted before anyone reads it
+     * again: the log still had the record afterwards. What the final read skips is lost to consumers in any case.
+     */
+    boolean wasOnlySkipped(int row, int gap) {
+        return evidence.committedEvent(row) != EventIndex.NEVER
+                && !records().failed(row)
+                && !hasViolation(row)
+                && finalRead()
+                        .filter(read -> read.includes(index().gaps(), gap))
+                        .isEmpty()
+                && rules.cleanup().wasKept(row, absence(gap));
+    }
+
+    /** Returns whether a committed record was in the log until the cleanup policy or a request deleted it. */
+    boolean wasDeleted(int row) {
+        return reportedRecords.missing(row)
+                && !reportedRecords.lost(row)
+                && !hasViolation(row)
+                && !records().failed(row)
+                && evidence.committedEvent(row) != EventIndex.NEVER;
+    }
+
+    /** Returns whether compaction may have removed a record that a read of a replica did not find. */
+    boolean mayBeCompacted(int row, int replica, long requestEvent, long readEvent) {
+        return !rules.cleanup()
+                .deletion(row, Absence.onReplica(replica, requestEvent, readEvent))
+                .isForbidden();
+    }
+
     /** Calls the consumer with each row inside a gap. */
     void forEachSkipped(int gap, IntConsumer row) {
         records().forEachBetween(index().gaps().from(gap) + 1, index().gaps().to(gap), row);
@@ -236,12 +273,12 @@ public final class PartitionCheck {
      *
      * @param lostPosition the ruling on the reader's loss of its previous position
      */
-    Ruling skip(int row, Supplier<Ruling> lostPosition, long toOffset, Gaps.Kind kind, long detectedEvent) {
+    Ruling skip(int row, Supplier<Ruling> lostPosition, long toOffset, Absence absence) {
         return rules.cleanup()
-                .deletion(row, kind, detectedEvent)
+                .deletion(row, absence)
                 // A consumer resets its position only between polls.
-                .or(() -> kind == Gaps.Kind.WITHIN_POLL ? Ruling.FORBIDDEN : lostPosition.get())
-                .or(() -> skipInAnotherLog(row, toOffset, detectedEvent));
+                .or(() -> absence.hole() ? Ruling.FORBIDDEN : lostPosition.get())
+                .or(() -> skipInAnotherLog(row, toOffset, absence.toEvent()));
     }
 
     /**

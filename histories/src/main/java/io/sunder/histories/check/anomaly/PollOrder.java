@@ -77,7 +77,7 @@ public final class PollOrder {
                 .strictest(
                         position,
                         gaps.to(gap),
-                        partition::isConsistent,
+                        row -> partition.isConsistent(row) || partition.wasOnlySkipped(row, gap),
                         row -> partition.skip(
                                 row,
                                 () -> partition
@@ -85,8 +85,7 @@ public final class PollOrder {
                                         .ofPolledPosition(
                                                 gaps.process(gap), position, gaps.before(gap), gaps.completed(gap)),
                                 gaps.to(gap),
-                                gaps.kind(gap),
-                                gaps.completed(gap)))
+                                partition.absence(gap)))
                 .ifPresent(skipped -> skipped(gap, skipped));
     }
 
@@ -103,9 +102,9 @@ public final class PollOrder {
 
     private AnomalyEvidence skipped(int gap, int row, int count, long read) {
         String more = count == 1 ? "" : " and " + (count - 1) + " more";
-        String text =
-                partition.describeGap(gap) + " of " + partition.name() + ", skipping value " + partition.value(row)
-                        + " at offset " + records.offset(row) + more + ", which " + partition.at(read) + " read";
+        String text = partition.describeGap(gap) + " of " + partition.name() + ", skipping value "
+                + partition.value(row) + " at offset " + records.offset(row) + more + ", which "
+                + (read == Records.NONE ? "the log still had afterwards" : partition.at(read) + " read");
         return found.evidence(records.offset(row), row, text, read, gaps.before(gap), gaps.completed(gap))
                 .withContext(gaps.before(gap), gaps.completed(gap));
     }

@@ -4,18 +4,14 @@ import static io.sunder.histories.history.ClientRole.PRODUCER;
 
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
-import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.GroupProgress.Consumption;
 import io.sunder.histories.check.index.GroupProgress.Move;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
-import io.sunder.histories.check.timeline.EventIndex;
-import io.sunder.histories.history.Contract;
-import io.sunder.histories.history.Contract.CleanupPolicy;
+import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.history.Contract.Isolation;
-import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
@@ -128,13 +124,10 @@ public final class Processing {
      * {@link Records#NONE} if records may be deleted, because a missing record then proves nothing.
      */
     private long latestSentRead(int partition) {
-        Contract contract = history.contract(history.partition(partition).name());
         boolean conclusive = history.finalRead(partition)
                         .filter(PartitionFinalRead::complete)
                         .isPresent()
-                && contract.cleanupPolicy() == CleanupPolicy.DELETE
-                && contract.retention() == RecordRetention.UNLIMITED
-                && history.faults().deletedBefore(history.partition(partition).name(), EventIndex.NEVER) == 0;
+                && !history.mayDeleteRecords(history.partition(partition).name());
         return conclusive ? history.partition(partition).records().latestSentRead(Long.MAX_VALUE) : Records.NONE;
     }
 
@@ -233,8 +226,7 @@ public final class Processing {
                                             r,
                                             () -> partition.losses().ofPosition(position, detectedEvent, detectedEvent),
                                             consumption.from(),
-                                            Gaps.Kind.BETWEEN_POLLS,
-                                            detectedEvent))
+                                            Absence.by(detectedEvent)))
                             .ifPresent(record -> lost(found, progress, consumption, record));
                 }
                 reached = Math.max(reached, consumption.to());

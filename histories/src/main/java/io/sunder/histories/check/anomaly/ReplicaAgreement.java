@@ -125,7 +125,7 @@ public final class ReplicaAgreement {
     /** Returns whether compaction cannot have removed the record at an offset from a log. */
     private boolean survivesCompaction(long offset, ObservedLog log) {
         int row = partition.records().at(offset);
-        return row != Records.NONE && !partition.rules().cleanup().mayCompact(row, log.event());
+        return row != Records.NONE && !partition.mayBeCompacted(row, log.replica(), log.invoked(), log.event());
     }
 
     private Difference difference(ObservedLog a, int i, ObservedLog b, int j, long offset) {
@@ -256,7 +256,7 @@ public final class ReplicaAgreement {
         }
         long committedEvent = partition.evidence().committedEvent(row);
         boolean removed = position == Records.NONE
-                && (partition.rules().cleanup().mayCompact(row, log.event()) || mayHaveHoles(log));
+                && (partition.mayBeCompacted(row, log.replica(), log.invoked(), log.event()) || mayHaveHoles(log));
         long detectedEvent = Math.max(committedEvent, log.event());
         return committedEvent != EventIndex.NEVER
                 && !removed

@@ -98,7 +98,9 @@ public final class ReplicaRegressions {
             int row = partition.records().at(truncation.offsets().getLong(first));
             boolean known = row != Records.NONE
                     && partition.records().value(row) == truncation.values().getLong(first);
-            if (known && !partition.rules().cleanup().mayCompact(row, truncation.event())) {
+            if (known
+                    && !partition.mayBeCompacted(
+                            row, truncation.replica(), truncation.observedAt(), truncation.event())) {
                 break;
             }
             first++;

@@ -5,6 +5,8 @@ import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.RowsByOffset;
+import io.sunder.histories.check.rule.Absence;
+import io.sunder.histories.check.rule.Cleanup;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Event;
@@ -83,7 +85,7 @@ public final class UnknownOutcomes {
         if (!found.reportedRecords().missing(row) && !partition.losses().mayBeOfEarlierLog(gap, row)) {
             missing(
                     row,
-                    gaps.kind(gap),
+                    cleanup().deletion(row, partition.absence(gap)),
                     gaps.completed(gap),
                     ", but it was never consumed: " + partition.describeGap(gap));
         }
@@ -113,7 +115,8 @@ public final class UnknownOutcomes {
                 + partition.at(detectedEvent) + ")";
         unread.stream()
                 .filter(row -> !found.reportedRecords().missing(row) && latestSent > writtenBy(row))
-                .forEach(row -> missing(row, Gaps.Kind.FROM_BEGINNING, detectedEvent, detail));
+                .forEach(
+                        row -> missing(row, cleanup().deletion(row, Absence.by(detectedEvent)), detectedEvent, detail));
     }
 
     /** Returns an event by which the record was in the log. A producer flushes all records before it requests the commit. */
@@ -132,7 +135,7 @@ public final class UnknownOutcomes {
         boolean passed =
                 latestSent > writtenBy(row) || (offset != Event.UNKNOWN_OFFSET && offset < read.targetOffset());
         if (passed || (isClosedHere(row, read) && !mayBeHeldByAnother(row))) {
-            missing(row, Gaps.Kind.FROM_BEGINNING, read.responseEvent(), LostWrites.notFound(partition, read));
+            missing(row, cleanup().inFinalRead(row, read), read.responseEvent(), LostWrites.notFound(partition, read));
         } else {
             notYetVisible(row, read);
         }
@@ -172,8 +175,11 @@ public final class UnknownOutcomes {
                         read.responseEvent()));
     }
 
-    private void missing(int row, Gaps.Kind kind, long detectedEvent, String detail) {
-        Ruling deletion = partition.rules().cleanup().deletion(row, kind, detectedEvent);
+    private Cleanup cleanup() {
+        return partition.rules().cleanup();
+    }
+
+    private void missing(int row, Ruling deletion, long detectedEvent, String detail) {
         Ruling ruling = deletion.or(() -> partition.losses().ofVisibleRecord(row, detectedEvent));
         found.markMissing(row, deletion, ruling);
         partition.scope().missing().add(new MissingRecord(partition.number(), row, ruling, detectedEvent, detail));

@@ -38,13 +38,14 @@ public final class VanishedReads {
         skippedBy.defaultReturnValue(Records.NONE);
     }
 
-    /** Reports the records that were skipped, or that lie beyond the end of the final read. */
+    /** Reports the records that were skipped, or that lie beyond the last record of the final read. */
     public static void check(PartitionCheck partition, Report report) {
         VanishedReads check = new VanishedReads(partition, report);
         for (int gap = 0; gap < check.gaps.size(); gap++) {
             check.checkGap(gap);
         }
         check.skips.forEach(check::report);
+        partition.finalRead().ifPresent(check::checkEmptyTail);
         partition.finalRead().ifPresent(check::checkBeyondLogEnd);
     }
 
@@ -70,8 +71,9 @@ public final class VanishedReads {
         partition.forEachSkipped(gap, row -> {
             if (isUnreported(row)
                     && provesLoss(row, gap)
-                    && PollOrder.shared(partition, gap, records.offset(row)).isEmpty()) {
-                Ruling deletion = partition.rules().cleanup().deletion(row, gaps.kind(gap), gaps.completed(gap));
+                    && PollOrder.shared(partition, gap, records.offset(row)).isEmpty()
+                    && !partition.wasOnlySkipped(row, gap)) {
+                Ruling deletion = partition.rules().cleanup().deletion(row, partition.absence(gap));
                 Ruling ruling = deletion.or(() -> partition.losses().ofSkippedRecord(row, gap));
                 skips.merge(
                         row,
@@ -94,6 +96,24 @@ public final class VanishedReads {
         }
         long other = skippedBy.putIfAbsent(row, gaps.process(gap));
         return other != Records.NONE && other != gaps.process(gap);
+    }
+
+    private void checkEmptyTail(PartitionFinalRead read) {
+        read.emptyTail()
+                .ifPresent(log -> records.forEachBetween(read.reached(), read.targetOffset(), row -> {
+                    if (isUnreported(row) && records.lastRead(row) < read.requestEvent()) {
+                        Ruling deletion = partition.rules().cleanup().inFinalRead(row, read);
+                        Ruling ruling = deletion.or(() -> partition.losses().ofVisibleRecord(row, log.event()));
+                        report(
+                                row,
+                                new Proof(
+                                        deletion,
+                                        ruling,
+                                        log.event(),
+                                        () -> "the final read did not return it, and replica " + log.replica()
+                                                + " no longer had it (" + partition.at(log.event()) + ")"));
+                    }
+                }));
     }
 
     private void checkBeyondLogEnd(PartitionFinalRead read) {

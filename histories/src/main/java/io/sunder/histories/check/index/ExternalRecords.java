@@ -6,6 +6,7 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.trace.TracedBatch;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Indexes the batches of external clients as the sends and the final read of a partition, so that the rules for recorded
@@ -29,7 +30,8 @@ public final class ExternalRecords {
         this.records = index.records();
         this.times = times;
         long end = log.last().endOffset();
-        this.read = new PartitionFinalRead(READER, startEvent, end, startEvent, log.event(), end, true);
+        this.read =
+                new PartitionFinalRead(READER, startEvent, end, startEvent, log.event(), end, true, Optional.empty());
         index.sawEndOffset(end);
         int epoch = -1;
         for (TracedBatch batch : log.batches().values()) {

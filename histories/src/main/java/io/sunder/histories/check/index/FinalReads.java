@@ -1,10 +1,14 @@
 package io.sunder.histories.check.index;
 
+import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.IntToLongFunction;
 
 /**
@@ -24,6 +28,7 @@ public final class FinalReads {
      * @param responseEvent index of the response
      * @param reached the highest offset read, plus one
      * @param complete whether the read covers all offsets below {@code targetOffset}
+     * @param emptyTail the later read of a replica that shows no record from {@code reached} to {@code targetOffset}
      */
     public record PartitionFinalRead(
             long process,
@@ -32,7 +37,13 @@ public final class FinalReads {
             long requestEvent,
             long responseEvent,
             long reached,
-            boolean complete) {}
+            boolean complete,
+            Optional<ObservedLog> emptyTail) {
+        /** Returns whether a gap is one of this read. */
+        public boolean includes(Gaps gaps, int gap) {
+            return gaps.process(gap) == process && gaps.seekEvent(gap) == seekEvent;
+        }
+    }
 
     /** Maximum number of unread trailing offsets that can be assumed to be transaction markers. */
     private static final long MAX_TRAILING_MARKERS = 1_000;
@@ -62,15 +73,18 @@ public final class FinalReads {
             long seekEvent,
             Int2ObjectOpenHashMap<EndOffsetResponse> endOffsets,
             IntToLongFunction highestOffset) {
-        Optional<PartitionFinalRead> of(int partition, PartitionIndex index, boolean transactions, boolean deletes) {
+        Optional<PartitionFinalRead> of(int partition, PartitionIndex index, boolean transactions, IntSupplier leader) {
             EndOffsetResponse response = endOffsets.get(partition);
             if (response == null) {
                 return Optional.empty();
             }
             long reached = highestOffset.applyAsLong(partition) + 1;
+            Optional<ObservedLog> emptyTail = reached < response.endOffset
+                    ? emptyTail(index, reached, response, leader.getAsInt())
+                    : Optional.empty();
             boolean complete = reached >= response.endOffset
                     || (transactions && hasNoKnownRecords(index, reached, response.endOffset))
-                    || (deletes && isDeleted(index, reached, response));
+                    || emptyTail.isPresent();
             return Optional.of(new PartitionFinalRead(
                     process,
                     seekEvent,
@@ -78,7 +92,8 @@ public final class FinalReads {
                     response.requestEvent,
                     response.responseEvent,
                     reached,
-                    complete));
+                    complete,
+                    emptyTail));
         }
     }
 
@@ -145,12 +160,13 @@ public final class FinalReads {
      * Returns the final read of a partition, if there was one.
      *
      * @param transactions whether the history has transactions, whose markers occupy offsets that consumers do not see
-     * @param deletes whether retention, compaction or a user may remove the last records of the log
+     * @param leader supplies the partition's last leader, or a negative number if it is unknown
      */
-    public Optional<PartitionFinalRead> of(int partition, PartitionIndex index, boolean transactions, boolean deletes) {
+    public Optional<PartitionFinalRead> of(
+            int partition, PartitionIndex index, boolean transactions, IntSupplier leader) {
         Optional<PartitionFinalRead> incomplete = Optional.empty();
         for (Iterator<Attempt> newestFirst = attempts.descendingIterator(); newestFirst.hasNext(); ) {
-            Optional<PartitionFinalRead> read = newestFirst.next().of(partition, index, transactions, deletes);
+            Optional<PartitionFinalRead> read = newestFirst.next().of(partition, index, transactions, leader);
             if (read.filter(PartitionFinalRead::complete).isPresent()) {
                 return read;
             }
@@ -159,11 +175,23 @@ public final class FinalReads {
         return incomplete;
     }
 
-    /** Returns whether a later read of a replica shows that no record is left from an offset to the end offset. */
-    private static boolean isDeleted(PartitionIndex index, long from, EndOffsetResponse end) {
-        return index.replicas().logs().stream()
+    /**
+     * Returns a later read of a replica that shows why a reader received nothing from an offset to the end offset: no record
+     * is left there. The leader's log decides or, if it was not read, all those that were. Whether the removal was legal is
+     * for the rules to say.
+     */
+    private static Optional<ObservedLog> emptyTail(PartitionIndex index, long from, EndOffsetResponse end, int leader) {
+        List<ObservedLog> later = index.replicas().logs().stream()
                 .filter(log -> log.invoked() > end.responseEvent && log.highWatermark() >= end.endOffset)
-                .anyMatch(log -> log.atOrBeyond(from) == log.atOrBeyond(end.endOffset));
+                // A read of only the newest records says nothing about the older ones.
+                .filter(log -> log.start() <= end.endOffset || log.size() == 0)
+                .toList();
+        List<ObservedLog> ofLeader =
+                later.stream().filter(log -> log.replica() == leader).toList();
+        List<ObservedLog> deciding = ofLeader.isEmpty() ? later : ofLeader;
+        return deciding.stream().allMatch(log -> log.atOrBeyond(from) == log.atOrBeyond(end.endOffset))
+                ? deciding.stream().max(Comparator.comparingLong(ObservedLog::start))
+                : Optional.empty();
     }
 
     private static boolean hasNoKnownRecords(PartitionIndex index, long from, long to) {

@@ -335,11 +335,19 @@ public final class HistoryIndex implements HistoryVisitor {
     /** Returns the final read of a partition, if there was one. */
     public Optional<PartitionFinalRead> finalRead(int partition) {
         PartitionIndex index = byPartition.get(partition);
-        Contract contract = contract(index.name());
-        boolean deletes = contract.cleanupPolicy() == Contract.CleanupPolicy.COMPACT
+        return finalReads.of(
+                partition,
+                index,
+                transactions.any(),
+                () -> cluster.partition(index.name()).lastLeader());
+    }
+
+    /** Returns whether compaction, retention or a request may ever remove records of the named partition. */
+    public boolean mayDeleteRecords(String partition) {
+        Contract contract = contract(partition);
+        return contract.cleanupPolicy() == Contract.CleanupPolicy.COMPACT
                 || contract.retention() == Contract.RecordRetention.LIMITED
-                || faults.deletedBefore(index.name(), EventIndex.NEVER) > 0;
-        return finalReads.of(partition, index, transactions.any(), deletes);
+                || faults.deletedBefore(partition, EventIndex.NEVER) > 0;
     }
 
     /** Returns whether a partition has no final read because a fault deleted its topic. */

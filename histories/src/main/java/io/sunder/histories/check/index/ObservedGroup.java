@@ -57,4 +57,9 @@ public final class ObservedGroup {
     public boolean maybeShared(long process) {
         return hadSeveralMembers && allMembers.contains(process) && !commits && !rebalancesRecorded;
     }
+
+    /** Returns whether a member's client library commits by itself. */
+    public boolean autoCommits() {
+        return autoCommits;
+    }
 }

@@ -61,6 +61,12 @@ public final class OffsetRanges {
         return !before.isEmpty() && before.get(before.lastLongKey()) >= to;
     }
 
+    /** Returns the lowest offset from the given one on that the set does not contain. */
+    public long firstAbsentFrom(long offset) {
+        var before = ends.headMap(offset + 1);
+        return before.isEmpty() ? offset : Math.max(offset, before.get(before.lastLongKey()));
+    }
+
     /** Returns the highest offset plus one, or -1 if the set is empty. */
     public long end() {
         return ends.isEmpty() ? NOTHING : ends.get(ends.lastLongKey());

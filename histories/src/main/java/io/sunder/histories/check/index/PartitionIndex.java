@@ -24,7 +24,7 @@ public final class PartitionIndex {
     private final EndOffsets endOffsets = new EndOffsets();
     private final List<EpochStart> epochStarts = new ArrayList<>(0);
     private final Int2LongOpenHashMap knownEndAtUnacknowledgedSend = new Int2LongOpenHashMap(0);
-    private final List<Beginning> beginnings = new ArrayList<>();
+    private final List<ReaderSpan> readerSpans = new ArrayList<>();
     private final List<ReadTwice> readTwice = new ArrayList<>();
     private int latestSentRead = Records.NONE;
     private long latestSentReadEvent = Records.NONE;
@@ -68,13 +68,20 @@ public final class PartitionIndex {
     public record CompleteRead(long startEvent, long endEvent) {}
 
     /**
-     * A read that started with a seek to the beginning.
+     * The records that a reader received from one position on. It received all offsets in between, except for its gaps.
      *
-     * @param pollEvent index of the poll that returned {@code firstOffset}
-     * @param highestOffset the highest offset that the read reached
+     * @param seekEvent index of its seek to the beginning, or {@link Records#NONE} if it started elsewhere
+     * @param fetchedAfterEvent index of an event that preceded all its fetches, or {@link Records#NONE}
+     * @param firstPollEvent index of the poll that returned {@code firstOffset}
      */
-    public record Beginning(
-            long process, long seekEvent, long pollEvent, long firstOffset, LongSupplier highestOffset) {}
+    public record ReaderSpan(
+            long process,
+            long seekEvent,
+            long fetchedAfterEvent,
+            long firstPollEvent,
+            long firstOffset,
+            LongSupplier lastPollEvent,
+            LongSupplier highestOffset) {}
 
     PartitionIndex(String name) {
         this.name = name;
@@ -136,9 +143,9 @@ public final class PartitionIndex {
         return hasTransactions;
     }
 
-    /** Returns the reads from the beginning that received a record, in event order. */
-    public List<Beginning> beginnings() {
-        return beginnings;
+    /** Returns what the readers received, in the order of their first records. */
+    public List<ReaderSpan> readerSpans() {
+        return readerSpans;
     }
 
     /** Returns the progress of each group in this partition. */

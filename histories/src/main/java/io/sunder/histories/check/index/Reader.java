@@ -249,10 +249,17 @@ final class Reader {
         // a rebalance may have rewound the member
         long highestOffset = inGroup && withinPoll ? at.highestInPoll : at.highestOffset;
         boolean fromBeginning = at.start == Start.BEGINNING;
-        if (fresh && fromBeginning) {
-            index.beginnings()
-                    .add(new PartitionIndex.Beginning(
-                            process, at.startedAt, event.index(), offset, () -> at.highestOffset));
+        long seekEvent = fromBeginning ? at.startedAt : Records.NONE;
+        if (fresh) {
+            index.readerSpans()
+                    .add(new PartitionIndex.ReaderSpan(
+                            process,
+                            seekEvent,
+                            Math.max(seekEvent, firstAssignmentEvent),
+                            event.index(),
+                            offset,
+                            () -> at.event,
+                            () -> at.highestOffset));
         }
         if (!fresh && offset <= at.last) {
             if ((offset > at.rewindOffset || at.truncated) && !withinPoll) {
@@ -264,14 +271,7 @@ final class Reader {
         } else if (offset > highestOffset + 1 && (!fresh || fromBeginning)) {
             long before = fresh ? at.startedAt : at.event;
             index.gaps()
-                    .add(
-                            gapKind(fresh, withinPoll),
-                            process,
-                            highestOffset,
-                            offset,
-                            before,
-                            fromBeginning ? at.startedAt : Records.NONE,
-                            event.index());
+                    .add(gapKind(fresh, withinPoll), process, highestOffset, offset, before, seekEvent, event.index());
         }
     }
 

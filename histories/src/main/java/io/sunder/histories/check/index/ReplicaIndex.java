@@ -29,6 +29,7 @@ public final class ReplicaIndex {
     private final List<HighWatermarkRead> highWatermarkReads = new ArrayList<>(0);
     private final List<LogEnd> logEnds = new ArrayList<>(0);
     private final Map<Integer, LongList> fullReadEvents = new HashMap<>(0);
+    private final Map<Integer, List<ReplicaOffsets>> reads = new HashMap<>(0);
 
     /** A replica's log end offset at some moment between two events. */
     public record LogEnd(int replica, long endOffset, long requestEvent, long event) {}
@@ -113,6 +114,7 @@ public final class ReplicaIndex {
             findRegressions(previousLog, event, log);
         }
         epochs(event, log);
+        reads.computeIfAbsent(replica, unused -> new ArrayList<>()).add(new ReplicaOffsets(event, log, invoked));
         previousLog.replace(event, log, invoked);
     }
 
@@ -187,6 +189,16 @@ public final class ReplicaIndex {
     /** Returns the replicas' logs, ordered by node id. */
     public List<ObservedLog> logs() {
         return List.copyOf(logs.values());
+    }
+
+    /** Returns the reads of a replica that were requested after an event, in order. */
+    public List<ReplicaOffsets> readsAfter(int replica, long event) {
+        List<ReplicaOffsets> all = reads.getOrDefault(replica, List.of());
+        int first = all.size();
+        while (first > 0 && all.get(first - 1).requestEvent() > event) {
+            first--;
+        }
+        return all.subList(first, all.size());
     }
 
     /** Returns the rising high watermarks of all replicas. */

@@ -7,10 +7,10 @@ import io.sunder.histories.history.FaultEffects.Effect;
 import java.util.concurrent.TimeUnit;
 
 /** Measures the age of data against a Kafka setting that is a time. Ages are upper bounds. */
-final class Ages {
+public final class Ages {
     private final HistoryIndex history;
 
-    Ages(HistoryIndex history) {
+    public Ages(HistoryIndex history) {
         this.history = history;
     }
 
@@ -26,7 +26,7 @@ final class Ages {
      * @param sendEvent index of the record's invocation, or {@link Records#NONE}
      * @param removedEvent index of an event by which the record was removed
      */
-    Ruling ofRemoval(String setting, long limitMs, long sendEvent, long removedEvent) {
+    public Ruling ofRemoval(String setting, long limitMs, long sendEvent, long removedEvent) {
         String limit = setting + "=" + limitMs;
         if (mayReach(limitMs, sendEvent, removedEvent)) {
             return Ruling.permitted(limit + ": the record may have expired");

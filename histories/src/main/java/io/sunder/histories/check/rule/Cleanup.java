@@ -1,51 +1,90 @@
 package io.sunder.histories.check.rule;
 
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.FreeOffsets.Window;
+import io.sunder.histories.check.rule.KeptRecords.Removal;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.Event;
+import java.util.BitSet;
+import java.util.NavigableMap;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Rules on records that the topic's cleanup policy or a user may have deleted. Deletion never lowers an end offset or
- * reuses an offset.
+ * Rules on records that the topic's cleanup policy or a user may have deleted. A deletion explains an {@link Absence} if
+ * the record had an offset ({@link FreeOffsets}), a replica that can have served the read was entitled to remove that
+ * offset by then, and no later read refutes it ({@link KeptRecords}). Deletion never lowers an end offset or reuses an
+ * offset.
  */
 public final class Cleanup {
+    private final PartitionEvidence partition;
+    private final Records records;
+    private final Truncations truncations;
     private final Compaction compaction;
     private final Retention retention;
     private final RequestedDeletions requested;
-    private final Records records;
+    private final KeptRecords kept;
+    private final boolean deletes;
+    private @Nullable FreeOffsets freeOffsets;
+    private @Nullable BitSet surplus;
+    private @Nullable NavigableMap<Long, Unread> finalGaps;
 
-    Cleanup(PartitionEvidence partition, Retention retention) {
-        this.compaction = new Compaction(partition);
-        this.retention = retention;
-        this.requested = new RequestedDeletions(partition);
+    /** Offsets from {@code from} (inclusive) to {@code to} (exclusive) at which the final read found no record. */
+    private record Unread(long from, long to, Absence absence) {}
+
+    Cleanup(PartitionEvidence partition, DeposedLeaders deposed, Truncations truncations) {
+        this.partition = partition;
         this.records = partition.records();
+        this.truncations = truncations;
+        this.compaction = new Compaction(partition);
+        this.retention = new Retention(partition);
+        this.requested = new RequestedDeletions(partition);
+        this.kept = new KeptRecords(partition, deposed, truncations);
+        this.deletes = partition.history().mayDeleteRecords(partition.index().name());
     }
 
-    /**
-     * Rules on a record that is missing from a log that continues beyond it.
-     *
-     * @param kind how a reader encountered the gap
-     * @param detectedEvent index of the event that reveals the gap
-     */
-    public Ruling deletion(int row, Gaps.Kind kind, long detectedEvent) {
-        return compaction
-                .ofRecord(row, detectedEvent)
-                .or(() -> kind == Gaps.Kind.WITHIN_POLL
-                        ? Ruling.FORBIDDEN
-                        : requested
-                                .ofOffset(Math.max(records.offset(row), records.claimedOffset(row)), detectedEvent)
-                                .or(() -> retention.ofRecord(row, detectedEvent)))
-                .asNormal();
+    /** Rules on a record that is missing from a log that continues beyond it. */
+    public Ruling deletion(int row, Absence absence) {
+        return deletes ? within(row, offset(row), window(row, offset(row)), absence) : Ruling.FORBIDDEN;
     }
 
-    /** Returns whether compaction or retention explains a missing record, and no request has deleted it. */
-    public boolean isByPolicy(int row, long detectedEvent) {
-        return requested.ofOffset(records.offset(row), detectedEvent).isForbidden()
-                && !deletion(row, Gaps.Kind.FROM_BEGINNING, detectedEvent).isForbidden();
+    /** Rules on a record that a complete final read did not return. */
+    public Ruling inFinalRead(int row, PartitionFinalRead read) {
+        if (!deletes) {
+            return Ruling.FORBIDDEN;
+        }
+        if (surplus == null && offset(row) == Event.UNKNOWN_OFFSET) {
+            surplus = freeOffsets()
+                    .surplus(other -> !inFinalGaps(other, offset(other), read).isForbidden(), read.targetOffset());
+        }
+        return surplus != null && surplus.get(row) ? Ruling.FORBIDDEN : inFinalGaps(row, offset(row), read);
     }
 
-    /** Returns whether compaction may have removed a record from a replica's log by an event. */
-    public boolean mayCompact(int row, long readEvent) {
-        return !compaction.ofRecord(row, readEvent).isForbidden();
+    /** Returns whether a record, or a further copy of it, may have been deleted from an offset that no event shows. */
+    public boolean mayHideCopy(int row, PartitionFinalRead read) {
+        return deletes && !inFinalGaps(row, Event.UNKNOWN_OFFSET, read).isForbidden();
+    }
+
+    /** Returns whether compaction or retention explains that the final read lacks a record, and no request has deleted it. */
+    public boolean isByPolicy(int row, PartitionFinalRead read) {
+        return requested.ofOffset(records.offset(row), EventIndex.NEVER).isForbidden()
+                && !inFinalRead(row, read).isForbidden();
+    }
+
+    /** Returns whether a topic deletes records, but each replica that may have lacked a record still had it afterwards. */
+    public boolean wasKept(int row, Absence absence) {
+        return deletes
+                && kept.ruling(
+                                Removal.OF_RECORD,
+                                offset(row),
+                                records.invoked(row),
+                                absence,
+                                event -> Compaction.SUPERSEDED)
+                        .isForbidden();
     }
 
     /** Rules on the compaction, by an event, of another record that had a record's offset in another log. */
@@ -53,11 +92,109 @@ public final class Cleanup {
         return compaction.ofAnotherAtOffset(row, detectedEvent).asNormal();
     }
 
-    /** Rules on a log that no longer has an offset at the given event, whether that of a record or of a marker. */
+    /** Rules on a leader that no longer has an offset at the given event, whether that of a record or of a marker. */
     public Ruling retention(long offset, long detectedEvent) {
-        return requested
-                .ofOffset(offset, detectedEvent)
-                .or(() -> retention.ofOffset(offset, detectedEvent))
+        // An unknown entry is at most as old as a history with all sends.
+        long sendEvent = records.rowsAt(offset)
+                .intStream()
+                .mapToLong(records::invoked)
+                .min()
+                .orElse(partition.history().recordsSends() ? 0 : Records.NONE);
+        return ofPrefix(offset, sendEvent, Absence.by(detectedEvent)).asNormal();
+    }
+
+    private Ruling inFinalGaps(int row, long knownOffset, PartitionFinalRead read) {
+        Window window = window(row, knownOffset);
+        Ruling best = Ruling.FORBIDDEN;
+        for (Unread gap : finalGaps(read).tailMap(window.from(), false).values()) {
+            if (best.isPermitted() || gap.from >= window.to()) {
+                break;
+            }
+            Window both = new Window(Math.max(window.from(), gap.from), Math.min(window.to(), gap.to));
+            best = best.or(() -> within(row, knownOffset, both, gap.absence));
+        }
+        return best;
+    }
+
+    /** Returns the ranges of offsets that the final read did not return, by their end. */
+    private NavigableMap<Long, Unread> finalGaps(PartitionFinalRead read) {
+        if (finalGaps == null) {
+            finalGaps = new TreeMap<>();
+            Gaps gaps = partition.index().gaps();
+            for (int gap = 0; gap < gaps.size(); gap++) {
+                if (read.includes(gaps, gap)) {
+                    addUnread(gaps.from(gap) + 1, gaps.to(gap), Absence.inGap(partition.history(), gaps, gap));
+                }
+            }
+            read.emptyTail()
+                    .ifPresentOrElse(
+                            log -> {
+                                long start = Math.max(read.reached(), Math.min(log.start(), read.targetOffset()));
+                                OptionalInt replica = OptionalInt.of(log.replica());
+                                addUnread(
+                                        read.reached(), start, new Absence(replica, log.invoked(), log.event(), false));
+                                addUnread(
+                                        start,
+                                        read.targetOffset(),
+                                        Absence.onReplica(log.replica(), log.invoked(), log.event()));
+                            },
+                            () -> addUnread(
+                                    read.reached(),
+                                    read.targetOffset(),
+                                    Absence.between(read.seekEvent(), EventIndex.NEVER)));
+        }
+        return finalGaps;
+    }
+
+    private void addUnread(long from, long to, Absence absence) {
+        if (from < to) {
+            finalGaps.put(to, new Unread(from, to, absence));
+        }
+    }
+
+    /** Rules on a record at the lowest offset that it can have in a window: what may remove a higher one may remove that. */
+    private Ruling within(int row, long knownOffset, Window window, Absence absence) {
+        long offset = knownOffset == Event.UNKNOWN_OFFSET ? freeOffsets().firstFrom(window.from()) : knownOffset;
+        if (offset >= window.to()) {
+            return Ruling.FORBIDDEN;
+        }
+        return ofCompaction(row, offset, absence)
+                .or(() -> absence.hole() ? Ruling.FORBIDDEN : ofPrefix(offset, records.invoked(row), absence))
                 .asNormal();
+    }
+
+    /** The order of the reads is arbitrary in a history without sends, which is assembled from the outputs of tools. */
+    private Ruling ofCompaction(int row, long offset, Absence absence) {
+        LongFunction<Ruling> entitlement = event -> compaction.ofRecord(row, offset, absence.toEvent(), event);
+        return partition.history().recordsSends()
+                ? kept.ruling(Removal.OF_RECORD, offset, records.invoked(row), absence, entitlement)
+                : entitlement.apply(absence.toEvent());
+    }
+
+    private Ruling ofPrefix(long offset, long sendEvent, Absence absence) {
+        return kept.ruling(
+                Removal.OF_PREFIX,
+                offset,
+                sendEvent,
+                absence,
+                event -> requested.ofOffset(offset, event).or(() -> retention.ofOffset(offset, sendEvent, event)));
+    }
+
+    private Window window(int row, long knownOffset) {
+        return knownOffset == Event.UNKNOWN_OFFSET
+                ? freeOffsets().window(row)
+                : new Window(knownOffset, knownOffset + 1);
+    }
+
+    private long offset(int row) {
+        return records.offset(row) == Event.UNKNOWN_OFFSET ? records.claimedOffset(row) : records.offset(row);
+    }
+
+    /** Indexes the offsets lazily: most records have one. */
+    private FreeOffsets freeOffsets() {
+        if (freeOffsets == null) {
+            freeOffsets = new FreeOffsets(partition, truncations);
+        }
+        return freeOffsets;
     }
 }

@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Compaction {
     private static final long UNKEYED = Event.NO_RECORD_KEY;
-    private static final Ruling SUPERSEDED =
+    static final Ruling SUPERSEDED =
             Ruling.permitted("cleanup-policy=compact: older records with the same key may be removed");
 
     private final PartitionEvidence partition;
     private final Records records;
     private final Ages ages;
 
-    private long @Nullable [] supersededEvents;
+    private @Nullable Successors successors;
 
     /** The lowest offset at which a poll returned a value of a key. */
     private @Nullable Map<PolledKey, Long> valuesByPoll;
@@ -44,8 +44,14 @@ final class Compaction {
         this.ages = new Ages(partition.history());
     }
 
-    /** Rules on the removal by compaction of a record that is missing at an event. */
-    Ruling ofRecord(int row, long detectedEvent) {
+    /**
+     * Rules on the removal of a record by compaction.
+     *
+     * @param offset the record's offset, or {@link Event#UNKNOWN_OFFSET} if it was in a log of which nothing is known
+     * @param detectedEvent index of the event that shows the record missing
+     * @param removedEvent index of an event by which it was removed
+     */
+    Ruling ofRecord(int row, long offset, long detectedEvent, long removedEvent) {
         if (partition.contract().cleanupPolicy() != CleanupPolicy.COMPACT) {
             return Ruling.FORBIDDEN;
         }
@@ -55,13 +61,13 @@ final class Compaction {
         if (mayBeAborted(row)) {
             return SUPERSEDED; // the log cleaner removes all records of an aborted transaction
         }
-        if (supersededEvents == null) {
+        if (successors == null) {
             recordKeys = recordKeys();
-            supersededEvents = Successors.firstEvents(partition, recordKeys);
+            successors = new Successors(partition, recordKeys);
         }
-        long removedEvent = partition.deletedBy(detectedEvent);
-        boolean superseded = records.offset(row) == Event.UNKNOWN_OFFSET || supersededEvents[row] < removedEvent;
-        Ruling removal = superseded ? SUPERSEDED : expiredTombstone(row, detectedEvent);
+
+        boolean superseded = offset == Event.UNKNOWN_OFFSET || successors.mayReplace(row, offset, removedEvent);
+        Ruling removal = superseded ? SUPERSEDED : expiredTombstone(row, offset, detectedEvent, removedEvent);
         long lagMs = partition.contract().lifetimes().uncompactedMs();
         Ruling byLag = ages.ofRemoval("min.compaction.lag.ms", lagMs, records.invoked(row), removedEvent);
         return byLag.isStricterThan(removal) ? byLag : removal;
@@ -72,7 +78,7 @@ final class Compaction {
         return Ruling.anyOf(IntStream.range(0, records.size())
                 .filter(other -> other != row && !records.failed(other) && records.invoked(other) < detectedEvent)
                 .filter(other -> records.offset(other) == records.offset(row) || partition.mayBeUnseen(other))
-                .mapToObj(other -> ofRecord(other, detectedEvent)));
+                .mapToObj(other -> ofRecord(other, records.offset(other), detectedEvent, detectedEvent)));
     }
 
     /** Under read_committed, a read proves the commit of a transaction whose outcome is unknown. */
@@ -84,18 +90,18 @@ final class Compaction {
                         && partition.contract().isolation() == Isolation.READ_COMMITTED);
     }
 
-    private Ruling expiredTombstone(int row, long detectedEvent) {
-        return partition.isTombstone(row) && !hasOlderValue(row, detectedEvent)
+    private Ruling expiredTombstone(int row, long offset, long detectedEvent, long removedEvent) {
+        return partition.isTombstone(row) && !hasOlderValue(row, offset, detectedEvent)
                 ? ages.ofRemoval(
                         "delete.retention.ms",
                         partition.contract().lifetimes().tombstoneMs(),
                         records.invoked(row),
-                        partition.deletedBy(detectedEvent))
+                        removedEvent)
                 : Ruling.FORBIDDEN;
     }
 
     /** A tombstone expires only after the older values of its key are gone. Returns whether a poll still returned one. */
-    private boolean hasOlderValue(int tombstone, long pollEvent) {
+    private boolean hasOlderValue(int tombstone, long offset, long pollEvent) {
         long key = recordKeys.applyAsLong(tombstone);
         if (valuesByPoll == null) {
             valuesByPoll = new HashMap<>();
@@ -108,8 +114,7 @@ final class Compaction {
                 }
             }
         }
-        return key != UNKEYED
-                && valuesByPoll.getOrDefault(new PolledKey(pollEvent, key), Long.MAX_VALUE) < records.offset(tombstone);
+        return key != UNKEYED && valuesByPoll.getOrDefault(new PolledKey(pollEvent, key), Long.MAX_VALUE) < offset;
     }
 
     private IntToLongFunction recordKeys() {

@@ -44,7 +44,8 @@ final class DeposedLeaders {
         return committed < rejoined && !timeline.mayHaveLeftIsr(node, election, committed) ? committed : rejoined;
     }
 
-    private long inOfficeBy(Election election) {
+    /** Returns the first event at which the elected replica had certainly stopped fetching from its predecessor. */
+    long inOfficeBy(Election election) {
         return Math.max(election.observedEvent(), timeline.reportedBy(election.to(), election));
     }
 

@@ -25,13 +25,11 @@ import java.util.stream.Stream;
 public final class Losses {
     private final PartitionEvidence partition;
     private final Records records;
-    private final Retention retention;
     private final CommittedPrefix prefix;
     private final Truncations truncations;
 
-    Losses(PartitionEvidence partition, CommittedPrefix prefix, Truncations truncations, Retention retention) {
+    Losses(PartitionEvidence partition, CommittedPrefix prefix, Truncations truncations) {
         this.partition = partition;
-        this.retention = retention;
         this.records = partition.records();
         this.prefix = prefix;
         this.truncations = truncations;
@@ -199,10 +197,8 @@ public final class Losses {
                 && !partition.mayHaveInvisibleOffsets()
                 && contract.cleanupPolicy() == CleanupPolicy.DELETE
                 && (gaps.kind(gap) == Gaps.Kind.WITHIN_POLL
-                        || retention
-                                .ofRecord(row, gaps.completed(gap))
-                                .or(() -> ofPolledPosition(
-                                        gaps.process(gap), gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap)))
+                        || ofPolledPosition(
+                                        gaps.process(gap), gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap))
                                 .isForbidden());
         return hole ? Ruling.FORBIDDEN : ofVisibleRecord(row, gaps.completed(gap));
     }

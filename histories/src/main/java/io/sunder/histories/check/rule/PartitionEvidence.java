@@ -86,16 +86,6 @@ public record PartitionEvidence(
                                 .allMatch(other -> other == row || records.lastRead(other) < startEvent));
     }
 
-    /**
-     * Returns the event by which a record that an event shows missing was deleted. The end offsets only start a final
-     * read: a record may be deleted until the reader reaches it.
-     */
-    long deletedBy(long detectedEvent) {
-        return finalRead.filter(read -> read.responseEvent() == detectedEvent).isPresent()
-                ? EventIndex.NEVER
-                : detectedEvent;
-    }
-
     /** Returns the first record of each leader epoch in the final read, in order. */
     List<PartitionIndex.EpochStart> finalEpochStarts() {
         return finalRead.stream()
@@ -148,16 +138,21 @@ public record PartitionEvidence(
         return offset != Event.UNKNOWN_OFFSET
                 && records.lastRead(row) > event
                 && records.rowsAt(offset).intStream().allMatch(other -> other == row || records.lastRead(other) < event)
-                && index.beginnings().stream()
-                        .anyMatch(read -> fetchedOnlyAfter(read.process(), event)
+                && index.readerSpans().stream()
+                        .anyMatch(read -> read.seekEvent() != Records.NONE
+                                && fetchedOnlyAfter(read.process(), event)
                                 && offset <= read.highestOffset().getAsLong()
                                 && !index.gaps().wasSkipped(read.process(), offset));
     }
 
     /** Returns whether a record can be at an offset at which no client saw it: it has no known one, or a retry copied it. */
     boolean mayBeUnseen(int row) {
-        return records().offset(row) == Event.UNKNOWN_OFFSET
-                || (contract.retries() && !records().idempotent(row, contract.idempotence()));
+        return records().offset(row) == Event.UNKNOWN_OFFSET || mayBeRepeated(row);
+    }
+
+    /** Returns whether a retry without idempotence may have written a record again. */
+    public boolean mayBeRepeated(int row) {
+        return contract.retries() && !records().idempotent(row, contract.idempotence());
     }
 
     /** Returns whether the log can have offsets that no consumer sees, or that belong to unrecorded sends. */

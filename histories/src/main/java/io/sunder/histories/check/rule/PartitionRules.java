@@ -13,10 +13,10 @@ public record PartitionRules(
     public static PartitionRules of(PartitionEvidence partition) {
         CommittedPrefix prefix = new CommittedPrefix(partition);
         DeposedLeaders deposed = new DeposedLeaders(partition, prefix);
-        Retention retention = new Retention(partition, deposed);
+
         Truncations truncations = new Truncations(partition, prefix, deposed);
-        Losses losses = new Losses(partition, prefix, truncations, retention);
-        Cleanup cleanup = new Cleanup(partition, retention);
+        Losses losses = new Losses(partition, prefix, truncations);
+        Cleanup cleanup = new Cleanup(partition, deposed, truncations);
         return new PartitionRules(
                 losses,
                 new EndOffsetBounds(partition, prefix, deposed, losses, cleanup),

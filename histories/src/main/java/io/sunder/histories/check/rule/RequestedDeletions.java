@@ -11,13 +11,11 @@ final class RequestedDeletions {
         this.partition = partition;
     }
 
-    /** Rules on an offset that the log no longer has at the given event. An unknown offset may be any. */
-    Ruling ofOffset(long offset, long detectedEvent) {
-        long before = partition
-                .history()
-                .faults()
-                .deletedBefore(partition.index().name(), partition.deletedBy(detectedEvent));
-        return before > 0 && offset < before
+    /** Rules on the deletion of an offset by an event. */
+    Ruling ofOffset(long offset, long deadlineEvent) {
+        long before =
+                partition.history().faults().deletedBefore(partition.index().name(), deadlineEvent);
+        return offset < before
                 ? Ruling.permitted("delete-records: the records before offset " + before + " were deleted on request")
                 : Ruling.FORBIDDEN;
     }

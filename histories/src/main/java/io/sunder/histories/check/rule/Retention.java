@@ -1,6 +1,5 @@
 package io.sunder.histories.check.rule;
 
-import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.Contract.RetentionLimits;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Retention {
     private final PartitionEvidence partition;
     private final Records records;
-    private final DeposedLeaders deposed;
+
     private @Nullable Bounds bounds;
 
     /**
@@ -29,57 +28,26 @@ final class Retention {
      */
     private record Bounds(long maxEntries, LongList sendEvents) {}
 
-    Retention(PartitionEvidence partition, DeposedLeaders deposed) {
-        this.deposed = deposed;
+    Retention(PartitionEvidence partition) {
+
         this.partition = partition;
         this.records = partition.records();
     }
 
-    /** Rules on a record that the log no longer has at the given event. */
-    Ruling ofRecord(int row, long detectedEvent) {
-        return deletion(Math.max(records.offset(row), records.claimedOffset(row)), records.invoked(row), detectedEvent);
-    }
-
-    /** Rules on an offset that the log no longer has. An unknown entry is at most as old as a history with all sends. */
-    Ruling ofOffset(long offset, long detectedEvent) {
-        long sendEvent = records.rowsAt(offset)
-                .intStream()
-                .mapToLong(records::invoked)
-                .min()
-                .orElse(partition.history().recordsSends() ? 0 : Records.NONE);
-        return deletion(offset, sendEvent, detectedEvent);
-    }
-
-    private Ruling deletion(long offset, long sendEvent, long detectedEvent) {
+    /**
+     * Rules on the deletion of an offset by an event.
+     *
+     * @param sendEvent index of an event that preceded its write, or {@link Records#NONE}
+     */
+    Ruling ofOffset(long offset, long sendEvent, long deadlineEvent) {
         if (partition.contract().retention() == RecordRetention.UNLIMITED) {
             return Ruling.FORBIDDEN;
         }
-        long deadlineEvent = partition.deletedBy(detectedEvent);
-        Ruling keptElsewhere = keptByAnotherReplica(offset, sendEvent, detectedEvent);
-        Ruling byLimits = partition
+        return partition
                 .contract()
                 .retentionLimits()
                 .map(limits -> bySize(limits, offset, deadlineEvent).or(() -> byTime(limits, sendEvent, deadlineEvent)))
                 .orElse(Ruling.permitted("retention=limited: the oldest records may have been deleted"));
-        return keptElsewhere.isStricterThan(byLimits) ? keptElsewhere : byLimits;
-    }
-
-    /** Each replica applies retention by itself, so a later reader can find a deleted offset only on another replica. */
-    private Ruling keptByAnotherReplica(long offset, long sendEvent, long detectedEvent) {
-        return Ruling.permittedIf(
-                partition.contract().followerReads()
-                        || partition.index().beginnings().stream()
-                                .filter(read -> read.seekEvent() > detectedEvent && read.firstOffset() <= offset)
-                                .allMatch(read -> mayUseAnotherLeader(read, sendEvent)),
-                "each replica applies retention by itself");
-    }
-
-    /** Returns whether the leader changed between a send and a read, or a deposed leader may have served the read. */
-    private boolean mayUseAnotherLeader(PartitionIndex.Beginning read, long sendEvent) {
-        return partition.timeline().leaderChanges().stream()
-                .filter(election -> election.earliestEvent() <= read.pollEvent())
-                .anyMatch(election ->
-                        election.observedEvent() > sendEvent || deposed.steppedDownBy(election) > read.seekEvent());
     }
 
     private Ruling bySize(RetentionLimits limits, long offset, long deadlineEvent) {

@@ -5,56 +5,70 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Event;
 import it.unimi.dsi.fastutil.longs.Long2LongOpenHashMap;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Finds for each record of a compacted partition the first event at which a later record of its key may have replaced it.
+ * Decides whether a later record of its key may have replaced a record of a compacted partition.
  *
  * <p>The log can have a record that no client has seen: one whose send has an unknown outcome, or a second copy from a
  * retry without idempotence. A complete final read rules that out, unless the cleaner may have removed that record too.
  */
 final class Successors {
+    private static final Comparator<Placement> BY_OFFSET =
+            Comparator.comparingLong(Placement::maxOffset).thenComparingInt(Placement::row);
+
     private final PartitionEvidence partition;
     private final Records records;
     private final IntToLongFunction recordKeys;
+    /** The placements of the records of each key, by their maximum offset. */
+    private final Map<Long, List<Placement>> byKey;
 
     /** A record that may be at an offset, or at a lower one. */
     private record Placement(int row, long maxOffset) {}
 
-    private Successors(PartitionEvidence partition, IntToLongFunction recordKeys) {
+    Successors(PartitionEvidence partition, IntToLongFunction recordKeys) {
         this.partition = partition;
         this.records = partition.records();
         this.recordKeys = recordKeys;
+        this.byKey = placements().stream()
+                .sorted(BY_OFFSET)
+                .collect(Collectors.groupingBy(placement -> recordKeys.applyAsLong(placement.row)));
     }
 
-    /** Returns the event for each row with a known offset, or {@link EventIndex#NEVER} if it is the newest of its key. */
-    static long[] firstEvents(PartitionEvidence partition, IntToLongFunction recordKeys) {
-        return new Successors(partition, recordKeys).firstEvents();
-    }
-
-    private long[] firstEvents() {
-        List<Placement> placements = placements();
-        placements.sort(Comparator.comparingLong(Placement::maxOffset).reversed());
-        int[] rows = IntStream.range(0, records.size())
-                .boxed()
-                .sorted(Comparator.comparingLong(records::offset).reversed())
-                .mapToInt(row -> row)
-                .toArray();
-        Long2LongOpenHashMap firstByKey = new Long2LongOpenHashMap();
-        firstByKey.defaultReturnValue(EventIndex.NEVER);
-        long[] events = new long[records.size()];
-        int next = 0;
-        for (int row : rows) {
-            for (; next < placements.size() && placements.get(next).maxOffset > records.offset(row); next++) {
-                int later = placements.get(next).row;
-                firstByKey.merge(recordKeys.applyAsLong(later), effectiveEvent(later), Math::min);
+    /** Returns whether a record that has an offset may have been replaced before an event. */
+    boolean mayReplace(int row, long offset, long event) {
+        List<Placement> ofKey = byKey.getOrDefault(recordKeys.applyAsLong(row), List.of());
+        int next = -Collections.binarySearch(ofKey, new Placement(Integer.MAX_VALUE, offset), BY_OFFSET) - 1;
+        for (Placement later : ofKey.subList(next, ofKey.size())) {
+            if (effectiveEvent(later.row) < event && mayFollow(later.row, row)) {
+                return true;
             }
-            events[row] = firstByKey.get(recordKeys.applyAsLong(row));
         }
-        return events;
+        return false;
+    }
+
+    /** Two records without offsets have only the order of their sends. */
+    private boolean mayFollow(int later, int row) {
+        if (records.offset(row) != Event.UNKNOWN_OFFSET || records.offset(later) != Event.UNKNOWN_OFFSET) {
+            return true;
+        }
+        return later != row
+                && (partition.mayBeRepeated(later) || partition.committedEvent(later) > records.invoked(row));
+    }
+
+    /** Returns whether a record may have left the log without a successor. */
+    private boolean mayExpire(int row) {
+        long tombstoneMs = partition.contract().lifetimes().tombstoneMs();
+        return partition.isTombstone(row)
+                && !new Ages(partition.history())
+                        .ofRemoval("delete.retention.ms", tombstoneMs, records.invoked(row), EventIndex.NEVER)
+                        .isForbidden();
     }
 
     /** The cleaner stops at the last stable offset, so a transaction replaces nothing before it requests its commit. */
@@ -82,7 +96,7 @@ final class Successors {
         for (int row : rows) {
             if (partition.mayBeUnseen(row)) {
                 long newestOffset = newestByKey.get(recordKeys.applyAsLong(row));
-                long removableOffset = partition.isTombstone(row) ? Long.MAX_VALUE : newestOffset;
+                long removableOffset = mayExpire(row) ? Long.MAX_VALUE : newestOffset;
                 boolean afterFinalRead = records.offset(row) == Event.UNKNOWN_OFFSET && !precedesFinalRead(row);
                 placements.add(new Placement(
                         row, afterFinalRead ? Long.MAX_VALUE : Math.min(removableOffset, unexplainedOffset)));

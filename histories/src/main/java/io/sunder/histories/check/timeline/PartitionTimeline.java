@@ -59,6 +59,13 @@ public final class PartitionTimeline {
         return phases;
     }
 
+    /** Returns the leader in the last reported state, or {@link ObservedState#NO_LEADER}. */
+    public int lastLeader() {
+        return phases.isEmpty()
+                ? ObservedState.NO_LEADER
+                : phases.get(phases.size() - 1).state().leader();
+    }
+
     /** Returns the elections in order. The first and the last may be unobserved. */
     public List<Election> elections() {
         return elections;

@@ -1,0 +1,53 @@
+package io.sunder.histories.check.index;
+
+import io.sunder.histories.history.Event;
+import io.sunder.histories.history.ReplicaLogs;
+import it.unimi.dsi.fastutil.longs.LongArrayList;
+import java.util.Arrays;
+
+/** The offsets at which one read of a replica found records. They are stored as ranges, so most reads need two numbers. */
+public final class ReplicaOffsets {
+    private final long requestEvent;
+    private final long event;
+    private final long start;
+    /** The first offset and the exclusive end of each range, ascending. */
+    private final long[] bounds;
+
+    ReplicaOffsets(Event response, int log, long requestEvent) {
+        ReplicaLogs read = response.replicaLogs();
+        this.requestEvent = requestEvent;
+        this.event = response.index();
+        this.start = read.start(log);
+        LongArrayList found = new LongArrayList(2);
+        int end = read.recordEnd(log);
+        int first = read.recordStart(log);
+        for (int i = first; i < end; i++) {
+            if (i + 1 == end || response.recordOffset(i + 1) != response.recordOffset(i) + 1) {
+                found.add(response.recordOffset(first));
+                found.add(response.recordOffset(i) + 1);
+                first = i + 1;
+            }
+        }
+        this.bounds = found.toLongArray();
+    }
+
+    long requestEvent() {
+        return requestEvent;
+    }
+
+    /** Returns the index of the event that completed the read. */
+    public long event() {
+        return event;
+    }
+
+    /** Returns the offset at which the read began. The log started at or below it. */
+    public long start() {
+        return start;
+    }
+
+    /** Returns whether the read found a record at an offset. */
+    public boolean has(long offset) {
+        int found = Arrays.binarySearch(bounds, offset);
+        return (found >= 0 ? found + 1 : -found - 1) % 2 == 1;
+    }
+}
