@@ -4,10 +4,11 @@ import io.sunder.histories.check.index.FinalReads;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.PartitionEvidence;
+import io.sunder.histories.check.rule.PartitionRules;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.ApplicationContract;
 import io.sunder.histories.history.Event;
-import io.sunder.histories.history.ValueIds;
 import io.sunder.histories.verdict.Findings.RecordValue;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
 
 /** The records that Sunder sent to the input topics of an application, by id. */
@@ -29,8 +31,10 @@ final class Inputs {
         COMMITTED,
         /** It was acknowledged or read, but the broker has lost or removed it. It may have been processed. */
         REMOVED,
-        /** Its send had an unknown outcome, and no read returned it. */
+        /** Its send had an unknown outcome, and no read returned it, but the log may have had it. */
         UNKNOWN,
+        /** Its send had an unknown outcome, the final read lacks it, and nothing can have removed it. */
+        UNWRITTEN,
         /** Its transaction was aborted. */
         ABORTED,
         /** Its send certainly failed. */
@@ -42,10 +46,19 @@ final class Inputs {
      *
      * @param offset its first offset in the final read, or else its last known offset; negative if there is none
      * @param key the value id of its key, or {@link Event#NO_RECORD_KEY}
-     * @param copies how often the final read returned it
+     * @param copies the number of offsets at which the application may have received it, as far as they are known
+     * @param mayHaveMoreCopies whether a retry may have written it at a further offset, which no client saw
      * @param events the events of its send and its last read
      */
-    record Input(RecordValue id, String partition, long offset, long key, Fate fate, int copies, List<Long> events) {
+    record Input(
+            RecordValue id,
+            String partition,
+            long offset,
+            long key,
+            Fate fate,
+            int copies,
+            boolean mayHaveMoreCopies,
+            List<Long> events) {
         /** Returns a description such as {@code offset 150 of orders-0}. */
         String describe() {
             return offset < 0 ? "input " + id + " of " + partition : "offset " + offset + " of " + partition;
@@ -84,9 +97,11 @@ final class Inputs {
         long finalRead = history.finalRead(number)
                 .map(FinalReads.PartitionFinalRead::requestEvent)
                 .orElse(history.expectations().complete() ? EventIndex.NEVER : Records.NONE);
+        PartitionEvidence evidence = PartitionEvidence.of(history, number);
+        IntPredicate mayBeUnseen = mayBeUnseen(evidence);
         for (int row = 0; row < records.size(); row++) {
             if (records.sent(row) && !records.isCopy(row)) {
-                Input input = input(history.values(), partition, row, finalRead);
+                Input input = input(evidence, row, finalRead, mayBeUnseen);
                 byId.put(input.id.text(), input);
                 if (input.fate == Fate.COMMITTED) {
                     committed
@@ -100,7 +115,35 @@ final class Inputs {
         }
     }
 
-    private static Input input(ValueIds values, PartitionIndex partition, int row, long finalReadEvent) {
+    /**
+     * Returns the test for a record that the application can have received at an offset at which no client saw it: an
+     * election or the cleanup policy removed it, or it lies beyond the end of the final read.
+     */
+    private static IntPredicate mayBeUnseen(PartitionEvidence partition) {
+        if (partition.finalRead().isEmpty()) {
+            return row -> true;
+        }
+        FinalReads.PartitionFinalRead read = partition.finalRead().get();
+        PartitionRules rules = PartitionRules.of(partition);
+        boolean truncated = !rules.losses()
+                .ofOffset(Event.UNKNOWN_OFFSET, EventIndex.NEVER - 1, EventIndex.NEVER)
+                .isForbidden();
+        boolean continues = partition.index().knownEndOffset() > read.targetOffset()
+                || !rules.endOffsets().heldBack(read).isForbidden()
+                || partition.history().cluster().application().catchUp().stream()
+                        .anyMatch(end -> end.value()
+                                        .offsets()
+                                        .getOrDefault(partition.index().name(), 0L)
+                                > read.targetOffset());
+        return row -> truncated
+                || continues
+                || partition.records().completed(row) == Records.NONE
+                || partition.records().completed(row) > read.requestEvent()
+                || rules.cleanup().mayHideCopy(row, read);
+    }
+
+    private static Input input(PartitionEvidence evidence, int row, long finalReadEvent, IntPredicate mayBeUnseen) {
+        PartitionIndex partition = evidence.index();
         Records records = partition.records();
         long[] offsets = records.occurrences(row)
                 .intStream()
@@ -108,25 +151,33 @@ final class Inputs {
                 .mapToLong(records::offset)
                 .sorted()
                 .toArray();
+        long committedCopies = records.occurrences(row)
+                .intStream()
+                .filter(copy -> evidence.committedEvent(copy) != EventIndex.NEVER)
+                .count();
         long known = records.offset(row) >= 0 ? records.offset(row) : records.claimedOffset(row);
         return new Input(
-                new RecordValue(values.text(records.value(row)), values.isInteger(records.value(row))),
+                evidence.value(row),
                 partition.name(),
                 offsets.length > 0 ? offsets[0] : known,
                 partition.sendAttributes().recordKey(row),
-                offsets.length > 0 ? Fate.COMMITTED : fateOfMissing(records, row),
-                offsets.length,
+                offsets.length > 0 ? Fate.COMMITTED : fateOfMissing(records, row, mayBeUnseen),
+                (int) Math.max(1, committedCopies),
+                evidence.mayBeRepeated(row) && mayBeUnseen.test(row),
                 LongStream.of(records.invoked(row), records.completed(row), records.lastRead(row))
                         .filter(event -> event != Records.NONE)
                         .boxed()
                         .toList());
     }
 
-    private static Fate fateOfMissing(Records records, int row) {
+    private static Fate fateOfMissing(Records records, int row, IntPredicate mayBeUnseen) {
         if (records.failed(row)) {
             return records.inTransaction(row) ? Fate.ABORTED : Fate.FAILED;
         }
-        return records.acked(row) || records.wasRead(row) ? Fate.REMOVED : Fate.UNKNOWN;
+        if (records.acked(row) || records.wasRead(row)) {
+            return Fate.REMOVED;
+        }
+        return mayBeUnseen.test(row) ? Fate.UNKNOWN : Fate.UNWRITTEN;
     }
 
     Optional<Input> withId(String id) {

@@ -12,7 +12,6 @@ import io.sunder.histories.history.ApplicationContract.ProcessingGuarantee;
 import io.sunder.histories.history.ApplicationEvent.CatchUp;
 import io.sunder.histories.history.ApplicationResult;
 import io.sunder.histories.history.ApplicationResult.Position;
-import io.sunder.histories.history.Contract;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,6 +34,7 @@ final class ResultComparison {
     private final ApplicationContract contract;
     private final Inputs inputs;
     private final Optional<CatchUp> catchUp;
+    private final CleanedOutput output;
     private final Map<Optional<String>, List<ApplicationResult>> expected = new LinkedHashMap<>();
     private final Map<Optional<String>, List<Recorded<ApplicationResult>>> actual = new LinkedHashMap<>();
     private final boolean comparesContent;
@@ -52,6 +52,7 @@ final class ResultComparison {
         this.history = history;
         this.contract = contract;
         this.inputs = inputs;
+        this.output = new CleanedOutput(history, contract, actualResults);
         this.catchUp = history.cluster().application().catchUp().map(Recorded::value);
         expectedResults.forEach(result ->
                 expected.computeIfAbsent(result.id(), id -> new ArrayList<>()).add(result));
@@ -93,8 +94,11 @@ final class ResultComparison {
 
     private void compare(Optional<String> id) {
         Optional<Input> input = inputOf(id);
-        if ((input.isEmpty() && mayBeOmitted(id))
-                || input.filter(Input::isOptional).isPresent()) {
+        if (input.isEmpty() && mayBeOmitted(id)) {
+            return;
+        }
+        if (input.filter(Input::isOptional).isPresent()) {
+            compareOptional(id, input);
             return;
         }
         boolean wasWritten = input.stream().allMatch(one -> one.fate() == Fate.COMMITTED);
@@ -104,6 +108,16 @@ final class ResultComparison {
             compare(id, input, wanted, found);
         } else if (found.isEmpty() || isFinished(input)) {
             compareLatest(id, input, wanted.subList(Math.max(0, wanted.size() - 1), wanted.size()), found);
+        }
+    }
+
+    /** An input that the application may not have seen needs no result, but has no more than any other. */
+    private void compareOptional(Optional<String> id, Optional<Input> input) {
+        List<ApplicationResult> allowed = contract.expected() == Expected.ONE_PER_INPUT
+                ? List.of(ApplicationResult.of(id.orElseThrow()))
+                : expected.getOrDefault(id, List.of());
+        if (contract.compare() == Compare.ALL) {
+            findDuplicates(id, input, countByContent(allowed), byContent(actual.getOrDefault(id, List.of())));
         }
     }
 
@@ -142,22 +156,17 @@ final class ResultComparison {
             Optional<Input> input,
             List<ApplicationResult> wanted,
             List<Recorded<ApplicationResult>> found) {
-        Map<Optional<String>, Long> wantedCounts =
-                wanted.stream().collect(Collectors.groupingBy(this::content, Collectors.counting()));
-        Map<Optional<String>, List<Recorded<ApplicationResult>>> byContent = found.stream()
-                .collect(Collectors.groupingBy(
-                        result -> content(result.value()), LinkedHashMap::new, Collectors.toList()));
+        Map<Optional<String>, Long> wantedCounts = countByContent(wanted);
+        Map<Optional<String>, List<Recorded<ApplicationResult>>> byContent = byContent(found);
+        findDuplicates(id, input, wantedCounts, byContent);
         long missing = wanted.size();
         List<Recorded<ApplicationResult>> wrong = new ArrayList<>();
         for (Map.Entry<Optional<String>, List<Recorded<ApplicationResult>>> same : byContent.entrySet()) {
             long count = wantedCounts.getOrDefault(same.getKey(), 0L);
-            long extra =
-                    same.getValue().size() - count * input.map(Input::copies).orElse(1);
+
             missing -= Math.min(count, same.getValue().size());
             if (count == 0) {
                 wrong.addAll(same.getValue());
-            } else if (extra > 0) {
-                duplicated(id, input, same.getValue(), extra);
             }
         }
         if (!wrong.isEmpty()) {
@@ -173,6 +182,31 @@ final class ResultComparison {
         if (missing > wrong.size()) {
             lost(id, input, missing - wrong.size());
         }
+    }
+
+    private Map<Optional<String>, Long> countByContent(List<ApplicationResult> results) {
+        return results.stream().collect(Collectors.groupingBy(this::content, Collectors.counting()));
+    }
+
+    private Map<Optional<String>, List<Recorded<ApplicationResult>>> byContent(
+            List<Recorded<ApplicationResult>> results) {
+        return results.stream()
+                .collect(Collectors.groupingBy(
+                        result -> content(result.value()), LinkedHashMap::new, Collectors.toList()));
+    }
+
+    private void findDuplicates(
+            Optional<String> id,
+            Optional<Input> input,
+            Map<Optional<String>, Long> wantedCounts,
+            Map<Optional<String>, List<Recorded<ApplicationResult>>> byContent) {
+        byContent.forEach((content, same) -> {
+            long allowed = wantedCounts.getOrDefault(content, 0L)
+                    * input.map(Input::copies).orElse(1);
+            if (allowed > 0 && same.size() > allowed) {
+                duplicated(id, input, same, same.size() - allowed);
+            }
+        });
     }
 
     private Optional<String> content(ApplicationResult result) {
@@ -201,7 +235,7 @@ final class ResultComparison {
                 .or(() -> input.filter(
                                 one -> inputs.reusedOffsets(one.partition()).contains(one.offset()))
                         .map(one -> "the broker had another input at " + one.describe() + " before"))
-                .or(this::cleanedOutput);
+                .or(() -> cleanedOutput(input, count));
         String description = (count == 1 ? "the result " : count + " results ") + subject(id, input)
                 + (count == 1 ? " is" : " are") + " missing, although the application has finished its input";
         anomalies.add(new ResultAnomaly(AnomalyKind.LOST_RESULT, ruling(doubt), input, List.of(), count, description));
@@ -211,11 +245,17 @@ final class ResultComparison {
             Optional<String> id, Optional<Input> input, List<Recorded<ApplicationResult>> copies, long extra) {
         Ruling ruling = contract.guarantee() == ProcessingGuarantee.AT_LEAST_ONCE
                 ? Ruling.permitted("the application guarantees at-least-once processing")
-                : ruling(doubtAboutAggregate(input)
-                        .or(() -> input.filter(one ->
-                                        !inputs.reusedOffsets(one.partition()).isEmpty())
-                                .map(one ->
-                                        "the broker truncated " + one.partition() + ", which can reset a consumer")));
+                : ruling(
+                        doubtAboutAggregate(input)
+                                .or(() -> input.filter(one -> !inputs.reusedOffsets(one.partition())
+                                                .isEmpty())
+                                        .map(one -> "the broker truncated " + one.partition()
+                                                + ", which can reset a consumer"))
+                                .or(
+                                        () -> input.filter(Input::mayHaveMoreCopies)
+                                                .map(
+                                                        one ->
+                                                                "a retry may have repeated the input at an offset that the broker has removed")));
         String description =
                 "the result " + subject(id, input) + " appears " + copies.size() + " times" + places(copies, ": at ");
         anomalies.add(new ResultAnomaly(AnomalyKind.DUPLICATE_RESULT, ruling, input, copies, extra, description));
@@ -247,6 +287,7 @@ final class ResultComparison {
     private static String whyNotExpected(Input input) {
         return switch (input.fate()) {
             case ABORTED -> ": the transaction of its input was aborted";
+            case UNWRITTEN -> ": the log lacks its input, and nothing can have removed it";
             case FAILED -> ": the send of its input failed";
             case COMMITTED, REMOVED, UNKNOWN -> "";
         };
@@ -258,16 +299,14 @@ final class ResultComparison {
                 : Optional.empty();
     }
 
-    private Optional<String> cleanedOutput() {
-        return contract.writes().stream()
-                .filter(topic -> {
-                    Contract output = history.contract(topic + "-0");
-                    return output.retention() == Contract.RecordRetention.LIMITED
-                            || (output.cleanupPolicy() == Contract.CleanupPolicy.COMPACT
-                                    && contract.compare() == Compare.ALL);
-                })
-                .map(topic -> "retention or compaction may have removed results from " + topic)
-                .findFirst();
+    /** Returns the doubt about some missing results if each of them fits an offset that was cleaned. */
+    private Optional<String> cleanedOutput(Optional<Input> input, long count) {
+        long sentEvent = input.map(one -> one.events().get(0)).orElse(0L);
+        Optional<String> doubt = output.place(sentEvent);
+        for (long placed = 1; placed < count && doubt.isPresent(); placed++) {
+            doubt = output.place(sentEvent);
+        }
+        return doubt;
     }
 
     private static Ruling ruling(Optional<String> doubt) {

@@ -40,7 +40,10 @@ final class ResultOrder {
             ApplicationResult result = results.get(place).value();
             Optional<Input> ordered = comparison
                     .inputOf(result.id())
-                    .filter(input -> input.copies() == 1 && input.key() != Event.NO_RECORD_KEY);
+                    .filter(input -> input.fate() == Inputs.Fate.COMMITTED
+                            && input.copies() == 1
+                            && !input.mayHaveMoreCopies()
+                            && input.key() != Event.NO_RECORD_KEY);
             if (ordered.isPresent()) {
                 Input input = ordered.get();
                 sequences

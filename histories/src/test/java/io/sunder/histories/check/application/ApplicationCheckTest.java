@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -96,7 +97,56 @@ class ApplicationCheckTest {
         assertEquals(
                 "1 unexpected-result violation",
                 check(new ApplicationRun("", sent + "fail\n"), output(10, 11, 12, 13)));
-        assertEquals("", check(new ApplicationRun("", sent + "info\n"), output(10, 11, 12, 13)));
+    }
+
+    @Test
+    void anInputOfUnknownOutcomeHasAResultOnlyIfItFitsIntoTheLog() throws IOException {
+        String sent = ApplicationRun.INPUT + "3: send in-0 13 of j\n3: info\n";
+        String replaced = sent + "1: send in-0 14 of j @ 4\n";
+        String cleaned = "2: end in-0=5\n2: assign-beginning in-0\n2: read in-0 2=12 4=14\n";
+        Supplier<ApplicationRun> compacted =
+                () -> new ApplicationRun("cleanup-policy=compact", replaced).finalRead(cleaned);
+
+        assertEquals("1 unexpected-result violation", check(new ApplicationRun("", sent), output(10, 11, 12, 13)));
+        assertEquals(
+                "",
+                check(
+                        new ApplicationRun("", sent).catchUp(CatchUp.reached(Map.of("in-0", 4L))),
+                        output(10, 11, 12, 13)));
+        assertEquals("", check(compacted.get(), output(12, 13, 14)));
+        assertEquals("1 duplicate-result violation", check(compacted.get(), output(12, 13, 13, 14)));
+    }
+
+    @Test
+    void aCompactedInputHasAtMostOneResult() throws IOException {
+        String cleaned = ApplicationRun.FINAL_READ.replace("0=10 ", "");
+        String retried = "1: send in-0 10 of k @ 0\n1: send in-0 11 of k @ 2\n";
+
+        assertEquals("", check(ApplicationRun.of("cleanup-policy=compact").finalRead(cleaned), output(10, 11, 12)));
+        assertEquals(
+                "2 duplicate-result violation",
+                check(ApplicationRun.of("cleanup-policy=compact").finalRead(cleaned), output(10, 10, 10, 11, 12)));
+        assertEquals(
+                "1 duplicate-result undecided, undecided-anomaly",
+                check(
+                        new ApplicationRun("cleanup-policy=compact idempotence=false", retried)
+                                .finalRead(cleaned.replace("1=11 2=12", "2=11")),
+                        output(10, 10, 11)));
+    }
+
+    @Test
+    void aMissingResultMustFitAnOffsetThatWasCleaned() throws IOException {
+        List<ApplicationResult> withoutFirst = output(10, 11, 12).subList(1, 3);
+        String undecided = "1 lost-result undecided, undecided-anomaly";
+
+        assertEquals(undecided, check(ApplicationRun.of("retention-ms=1000"), withoutFirst));
+        assertEquals(undecided, check(ApplicationRun.of("cleanup-policy=compact"), withoutFirst));
+        assertEquals("1 lost-result violation", check(ApplicationRun.of("retention-ms=9000"), withoutFirst));
+        assertEquals("1 lost-result violation", check(ApplicationRun.of("retention-ms=1000"), output(11, 12)));
+        assertEquals("1 lost-result violation", check(ApplicationRun.of("cleanup-policy=compact"), output(11, 12)));
+        assertEquals(
+                "1 lost-result violation, " + undecided,
+                check(ApplicationRun.of("retention-ms=1000"), output(11, 12).subList(1, 2)));
     }
 
     @Test
@@ -106,14 +156,11 @@ class ApplicationCheckTest {
     }
 
     @Test
-    void aLossIsUndecidedIfTheBrokerReusedTheOffsetOrCleansTheOutput() throws IOException {
+    void aLossIsUndecidedIfTheBrokerReusedTheOffset() throws IOException {
         ApplicationRun reused = new ApplicationRun("", ApplicationRun.INPUT + "1: send in-0 13 @ 2\n")
                 .finalRead(ApplicationRun.FINAL_READ.replace("2=12", "2=13"));
 
         assertEquals("1 lost-result undecided, undecided-anomaly", check(reused, output(10, 11, 12)));
-        assertEquals(
-                "1 lost-result undecided, undecided-anomaly",
-                check(ApplicationRun.of("cleanup-policy=compact"), output(11, 12)));
     }
 
     @Test
