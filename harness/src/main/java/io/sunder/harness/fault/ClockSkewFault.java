@@ -88,14 +88,17 @@ public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
         private static final Duration TOLERANCE = Duration.ofSeconds(1);
 
         private final Set<String> skewedClocks;
+        private final ContractListener contracts;
 
         ClockSkewInjection(FaultContext context) {
             super(context, nodes, List.of(Effect.CLOCK_SKEW));
             this.skewedClocks = context.lockedResources();
+            this.contracts = context.contracts();
         }
 
         @Override
         public void start() {
+            contracts.clocksSkewed(by);
             for (int id : ids) {
                 requireRunning(id, "skew the clock of");
                 injected.add(id);

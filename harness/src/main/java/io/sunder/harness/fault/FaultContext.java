@@ -27,6 +27,7 @@ public final class FaultContext {
     private final HealCheck healCheck;
     private Optional<VoterChanges> voterChanges = Optional.empty();
     private Optional<RunningTopics> topics = Optional.empty();
+    private ContractListener contracts = ContractListener.NONE;
     private Supplier<List<Instance>> instances = List::of;
     private final Set<String> lockedResources = ConcurrentHashMap.newKeySet();
 
@@ -51,6 +52,12 @@ public final class FaultContext {
     /** Enables the faults on the application's instances. Must be called before any fault is prepared. */
     public FaultContext withInstances(Supplier<List<Instance>> running) {
         instances = running;
+        return this;
+    }
+
+    /** Announces the skew of clocks to a listener. Must be called before any fault is prepared. */
+    public FaultContext withContractListener(ContractListener listener) {
+        contracts = listener;
         return this;
     }
 
@@ -132,6 +139,10 @@ public final class FaultContext {
                 .filter(instance -> InstanceNames.id(instance.number()) == id)
                 .findFirst()
                 .orElseThrow(() -> new FaultException("this run has no " + InstanceNames.nameOfId(id)));
+    }
+
+    ContractListener contracts() {
+        return contracts;
     }
 
     HealCheck healCheck() {

@@ -57,6 +57,7 @@ public final class KafkaAdministrator implements Administrator {
     private final PartitionRequests logs;
     private final List<Integer> nativeIds;
     private final LongSupplier nanoTime;
+    private ContractListener contracts = ContractListener.NONE;
 
     /**
      * Creates an administrator.
@@ -70,6 +71,12 @@ public final class KafkaAdministrator implements Administrator {
         this.admin = admin;
         this.logs = new PartitionRequests(admin);
         this.nanoTime = nanoTime;
+    }
+
+    /** Announces the changes of settings and replicas to a listener. Must be called before any request. */
+    public KafkaAdministrator withContractListener(ContractListener listener) {
+        contracts = listener;
+        return this;
     }
 
     @Override
@@ -102,6 +109,7 @@ public final class KafkaAdministrator implements Administrator {
 
     @Override
     public void reassign(String partitionName, List<Integer> replicas) {
+        contracts.replicasRequested(partitionName, Optional.of(replicas));
         await(
                 partitionName + " cannot be reassigned to " + replicas,
                 admin.alterPartitionReassignments(Map.of(
@@ -113,6 +121,7 @@ public final class KafkaAdministrator implements Administrator {
 
     @Override
     public Set<String> alterReassignments(Map<String, Optional<List<Integer>>> targets) {
+        targets.forEach(contracts::replicasRequested);
         Map<TopicPartition, Optional<NewPartitionReassignment>> requested = new LinkedHashMap<>();
         targets.forEach((name, replicas) -> requested.put(
                 PartitionNames.parse(name), replicas.map(ids -> new NewPartitionReassignment(toNativeIds(ids)))));
@@ -243,6 +252,7 @@ public final class KafkaAdministrator implements Administrator {
 
     @Override
     public void change(SettingsOwner owner, Map<String, Optional<String>> changes) {
+        contracts.settingsRequested(owner, changes);
         List<AlterConfigOp> operations = new ArrayList<>();
         changes.forEach((name, value) -> operations.add(new AlterConfigOp(
                 new ConfigEntry(name, value.orElse("")),

@@ -17,8 +17,8 @@ import java.util.random.RandomGenerator;
  * Kills nodes at the same instant, and drops or tears the writes that they had not fsynced. The heal restarts them. The
  * witness lists the damaged files.
  *
- * <p>Only a broker with records that were not fsynced is declared to lose data. So the fault excuses nothing if a topic
- * is flushed after each append, or on a controller, which must fsync whatever it acknowledges.
+ * <p>The topics' settings decide which records may be lost. The brokers' state only narrows that: one that has fsynced
+ * all its records is not declared to lose data, and neither is a controller, which must fsync whatever it acknowledges.
  */
 public record PowerLossFault(Selector nodes) implements NodeFault {
     static final FaultKind KIND = FaultKind.ofNodes(
@@ -61,7 +61,7 @@ public record PowerLossFault(Selector nodes) implements NodeFault {
 
         @Override
         public FaultEffects effects() {
-            return super.effects().and(Effect.DATA_LOSS.on(losingRecords));
+            return super.effects().and(Effect.DATA_LOSS.on(losingRecords)).and(Effect.POWER_LOSS.on(losingRecords));
         }
 
         @Override

@@ -46,7 +46,7 @@ public final class BuiltInMetadataDecoder implements MetadataDecoder {
                 image.put(partition, state(partition, in));
             } else if (type == BROKER && image.hasBrokers()) {
                 image.put(broker(in));
-            } else if (type == SETTINGS && image.hasBrokers()) {
+            } else if (type == SETTINGS) {
                 configure(in, image);
             }
         } catch (IOException e) {

@@ -45,7 +45,8 @@ public final class KafkaMetadataDecoder implements MetadataDecoder {
             MetadataRecordType.REMOVE_TOPIC_RECORD,
             MetadataRecordType.PARTITION_RECORD,
             MetadataRecordType.PARTITION_CHANGE_RECORD,
-            MetadataRecordType.CLEAR_ELR_RECORD);
+            MetadataRecordType.CLEAR_ELR_RECORD,
+            MetadataRecordType.CONFIG_RECORD);
 
     private static final List<MetadataRecordType> ALL_TYPES = Stream.concat(
                     PARTITION_TYPES.stream(),
@@ -54,8 +55,7 @@ public final class KafkaMetadataDecoder implements MetadataDecoder {
                             MetadataRecordType.UNREGISTER_BROKER_RECORD,
                             MetadataRecordType.BROKER_REGISTRATION_CHANGE_RECORD,
                             MetadataRecordType.FENCE_BROKER_RECORD,
-                            MetadataRecordType.UNFENCE_BROKER_RECORD,
-                            MetadataRecordType.CONFIG_RECORD))
+                            MetadataRecordType.UNFENCE_BROKER_RECORD))
             .toList();
 
     @Override

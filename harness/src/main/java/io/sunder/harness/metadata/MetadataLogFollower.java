@@ -57,6 +57,7 @@ public final class MetadataLogFollower implements AutoCloseable {
     private final List<ControllerConnection> order;
 
     private final CommittedVoters voters;
+    private final List<DynamicSettings> settings = new ArrayList<>();
     private volatile QuorumView quorum;
     private PartitionImage image = new PartitionImage();
     private Position position = Position.START;
@@ -121,6 +122,13 @@ public final class MetadataLogFollower implements AutoCloseable {
     /** Returns the directory id and the endpoints of a current or former voter. Any thread may call it. */
     public Optional<VotersRecord.Voter> voter(int id) {
         return voters.describe(id);
+    }
+
+    /** Returns each state of the settings since the previous call, in log order. A gap has only its last state. */
+    public List<DynamicSettings> drainSettings() {
+        List<DynamicSettings> drained = List.copyOf(settings);
+        settings.clear();
+        return drained;
     }
 
     /** Returns the voter sets that the polls have read since the previous call, in log order. */
@@ -202,6 +210,7 @@ public final class MetadataLogFollower implements AutoCloseable {
         }
         Update update =
                 new Update(loading ? List.of() : changes, image.states(), loading, caughtUp && isConfirmed(leader));
+        image.changedSettings().ifPresent(settings::add);
         loading = false;
         return Optional.of(update);
     }
@@ -237,6 +246,9 @@ public final class MetadataLogFollower implements AutoCloseable {
                 throw new IllegalStateException("the next batch starts at offset " + batch.baseOffset());
             }
             apply(batch, batch.baseOffset());
+            if (!loading) {
+                image.changedSettings().ifPresent(settings::add);
+            }
             position = new Position(batch.nextOffset(), batch.partitionLeaderEpoch());
         }
     }

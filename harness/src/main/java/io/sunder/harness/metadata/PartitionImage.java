@@ -3,23 +3,33 @@ package io.sunder.harness.metadata;
 import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.trace.MetadataChange;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.TopicConfig;
 
 /** The partition states that result from a prefix of the metadata log, and the changes that led to them. */
 public final class PartitionImage {
-    /** The dynamic settings that affect replication guarantees. Other settings can be credentials. */
-    static final List<String> SETTINGS = List.of(
+    /** The dynamic settings that a listener receives, because they affect replication. */
+    private static final List<String> REPORTED_SETTINGS = List.of(
             TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG,
             TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,
             TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG);
+
+    /** The dynamic settings that the image keeps. Other settings can be credentials. */
+    static final List<String> SETTINGS = Stream.of(
+                    REPORTED_SETTINGS, DynamicSettings.BROKER_NAMES.keySet(), DynamicSettings.BROKER_NAMES.values())
+            .flatMap(Collection::stream)
+            .distinct()
+            .sorted()
+            .toList();
 
     /** A new state of a partition. */
     public record Change(TopicPartition partition, PartitionState state) {}
@@ -41,8 +51,9 @@ public final class PartitionImage {
     private final Map<Setting, String> settings = new HashMap<>();
     private final Map<TopicPartition, List<Uuid>> directories = new HashMap<>();
     private final List<Change> changes = new ArrayList<>();
+    private boolean settingsChanged = true;
 
-    /** Creates an image of the partitions only, which keeps their changes for {@link #drainChanges}. */
+    /** Creates an image of the partitions and settings, which keeps their changes for {@link #drainChanges}. */
     PartitionImage() {
         this.listener = Optional.empty();
     }
@@ -51,12 +62,12 @@ public final class PartitionImage {
         this.listener = Optional.of(listener);
     }
 
-    /** Returns an image that also follows brokers and settings, and passes each change to a listener. */
+    /** Returns an image that also follows brokers, and passes each change to a listener. */
     public static PartitionImage withBrokers(Listener listener) {
         return new PartitionImage(listener);
     }
 
-    /** Returns whether the records of brokers and settings must be decoded. */
+    /** Returns whether the records of brokers must be decoded. */
     boolean hasBrokers() {
         return listener.isPresent();
     }
@@ -64,6 +75,7 @@ public final class PartitionImage {
     void addTopic(Uuid id, String name) {
         topics.put(id, name);
         ids.put(name, id);
+        settingsChanged = true;
         listener.ifPresent(present -> present.topicCreated(id, name));
     }
 
@@ -123,7 +135,10 @@ public final class PartitionImage {
         Setting setting = new Setting(config.topic(), config.broker(), config.name());
         if (SETTINGS.contains(config.name()) && !config.value().equals(settings.getOrDefault(setting, ""))) {
             settings.put(setting, config.value());
-            report(config);
+            settingsChanged = true;
+            if (REPORTED_SETTINGS.contains(config.name())) {
+                report(config);
+            }
         }
     }
 
@@ -162,5 +177,28 @@ public final class PartitionImage {
         List<Change> drained = List.copyOf(changes);
         changes.clear();
         return drained;
+    }
+
+    /** Returns the current settings, unless they and the topics are those of the previous call. */
+    Optional<DynamicSettings> changedSettings() {
+        if (!settingsChanged) {
+            return Optional.empty();
+        }
+        settingsChanged = false;
+        Map<String, DynamicSettings.TopicEntry> ofTopics = new HashMap<>();
+        partitions.forEach((partition, state) -> ofTopics.computeIfAbsent(
+                partition.topic(),
+                name -> new DynamicSettings.TopicEntry(
+                        state.replicas().size(), values(name, DynamicSettings.ALL_BROKERS))));
+        Map<Integer, Map<String, String>> ofBrokers = new HashMap<>();
+        settings.keySet().forEach(setting -> ofBrokers.computeIfAbsent(setting.broker(), id -> values("", id)));
+        return Optional.of(new DynamicSettings(ofTopics, ofBrokers));
+    }
+
+    private Map<String, String> values(String topic, int broker) {
+        Map<String, String> values = new HashMap<>();
+        SETTINGS.forEach(name -> values.put(name, settings.getOrDefault(new Setting(topic, broker, name), "")));
+        values.values().removeIf(String::isEmpty);
+        return values;
     }
 }

@@ -1,6 +1,7 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.fault.Administrator;
+import io.sunder.harness.fault.ContractListener;
 import io.sunder.harness.fault.KafkaAdministrator;
 import io.sunder.harness.yaml.Suggestion;
 import io.sunder.histories.history.HistoryRecorder;
@@ -69,8 +70,8 @@ final class ClusterAdmin implements AutoCloseable {
     }
 
     /** Returns the admin operations for faults, backed by the same client. {@code nanoTime} is a monotonic clock. */
-    Administrator administrator(LongSupplier nanoTime) {
-        return new KafkaAdministrator(admin, brokers.nodeIds(), nanoTime);
+    Administrator administrator(LongSupplier nanoTime, ContractListener contracts) {
+        return new KafkaAdministrator(admin, brokers.nodeIds(), nanoTime).withContractListener(contracts);
     }
 
     /** Returns the queries of the coordinators, backed by the same client and recorded as the given process. */

@@ -43,6 +43,9 @@ final class ControllerObserver implements AutoCloseable {
 
     private boolean upToDate;
 
+    /** The changes that no poll has read yet were committed after all events below this index. */
+    private long readUntilEvent;
+
     ControllerObserver(BrokerCluster cluster) {
         this.replicated = cluster.controllerAddresses().size() > 1;
         this.follower = cluster.target()
@@ -66,7 +69,7 @@ final class ControllerObserver implements AutoCloseable {
     }
 
     /** Records the changes since the last poll, and confirms the unchanged states of the watched topics. */
-    synchronized void poll(RunJournal journal, Predicate<String> watchedTopics) {
+    synchronized void poll(RunJournal journal, Predicate<String> watchedTopics, ContractObserver contracts) {
         long asOfEvent = journal.nextIndex();
         Optional<Update> polled = follower.flatMap(MetadataLogFollower::poll);
         upToDate = polled.filter(Update::upToDate).isPresent();
@@ -74,6 +77,8 @@ final class ControllerObserver implements AutoCloseable {
             events(update, asOfEvent, watchedTopics).forEach(reports -> journal.observed(Source.CONTROLLER, reports));
             update.states().forEach((partition, state) -> topics.putIfAbsent(state.topicId(), partition.topic()));
         });
+        follower.ifPresent(log -> log.drainSettings().forEach(state -> contracts.committed(state, readUntilEvent)));
+        readUntilEvent = upToDate ? asOfEvent : readUntilEvent;
         follower.filter(any -> replicated).ifPresent(log -> recordVoters(log, journal));
     }
 

@@ -1,8 +1,10 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.metadata.DynamicSettings;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.PartitionName;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,8 +71,10 @@ final class InternalTopics {
         if (replicas.isEmpty() || minIsr.isEmpty()) {
             return Optional.empty();
         }
-        Map<String, String> config =
-                Map.of(MIN_ISR, Integer.toString(minIsr.getAsInt()), UNCLEAN, unclean, "cleanup.policy", "compact");
+        Map<String, String> config = new HashMap<>(DynamicSettings.inherited(broker));
+        config.keySet().retainAll(List.of("flush.messages"));
+        config.putAll(
+                Map.of(MIN_ISR, Integer.toString(minIsr.getAsInt()), UNCLEAN, unclean, "cleanup.policy", "compact"));
         int partitions = count(broker, prefix + ".num.partitions").orElse(1);
         return Optional.of(new TopicSpec(name, partitions, replicas.getAsInt(), List.of(), config));
     }

@@ -17,7 +17,7 @@ import io.sunder.harness.target.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -115,9 +115,16 @@ final class KafkaFit {
                 scenario.cluster().properties().getOrDefault(LOG_PREFIX + CLEANUP_POLICY_CONFIG, CLEANUP_POLICY_DELETE);
         return Stream.concat(
                         Stream.of(topic.config().getOrDefault(CLEANUP_POLICY_CONFIG, inherited)),
-                        RunHeader.configChanges(topic, scenario).stream()
-                                .map(settings -> settings.get(CLEANUP_POLICY_CONFIG))
-                                .filter(Objects::nonNull))
+                        plannedPolicies(topic, scenario))
                 .allMatch(policy -> policy.strip().equals(CLEANUP_POLICY_COMPACT));
+    }
+
+    /** Returns each {@code cleanup.policy} that the scenario's faults may give a topic. */
+    static Stream<String> plannedPolicies(TopicSpec topic, Scenario scenario) {
+        return scenario.faults().stream()
+                .flatMap(spec -> spec.fault() instanceof ConfigFault change
+                                && change.topic().equals(Optional.of(topic.name()))
+                        ? Stream.ofNullable(change.settings().get(CLEANUP_POLICY_CONFIG))
+                        : Stream.empty());
     }
 }

@@ -6,7 +6,6 @@ import io.sunder.harness.target.Target;
 import io.sunder.histories.history.NodeEvent;
 import io.sunder.histories.history.ObserverEvent.Source;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -41,7 +41,7 @@ public final class Observer implements AutoCloseable {
     /** {@code asOfEvent} is the next unused event index when the request was sent. */
     private record Response(long nanos, long asOfEvent, Map<String, PartitionView> states, Map<String, Long> served) {}
 
-    private final List<ObserverConnection> connections = new ArrayList<>();
+    private final List<ObserverConnection> connections = new CopyOnWriteArrayList<>();
     private final Map<Integer, Response> responses = new ConcurrentHashMap<>();
     private final Set<String> watched = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService threads;
@@ -101,6 +101,21 @@ public final class Observer implements AutoCloseable {
         for (int broker : brokers.numbers()) {
             ReplicaPoller poller = new ReplicaPoller(broker, connect(broker), partitions);
             repeat(OFFSETS_INTERVAL, () -> journal.observed(Source.REPLICA, poller.poll(journal.nextIndex())));
+        }
+    }
+
+    /** Starts asking each broker for the settings of the topics that {@code contracts} awaits. */
+    void pollSettings(ContractObserver contracts) {
+        for (int broker : brokers.numbers()) {
+            ObserverConnection connection = connect(broker);
+            repeat(INTERVAL, () -> {
+                for (String topic : contracts.awaited(broker)) {
+                    long asOfEvent = nextIndex.getAsLong();
+                    connection
+                            .settings(topic)
+                            .ifPresent(report -> contracts.reported(broker, topic, report, asOfEvent));
+                }
+            });
         }
     }
 

@@ -1,6 +1,7 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.fault.LogDirState;
+import io.sunder.harness.metadata.DynamicSettings;
 import io.sunder.harness.run.ClusterView.PartitionView;
 import io.sunder.workloads.client.BrokerConnection;
 import io.sunder.workloads.client.PartitionNames;
@@ -19,6 +20,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsResult;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -28,6 +32,8 @@ import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartit
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.DescribeConfigsRequest;
+import org.apache.kafka.common.requests.DescribeConfigsResponse;
 import org.apache.kafka.common.requests.DescribeLogDirsRequest;
 import org.apache.kafka.common.requests.DescribeLogDirsResponse;
 import org.apache.kafka.common.requests.FetchRequest;
@@ -57,10 +63,12 @@ final class ObserverConnection implements Closeable {
     record AllTopics(Map<String, PartitionView> partitions, Map<String, Uuid> ids) {}
 
     private final Brokers brokers;
+    private final int broker;
     private final BrokerConnection connection;
 
     ObserverConnection(Brokers brokers, int broker, Duration timeout) {
         this.brokers = brokers;
+        this.broker = broker;
         this.connection = brokers.connect(broker, timeout);
     }
 
@@ -84,6 +92,42 @@ final class ObserverConnection implements Closeable {
         return send(MetadataRequest.Builder.forTopicIds(Set.of(id)), MetadataResponse.class).stream()
                 .flatMap(response -> response.data().topics().stream())
                 .anyMatch(topic -> topic.errorCode() == 0);
+    }
+
+    /** Returns the settings that the broker has for a topic; empty if it does not report them. */
+    Optional<ContractObserver.Report> settings(String topic) {
+        return configuration(ConfigResource.Type.TOPIC, topic, DynamicSettings.BROKER_NAMES.keySet())
+                .flatMap(config -> {
+                    String nodeId = Integer.toString(brokers.nodeId(broker));
+                    configuration(ConfigResource.Type.BROKER, nodeId, Set.of(DynamicSettings.PRODUCER_ID_EXPIRATION))
+                            .ifPresent(config::putAll);
+                    return describe(List.of(topic))
+                            .map(views -> new ContractObserver.Report(
+                                    config,
+                                    views.values().stream()
+                                            .map(view -> view.replicas().size())
+                                            .filter(count -> count > 0)
+                                            .toList()));
+                });
+    }
+
+    private Optional<Map<String, String>> configuration(ConfigResource.Type type, String name, Set<String> keys) {
+        var resource = new DescribeConfigsResource()
+                .setResourceType(type.id())
+                .setResourceName(name)
+                .setConfigurationKeys(keys.stream().sorted().toList());
+        var request = new DescribeConfigsRequestData().setResources(List.of(resource));
+        return send(new DescribeConfigsRequest.Builder(request), DescribeConfigsResponse.class).stream()
+                .flatMap(response -> response.data().results().stream())
+                .filter(result -> result.errorCode() == 0)
+                .findFirst()
+                .map(result -> {
+                    Map<String, String> values = new HashMap<>();
+                    result.configs().stream()
+                            .filter(entry -> entry.value() != null && keys.contains(entry.name()))
+                            .forEach(entry -> values.put(entry.name(), entry.value()));
+                    return values;
+                });
     }
 
     /** Returns the broker's log directories with all their replicas; empty if the request times out. */

@@ -1,7 +1,5 @@
 package io.sunder.harness.run;
 
-import io.sunder.harness.fault.ConfigFault;
-import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Lifetimes;
@@ -9,22 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Derives the {@link Lifetimes} and the delivery count limit of a topic's contract from the settings of a run. */
 final class RunLifetimes {
     private RunLifetimes() {}
 
-    /** Returns the lifetimes under a topic configuration, with the shortest times that any broker has during the run. */
+    /** Returns the lifetimes under a topic configuration, with the shortest times that any broker has. */
     static Lifetimes of(Map<String, String> topicConfig, Scenario scenario) {
         List<Map<String, String>> topic = List.of(topicConfig);
-        List<Map<String, String>> brokers = Stream.concat(
-                        Stream.of(scenario.cluster().properties()),
-                        scenario.faults().stream()
-                                .map(FaultSpec::fault)
-                                .filter(ConfigFault.class::isInstance)
-                                .map(fault -> ((ConfigFault) fault).settings()))
-                .toList();
+        List<Map<String, String>> brokers = List.of(scenario.cluster().properties(), topicConfig);
         OptionalLong offsetsMinutes = lowest(brokers, "offsets.retention.minutes");
         return new Lifetimes(
                 lowest(topic, "delete.retention.ms").orElse(0),

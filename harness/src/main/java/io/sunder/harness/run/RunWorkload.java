@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Derives the workload's settings and addresses from a scenario. */
 final class RunWorkload {
@@ -104,8 +103,8 @@ final class RunWorkload {
                 initial.putIfAbsent(CLEANUP_POLICY, value);
             }
         });
-        return Stream.concat(Stream.of(initial), RunHeader.configChanges(topic, scenario).stream())
-                .anyMatch(settings -> isCompact(settings.getOrDefault(CLEANUP_POLICY, "")));
+        return isCompact(initial.getOrDefault(CLEANUP_POLICY, ""))
+                || KafkaFit.plannedPolicies(topic, scenario).anyMatch(RunWorkload::isCompact);
     }
 
     private static boolean isCompact(String policy) {

@@ -21,6 +21,7 @@ import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.NemesisEvent.NoteKind;
 import io.sunder.histories.history.ObserverEvent.Source;
+import io.sunder.histories.history.Provenance;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.workloads.client.AdapterHello;
 import io.sunder.workloads.client.ClientDefaults;
@@ -217,7 +218,9 @@ public final class ScenarioRun {
                 ClusterAdmin admin = new ClusterAdmin(bed.brokers());
                 ControllerObserver controller = new ControllerObserver(bed.cluster());
                 Observer observer = new Observer(bed.brokers(), target.recoveryCriterion(), watched, clock::nanoTime)) {
-            HistoryHeader header = prepare(bed, admin, topics, observer, directory, listener, clients.hello());
+            TopicContracts initial = prepare(bed, admin, topics, observer, directory, listener, clients.hello());
+            Provenance provenance = RunProvenance.of(settings, describeNodes(bed, admin, topics), clients.hello());
+            HistoryHeader header = RunHeader.of(initial.scenario(), directory, initial.settings(), provenance);
             controller.skipToEnd();
             long traceBytes = (long) scenario.limits().traceMb() << 20;
             try (RunJournal journal = new RunJournal(directory.history(), header, console, clock);
@@ -234,11 +237,12 @@ public final class ScenarioRun {
                 boolean allTopics =
                         listener.hasExternalClients() || header.application().isPresent();
                 Predicate<String> recorded = topic -> allTopics || observer.watches(topic);
-                ServerLogs logs =
-                        recordClusterState(bed, observer, () -> controller.poll(journal, recorded), journal, directory);
-                new WorkloadPhase(context(directory), bed, admin, observer, controller, journal, listener)
+                ContractObserver contracts = ContractObserver.start(initial, bed, topics, observer, journal, allTopics);
+                Runnable pollController = () -> controller.poll(journal, recorded, contracts);
+                ServerLogs logs = recordClusterState(bed, observer, pollController, journal, directory);
+                new WorkloadPhase(context(directory), bed, admin, observer, controller, contracts, journal, listener)
                         .execute(clients, nodes, topics);
-                controller.poll(journal, recorded);
+                pollController.run();
                 conclusion(directory).saveEvidence("the nodes' last log lines", () -> logs.poll(journal.elapsed()));
                 if (target.jvm().isPresent()) {
                     logs.unusableLogs().ifPresent(warning -> journal.note(NoteKind.WARNING, List.of(warning)));
@@ -253,7 +257,7 @@ public final class ScenarioRun {
     }
 
     /** Creates the topics, and reads the cluster's capabilities and effective settings. */
-    private HistoryHeader prepare(
+    private TopicContracts prepare(
             TestBed bed,
             ClusterAdmin admin,
             RunTopics topics,
@@ -290,16 +294,14 @@ public final class ScenarioRun {
                 || (admin.supports(ApiKeys.UPDATE_FEATURES) && admin.hasEligibleLeaderReplicas());
         List<TopicSpec> internal =
                 InternalTopics.describe(scenario.workload().kind().coordinatorTopics(), view, topics);
-        return RunHeader.of(
+        return new TopicContracts(
                 actual,
-                directory,
                 new RunHeader.EffectiveSettings(
                         configurations,
                         internal,
                         eligibleLeaders,
                         listener.hasExternalClients(),
-                        hello.map(AdapterHello::orderedSends).orElse(true)),
-                RunProvenance.of(settings, describeNodes(bed, admin, topics), hello));
+                        hello.map(AdapterHello::orderedSends).orElse(true)));
     }
 
     /** Reads a broker's configuration, and warns of the scenario's properties that the broker ignores. */

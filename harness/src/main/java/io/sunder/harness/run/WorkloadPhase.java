@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.fault.ContractListener;
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.nemesis.FaultScheduler;
 import io.sunder.harness.nemesis.InjectedFault;
@@ -49,6 +50,7 @@ final class WorkloadPhase {
             ClusterAdmin admin,
             Observer observer,
             ControllerObserver controllers,
+            ContractListener contracts,
             RunJournal journal,
             RunListener listener) {
         this.run = run;
@@ -63,7 +65,9 @@ final class WorkloadPhase {
         this.roles = new ObservedRoles(bed, scenario, observer, controllers, admin, topics::partitions);
         this.schedule = new ScheduleFile(run.settings(), roles::replicas);
         this.time = new ScheduleClock(journal::elapsed, run.clock());
-        this.faults = new FaultContext(bed.cluster(), bed.mesh(), roles, admin.administrator(run.clock()::nanoTime))
+        this.faults = new FaultContext(
+                        bed.cluster(), bed.mesh(), roles, admin.administrator(run.clock()::nanoTime, contracts))
+                .withContractListener(contracts)
                 .withVoterChanges(new QuorumAdmin(bed.cluster(), controllers))
                 .withInstances(bed::instances)
                 .withTopics(topics);

@@ -64,7 +64,7 @@ class FaultEffectsTest {
             fail-log-dir: {nodes: 2, log-dir: a, replace: true}       | {"log-dir-failure":[2],"crash":[2],"data-loss":[2]}
             move-replicas: [1, 2]                                     | {"log-dir-move":[1,2]}
             disk-full: {nodes: 2, megabytes: 32}                      | {"shutdown":[2],"exit":[2]}
-            power-loss: [1, 2]                                        | {"crash":[1,2],"data-loss":[1]}
+            power-loss: [1, 2]                                        | {"crash":[1,2],"data-loss":[1],"power-loss":[1]}
             disk-error: {nodes: 2, operation: write}                  | {"crash":[2],"exit":[2]}
             slow-disk: {nodes: 2}                                     | {"slowdown":[2]}
             remote-store-error: [1, 2]                                | {}

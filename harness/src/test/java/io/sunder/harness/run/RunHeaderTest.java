@@ -12,8 +12,6 @@ import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.CleanupPolicy;
-import io.sunder.histories.history.Contract.RecordRetention;
-import io.sunder.histories.history.Contract.RetentionLimits;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Lifetimes;
 import java.nio.file.Path;
@@ -114,51 +112,12 @@ class RunHeaderTest {
     }
 
     @Test
-    void aConfigFaultWeakensOnlyItsOwnTopic() {
-        HistoryHeader header = header("""
-                topics: [{name: a, config: {retention.bytes: 9000}}, {name: b}]
-                faults:
-                  - {at: 1s, config: {topic: a, set: {retention.bytes: 5000, retention.ms: -1}}}
-                  - {at: 2s, config: {topic: a, set: {unclean.leader.election.enable: "true"}}}
-                """);
-        assertEquals(
-                Optional.of(new RetentionLimits(604_800_000, 5000, 258)),
-                header.judgedBy("a-0").retentionLimits());
-        assertTrue(header.judgedBy("a-0").uncleanLeaderElection());
-        assertFalse(header.judgedBy("b-0").uncleanLeaderElection());
-        assertEquals(RecordRetention.UNLIMITED, header.judgedBy("b-0").retention());
-    }
-
-    @Test
-    void twoConfigFaultsCanEnableRetentionTogether() {
-        HistoryHeader header = header("""
-                topics: [{name: a, config: {cleanup.policy: compact}}]
-                faults:
-                  - {at: 1s, config: {topic: a, set: {retention.ms: 100}}}
-                  - {at: 2s, config: {topic: a, set: {cleanup.policy: delete}}}
-                """);
-        assertEquals(100, header.contract().retentionLimits().orElseThrow().retentionMs());
-    }
-
-    @Test
-    void eachLifetimeIsTheShortestOfTheRun() {
+    void eachLifetimeIsTheShortestOfAnyBroker() {
         HistoryHeader header = header("""
                 topics: [{name: a, config: {cleanup.policy: compact, delete.retention.ms: 900, min.compaction.lag.ms: 7}}]
                 properties: {producer.id.expiration.ms: 5000, producer.id.expiration.ms@2: 4000, offsets.retention.minutes: 2}
-                faults: [{at: 1s, config: {topic: a, set: {delete.retention.ms: 100}}}]
                 """);
-        assertEquals(new Lifetimes(100, 7, 4_000, 120_000), header.contract().lifetimes());
-    }
-
-    @Test
-    void aClockThatIsFarAheadMakesTheDefaultRetentionEffective() {
-        String skew = "faults: [{at: 1s, clock-skew: {nodes: 1, by: %s}}]";
-        assertEquals(
-                RecordRetention.UNLIMITED,
-                header(skew.formatted("10m")).contract().retention());
-        assertEquals(
-                RecordRetention.LIMITED,
-                header(skew.formatted("12000m")).contract().retention());
+        assertEquals(new Lifetimes(900, 7, 4_000, 120_000), header.contract().lifetimes());
     }
 
     @Test
@@ -198,16 +157,30 @@ class RunHeaderTest {
     }
 
     @Test
-    void aConfigFaultCanWeakenTheContract() {
-        HistoryHeader weaker = header("""
+    void aPlannedFaultChangesNothing() {
+        HistoryHeader planned = header("""
                 faults:
-                  - {at: 1s, config: {topic: orders, set: {unclean.leader.election.enable: "true"}}}
-                  - {at: 2s, config: {topic: orders, set: {min.insync.replicas: 1}}}
+                  - {at: 1s, config: {topic: orders, set: {min.insync.replicas: 1, retention.ms: 100}}}
+                  - {at: 2s, config: {brokers: all, set: {producer.id.expiration.ms: 100}}}
+                  - {at: 3s, reassign: {partition: orders-0, to: [1]}}
+                  - {at: 4s, clock-skew: {nodes: 1, by: 12000m}}
                 """);
-        assertTrue(weaker.contract().uncleanLeaderElection());
-        assertEquals(1, weaker.contract().minInsyncReplicas());
 
-        HistoryHeader stricter = header("faults: [{at: 1s, config: {topic: orders, set: {min.insync.replicas: 3}}}]");
-        assertEquals(2, stricter.contract().minInsyncReplicas());
+        assertEquals(header("").contract(), planned.contract());
+    }
+
+    @Test
+    void onlyATopicThatAllBrokersFlushHasAFlushInterval() {
+        HistoryHeader header = header("topics: [{name: a, config: {flush.messages: 1}}, {name: b}]");
+        assertEquals(1, header.contract("a-0").flushMessages());
+        assertEquals(Contract.NEVER_FLUSHED, header.contract("b-0").flushMessages());
+
+        Map<String, Map<String, String>> reported = Map.of("orders", Map.of("flush.messages", "1"));
+        assertEquals(1, header("", reported).contract().flushMessages());
+        assertEquals(
+                Contract.NEVER_FLUSHED,
+                header("properties: {log.flush.interval.messages@1: 1}", reported)
+                        .contract()
+                        .flushMessages());
     }
 }

@@ -3,6 +3,7 @@ package io.sunder.histories.explain;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.history.ApplicationEvent;
+import io.sunder.histories.history.ContractEvent;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.FaultEvent;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
@@ -63,6 +64,8 @@ final class ClusterTrace implements HistoryVisitor {
             add(event, Kind.CLUSTER, "the wait for recovery ends");
         } else if (value instanceof ApplicationEvent application) {
             add(event, Kind.CLUSTER, application.describe());
+        } else if (value instanceof ContractEvent contract) {
+            add(event, Kind.CLUSTER, contract.describe());
         } else if (value instanceof QuorumEvent quorum) {
             add(event, Kind.CLUSTER, quorum.describe());
         }

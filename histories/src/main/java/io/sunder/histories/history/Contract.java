@@ -32,6 +32,7 @@ import java.util.Optional;
  * @param lifetimes the times before which the log cleaner removes nothing, and producer ids and offsets do not expire
  * @param resetsToEarliest whether a member of a consumer group starts at the log start offset if the group has no offset
  * @param deliveryCountLimit the number of delivery attempts after which a share group archives a record
+ * @param flushMessages the topic's {@code flush.messages}, at least 1; or {@link #NEVER_FLUSHED}
  */
 public record Contract(
         Acks acks,
@@ -50,9 +51,13 @@ public record Contract(
         boolean orderedSends,
         Lifetimes lifetimes,
         boolean resetsToEarliest,
-        int deliveryCountLimit) {
+        int deliveryCountLimit,
+        long flushMessages) {
     /** Kafka's default {@code group.share.delivery.count.limit}. */
     public static final int DEFAULT_DELIVERY_COUNT_LIMIT = 5;
+
+    /** Kafka's default {@code flush.messages}, with which no append waits for an fsync. */
+    public static final long NEVER_FLUSHED = Long.MAX_VALUE;
 
     public Contract {
         if (minInsyncReplicas < 1 || replicationFactor < 1) {
@@ -61,6 +66,9 @@ public record Contract(
         }
         if (deliveryCountLimit < 1) {
             throw new IllegalArgumentException("delivery-count-limit must be at least 1, got " + deliveryCountLimit);
+        }
+        if (flushMessages < 1) {
+            throw new IllegalArgumentException("flush-messages must be at least 1, got " + flushMessages);
         }
         if (retention == RecordRetention.UNLIMITED) {
             retentionLimits = Optional.empty();
@@ -101,7 +109,8 @@ public record Contract(
                 true,
                 Lifetimes.DEFAULT,
                 false,
-                DEFAULT_DELIVERY_COUNT_LIMIT);
+                DEFAULT_DELIVERY_COUNT_LIMIT,
+                NEVER_FLUSHED);
     }
 
     /**
@@ -148,6 +157,10 @@ public record Contract(
         return ContractJson.read(ContractJson.write(this).put(ContractJson.DELIVERY_COUNT_LIMIT, value), this);
     }
 
+    public Contract withFlushMessages(long value) {
+        return ContractJson.read(ContractJson.write(this).put(ContractJson.FLUSH_MESSAGES, value), this);
+    }
+
     public Contract withEligibleLeaderReplicas(boolean value) {
         return ContractJson.read(ContractJson.write(this).put("eligible-leader-replicas", value), this);
     }
@@ -176,9 +189,19 @@ public record Contract(
                 eligibleLeaderReplicas,
                 weakerLimits(other),
                 orderedSends,
-                lifetimes.orWeaker(other.lifetimes),
+                weakerLifetimes(other),
                 resetsToEarliest,
-                deliveryCountLimit);
+                deliveryCountLimit,
+                Math.max(flushMessages, other.flushMessages));
+    }
+
+    /** The times of the log cleaner count only in a contract with compaction. */
+    private Lifetimes weakerLifetimes(Contract other) {
+        Lifetimes shorter = lifetimes.orWeaker(other.lifetimes);
+        Lifetimes compacted = cleanupPolicy == CleanupPolicy.COMPACT ? lifetimes : other.lifetimes;
+        return cleanupPolicy == other.cleanupPolicy
+                ? shorter
+                : shorter.withCompaction(compacted.tombstoneMs(), compacted.uncompactedMs());
     }
 
     private Optional<RetentionLimits> weakerLimits(Contract other) {

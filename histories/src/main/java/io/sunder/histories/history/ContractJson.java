@@ -28,6 +28,7 @@ public final class ContractJson {
     static final String RESETS_TO_EARLIEST = "resets-to-earliest";
     static final String DELIVERY_COUNT_LIMIT = "delivery-count-limit";
 
+    static final String FLUSH_MESSAGES = "flush-messages";
     private static final String RETENTION_MS = "retention-ms";
     private static final String RETENTION_BYTES = "retention-bytes";
     private static final String MAX_RECORD_BYTES = "max-record-bytes";
@@ -35,6 +36,9 @@ public final class ContractJson {
     private static final String MIN_COMPACTION_LAG_MS = "min-compaction-lag-ms";
     private static final String PRODUCER_ID_EXPIRATION_MS = "producer-id-expiration-ms";
     private static final String OFFSETS_RETENTION_MS = "offsets-retention-ms";
+    /** The fields that only a compacted topic has. */
+    static final List<String> COMPACTION_FIELDS = List.of(DELETE_RETENTION_MS, MIN_COMPACTION_LAG_MS);
+
     private static final RetentionLimits NO_LIMITS = new RetentionLimits(
             RetentionLimits.NO_LIMIT, RetentionLimits.NO_LIMIT, RetentionLimits.DEFAULT_MAX_RECORD_BYTES);
 
@@ -47,6 +51,7 @@ public final class ContractJson {
                     Map.entry("min.insync.replicas", "min-insync-replicas"),
                     Map.entry("replication.factor", "replication-factor"),
                     Map.entry("cleanup.policy", "cleanup-policy"),
+                    Map.entry("flush.messages", FLUSH_MESSAGES),
                     Map.entry("retention.ms", RETENTION_MS),
                     Map.entry("retention.bytes", RETENTION_BYTES),
                     Map.entry("delete.retention.ms", DELETE_RETENTION_MS),
@@ -71,7 +76,8 @@ public final class ContractJson {
      * "eligible-leader-replicas":true}}. Known retention settings add {@code retention-ms}, {@code retention-bytes} and
      * {@code max-record-bytes}. {@code ordered-sends} is present only if it is false, and {@code resets-to-earliest} if
      * it is true. A compacted topic has {@code delete-retention-ms} and {@code min-compaction-lag-ms}. The other
-     * {@link Lifetimes} and {@code delivery-count-limit} are present if they differ from Kafka's defaults.
+     * {@link Lifetimes}, {@code delivery-count-limit} and {@code flush-messages} are present if they differ from
+     * Kafka's defaults.
      */
     public static ObjectNode write(Contract contract) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
@@ -94,12 +100,15 @@ public final class ContractJson {
         if (contract.deliveryCountLimit() != Contract.DEFAULT_DELIVERY_COUNT_LIMIT) {
             node.put(DELIVERY_COUNT_LIMIT, contract.deliveryCountLimit());
         }
+        if (contract.flushMessages() != Contract.NEVER_FLUSHED) {
+            node.put(FLUSH_MESSAGES, contract.flushMessages());
+        }
         if (!contract.orderedSends()) {
             node.put(ORDERED_SENDS, false);
         }
         write(contract.lifetimes(), node);
         if (contract.cleanupPolicy() != CleanupPolicy.COMPACT) {
-            node.remove(List.of(DELETE_RETENTION_MS, MIN_COMPACTION_LAG_MS));
+            node.remove(COMPACTION_FIELDS);
         }
         if (contract.lifetimes().withCompaction(0, 0).equals(Lifetimes.DEFAULT)) {
             node.remove(List.of(PRODUCER_ID_EXPIRATION_MS, OFFSETS_RETENTION_MS));
@@ -149,7 +158,8 @@ public final class ContractJson {
                 flag(node, ORDERED_SENDS, defaults.orderedSends()),
                 lifetimes(node, defaults.lifetimes()),
                 flag(node, RESETS_TO_EARLIEST, defaults.resetsToEarliest()),
-                count(node, DELIVERY_COUNT_LIMIT, defaults.deliveryCountLimit()));
+                count(node, DELIVERY_COUNT_LIMIT, defaults.deliveryCountLimit()),
+                number(node, FLUSH_MESSAGES, defaults.flushMessages()));
     }
 
     private static Lifetimes lifetimes(JsonNode node, Lifetimes defaults) {
@@ -243,6 +253,7 @@ public final class ContractJson {
         ObjectNode known = write(Contract.strictest())
                 .put(ORDERED_SENDS, true)
                 .put(RESETS_TO_EARLIEST, true)
+                .put(FLUSH_MESSAGES, Contract.NEVER_FLUSHED)
                 .put(DELIVERY_COUNT_LIMIT, Contract.DEFAULT_DELIVERY_COUNT_LIMIT);
         write(NO_LIMITS, known);
         write(Lifetimes.DEFAULT, known);

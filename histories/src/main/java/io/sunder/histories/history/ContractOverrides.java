@@ -39,6 +39,13 @@ public final class ContractOverrides {
     public static ContractOverrides between(Contract base, Contract changed) {
         ObjectNode inherited = ContractJson.write(base);
         ObjectNode different = ContractJson.write(changed);
+        // A field with its default value is omitted, but must replace another value.
+        ObjectNode defaults = ContractJson.write(changed.lifetimes(), JsonNodeFactory.instance.objectNode())
+                .put(ContractJson.FLUSH_MESSAGES, changed.flushMessages());
+        if (changed.cleanupPolicy() != Contract.CleanupPolicy.COMPACT) {
+            defaults.remove(ContractJson.COMPACTION_FIELDS);
+        }
+        different.setAll(defaults.retain(inherited.propertyNames()));
         inherited.properties().stream()
                 .filter(field -> field.getValue().equals(different.get(field.getKey())))
                 .forEach(field -> different.remove(field.getKey()));

@@ -59,6 +59,7 @@ final class EventJson {
             case NodeEvent.F -> RecordJson.read(NodeEvent.class, value).filter(event -> event.node() >= 0);
             case RecoveryReport.F -> RecordJson.read(RecoveryReport.class, value);
             case QuorumEvent.F -> RecordJson.read(QuorumEvent.class, value);
+            case ContractEvent.F -> ContractEvent.read(value);
             case ApplicationEvent.F -> RecordJson.read(ApplicationEvent.class, value);
             case LocalStartOffsets.F -> {
                 Map<PartitionName, Long> offsets = new LinkedHashMap<>();

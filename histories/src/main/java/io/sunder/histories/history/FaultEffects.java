@@ -54,6 +54,8 @@ public final class FaultEffects {
         SLOWDOWN(true),
         /** These nodes lose data on disk. */
         DATA_LOSS(true, "lose-unflushed", "wipe"),
+        /** The data loss of these nodes is limited to the writes that they had not fsynced. */
+        POWER_LOSS(true),
         /** Data on the disks of these nodes is corrupted, and the nodes may restart with it. */
         CORRUPTION(true, "corrupt"),
         /** One of several log directories of these brokers is inaccessible. They must serve their other replicas. */

@@ -119,6 +119,12 @@ public record HistoryHeader(
         return topicContracts().getOrDefault(HeaderTopic.nameOf(partition), contract);
     }
 
+    /** Returns whether the topic of a partition is among the run's topics. */
+    public boolean lists(String partition) {
+        String name = HeaderTopic.nameOf(partition);
+        return topics.stream().anyMatch(topic -> topic.name().equals(name));
+    }
+
     /** Returns the effective contracts that differ from the run's contract, by topic name. */
     public Map<String, Contract> topicContracts() {
         Map<String, Contract> contracts = new LinkedHashMap<>();

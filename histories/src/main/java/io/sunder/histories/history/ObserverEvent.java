@@ -12,6 +12,7 @@ public sealed interface ObserverEvent extends RunEvent
                 NodeEvent,
                 RecoveryReport,
                 QuorumEvent,
+                ContractEvent,
                 ApplicationEvent {
     /** The origin of reports on partitions. */
     enum Source {

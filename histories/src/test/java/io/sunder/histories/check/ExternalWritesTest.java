@@ -152,7 +152,10 @@ class ExternalWritesTest {
         assertEquals("valid: legal-loss allowed 3", summary(check()));
 
         contract = "{}";
-        trace.metadata(new MetadataChange.Config("orders", -1, "unclean.leader.election.enable", "true"));
+        events = UNCLEAN + "contract: orders unclean-leader-election=true";
+        assertEquals("invalid: lost-write violation 3", summary(check()));
+
+        events = "contract: orders unclean-leader-election=true\n" + UNCLEAN;
         assertEquals("valid: legal-loss allowed 3", summary(check()));
     }
 

@@ -55,6 +55,8 @@ import java.util.stream.Collectors;
  * controller: a 2 epoch=5 isr=2,3          the same from the controller; the brokers may not know it yet
  * observer: a 2 follower                   a role change that the broker reports
  * observer: a 2 resigned-in=5              the broker has unloaded its coordinator
+ * contract: a flush-messages=1             the contract of a topic changes; also with not-before=N, or to initial
+ * contract: a applied 1 2                  these brokers have applied the last change
  * node: 2 started | node: 2 exited self    the start of a node, or its exit with the cause
  * recovery: {"limit-ms":60000,...}         the state of the cluster after the wait for recovery, as JSON
  * header app.reads=a app.order=per-key     the header field of an application
@@ -138,6 +140,7 @@ public final class HistoryText {
                 || value.equals("false")
                 || (name.endsWith("replicas") || name.endsWith("factor"))
                 || name.endsWith("-limit")
+                || name.endsWith("-messages")
                 || name.endsWith("-ms");
         return "\"" + name + "\":" + (bare ? value : "\"" + value + "\"");
     }
@@ -153,6 +156,8 @@ public final class HistoryText {
             row("\"observer\"", "info", who, "{\"node\":%s,\"state\":\"%s\"%s}".formatted(verb, parts[0], cause), "");
         } else if (who.equals("recovery") || who.equals("quorum") || who.equals("application")) {
             row("\"observer\"", "info", who, what, "");
+        } else if (who.equals("contract")) {
+            contract(verb, List.of(rest.split(" +", -1)));
         } else if (who.equals("observer")) {
             observer(verb, rest);
         } else if (who.equals("controller")) {
@@ -435,6 +440,24 @@ public final class HistoryText {
         String[] halves = last.split(" ! ", 2);
         String error = halves.length == 1 ? "" : ",\"error\":\"" + halves[1] + "\"";
         return ",\"targets\":[\"" + halves[0] + "\"]" + error + (optional ? ",\"optional\":true" : "");
+    }
+
+    private void contract(String topic, List<String> words) {
+        if (words.get(0).equals("applied")) {
+            String value = "{\"kind\":\"applied\",\"topic\":\"%s\",\"broker\":%s}";
+            words.stream()
+                    .skip(1)
+                    .forEach(broker -> row("\"observer\"", "info", "contract", value.formatted(topic, broker), ""));
+            return;
+        }
+        String notBefore =
+                words.get(0).startsWith("not-before=") ? words.get(0).split("=", 2)[1] : Long.toString(index);
+        String fields = words.stream()
+                .filter(word -> word.contains("=") && !word.startsWith("not-before="))
+                .map(word -> jsonField(word.split("=", 2)[0], word.split("=", 2)[1]))
+                .collect(Collectors.joining(","));
+        String value = "{\"kind\":\"changed\",\"topic\":\"%s\",\"not-before\":%s,\"contract\":{%s}}";
+        row("\"observer\"", "info", "contract", value.formatted(topic, notBefore, fields), "");
     }
 
     private void observer(String key, String rest) {

@@ -138,7 +138,8 @@ public final class EffectiveContract {
                 true,
                 Lifetimes.DEFAULT,
                 false,
-                Contract.DEFAULT_DELIVERY_COUNT_LIMIT);
+                Contract.DEFAULT_DELIVERY_COUNT_LIMIT,
+                Contract.NEVER_FLUSHED);
     }
 
     /** Returns whether a producer with these properties is effectively idempotent. */

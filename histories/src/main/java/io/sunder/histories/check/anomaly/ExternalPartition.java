@@ -10,12 +10,11 @@ import io.sunder.histories.check.rule.PartitionEvidence;
 import io.sunder.histories.check.rule.PartitionRules;
 import io.sunder.histories.check.rule.Retries;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.ContractTimeline;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.history.Contract;
-import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
-import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TracedBatch;
 import io.sunder.histories.verdict.ClientCoverage.Reason;
 import java.util.ArrayList;
@@ -25,8 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Compares the acknowledged batches of one partition with its final log, and has the rules judge the differences. */
 final class ExternalPartition {
@@ -34,7 +31,7 @@ final class ExternalPartition {
     private final ProducedBatches trace;
     private final ExternalLogs.Log log;
     private final String name;
-    private final Contract contract;
+    private final ContractTimeline contracts;
     private final PartitionTimeline timeline;
     private final ExternalRecords records;
 
@@ -50,7 +47,7 @@ final class ExternalPartition {
         this.trace = trace;
         this.log = log;
         this.name = log.last().partition();
-        this.contract = contract();
+        this.contracts = contracts();
         this.timeline = history.cluster().partition(name);
         this.records = new ExternalRecords(log, startEvent, history.times());
         Map<Long, TracedBatch> nextMarkers = new HashMap<>();
@@ -70,32 +67,19 @@ final class ExternalPartition {
         return batch.kind() == TracedBatch.Kind.DATA || batch.kind() == TracedBatch.Kind.TRANSACTIONAL;
     }
 
-    /** Returns the weakest contract that the topic has had, with the claimed fields replaced. */
-    private Contract contract() {
-        String topic = HeaderTopic.nameOf(name);
+    /** Without events about the topic's contract, the settings at the end of the run count too. */
+    private ContractTimeline contracts() {
+        if (!history.cluster().contractEvents(HeaderTopic.nameOf(name)).isEmpty()) {
+            return history.contracts(name);
+        }
         Optional<HistoryHeader> header = history.header();
         Contract last = log.last()
                 .contract()
                 .applyTo(header.map(HistoryHeader::contract).orElseGet(Contract::strictest));
-        Contract weakest = header.filter(run ->
-                        run.topics().stream().anyMatch(listed -> listed.name().equals(topic)))
-                .map(run -> last.orWeaker(run.contract(name)))
-                .orElse(last);
-        for (MetadataChange.Config change : trace.configChanges()) {
-            ObjectNode fields = JsonNodeFactory.instance.objectNode();
-            if (change.name().equals("unclean.leader.election.enable")) {
-                fields.put(
-                        "unclean-leader-election",
-                        Boolean.parseBoolean(change.value().strip()));
-            } else if (change.name().equals("min.insync.replicas")
-                    && change.value().matches("[1-9]\\d{0,8}")) {
-                fields.put("min-insync-replicas", Integer.parseInt(change.value()));
-            }
-            if (change.topic().equals(topic)) {
-                weakest = weakest.orWeaker(ContractOverrides.ofJson(fields).applyTo(last));
-            }
-        }
-        return history.claim().applyTo(weakest);
+        return ContractTimeline.of(history.claim()
+                .applyTo(header.filter(run -> run.lists(name))
+                        .map(run -> last.orWeaker(run.contract(name)))
+                        .orElse(last)));
     }
 
     /**
@@ -121,7 +105,7 @@ final class ExternalPartition {
             }
         }
         PartitionRules rules = PartitionRules.of(
-                new PartitionEvidence(history, records.index(), contract, timeline, Optional.of(records.finalRead())));
+                new PartitionEvidence(history, records.index(), contracts, timeline, Optional.of(records.finalRead())));
         List<BatchAnomaly> anomalies = new ArrayList<>();
         for (ProducedBatch batch : batches) {
             if (batch.transactional() && !trace.isCommitted(batch)) {
@@ -172,7 +156,7 @@ final class ExternalPartition {
     private boolean isDeleted(ProducedBatch batch) {
         return batch.acknowledgement().sequence() < trace.deletionSequence(HeaderTopic.nameOf(name))
                 || batch.baseOffset() < log.last().startOffset()
-                || (contract.cleanupPolicy() == Contract.CleanupPolicy.COMPACT
+                || (contracts.weakest().cleanupPolicy() == Contract.CleanupPolicy.COMPACT
                         && batch.lastOffset() < log.last().endOffset()
                         && log.at(batch.baseOffset()).isEmpty());
     }

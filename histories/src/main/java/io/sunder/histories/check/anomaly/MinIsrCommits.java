@@ -28,11 +28,11 @@ public final class MinIsrCommits {
 
     public static void check(PartitionCheck partition, Report report) {
         PartitionFindings found = new PartitionFindings(partition, report);
-        int minimum = partition.contract().effectiveMinIsr();
+        int highest = partition.evidence().contracts().highestMinIsr(EventIndex.NEVER);
         // Too few replicas at the time of a send only select its record. The proof is the number of replicas that can
         // have had the record, or the ISRs that a leader can have used.
-        NavigableMap<Long, Boolean> smallIsr = smallIsrFrom(partition.timeline(), minimum);
-        NavigableMap<Long, Boolean> fewRunning = fewRunningFrom(partition, minimum);
+        NavigableMap<Long, Boolean> smallIsr = smallIsrFrom(partition.timeline(), highest);
+        NavigableMap<Long, Boolean> fewRunning = fewRunningFrom(partition, highest);
         if (!smallIsr.containsValue(true) && !fewRunning.containsValue(true)) {
             return;
         }
@@ -41,7 +41,7 @@ public final class MinIsrCommits {
             if (records.offset(row) != Event.UNKNOWN_OFFSET
                     && (smallIsr.floorEntry(records.invoked(row)).getValue()
                             || fewRunning.floorEntry(records.invoked(row)).getValue())) {
-                check(found, row, minimum);
+                check(found, row);
             }
         }
     }
@@ -72,7 +72,7 @@ public final class MinIsrCommits {
         return few;
     }
 
-    private static void check(PartitionFindings found, int row, int minimum) {
+    private static void check(PartitionFindings found, int row) {
         PartitionCheck partition = found.partition();
         Records records = partition.records();
         boolean acknowledged =
@@ -81,6 +81,7 @@ public final class MinIsrCommits {
         if (event == EventIndex.NEVER || partition.reportedRecords().lost(row)) {
             return;
         }
+        int minimum = partition.evidence().contract(records.invoked(row), event).effectiveMinIsr();
         List<Integer> holders = partition.rules().copies().possibleHolders(row, event);
         boolean tooFewCopies = holders.size() + partition.rules().copies().unobservedHolders(row, event) < minimum;
         if (tooFewCopies

@@ -5,15 +5,18 @@ import io.sunder.histories.check.index.ReadDelay.Wait;
 import io.sunder.histories.check.progress.ProgressTracker;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.timeline.ClusterTimeline;
+import io.sunder.histories.check.timeline.ContractTimeline;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults;
 import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.ContractEvent;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
+import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.HistoryReader;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.HistoryReader.ReadSummary;
@@ -28,8 +31,10 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -57,6 +62,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private final ReadIndexer reads =
             new ReadIndexer(this::partition, partitionIds, transactions, groups, finalReads, readDelays);
     private final ProgressTracker progress = new ProgressTracker(partitionIds);
+    private final Map<String, ContractTimeline> contracts = new ConcurrentHashMap<>();
     private Map<Integer, List<StalledService>> stalls = Map.of();
 
     private ReadSummary summary = new ReadSummary(0, Optional.empty(), List.of());
@@ -236,9 +242,27 @@ public final class HistoryIndex implements HistoryVisitor {
         return header.map(HistoryHeader::judgedBy).orElseGet(() -> claim.applyTo(Contract.strictest()));
     }
 
-    /** Returns the contract against which a partition is checked. */
+    /** Returns the weakest contract that a partition has had. What it forbids was forbidden at all times. */
     public Contract contract(String partition) {
-        return header.map(found -> found.judgedBy(partition)).orElseGet(() -> claim.applyTo(Contract.strictest()));
+        return contracts(partition).weakest();
+    }
+
+    /** Returns the contracts against which a partition is checked, with the claimed fields replaced. */
+    public ContractTimeline contracts(String partition) {
+        return contracts.computeIfAbsent(partition, name -> {
+            Contract initial = header.map(found -> found.contract(name)).orElseGet(Contract::strictest);
+            NavigableMap<Long, ContractEvent> events = cluster.contractEvents(HeaderTopic.nameOf(name));
+            boolean createdLater = header.filter(found -> !found.topics().isEmpty() && !found.lists(name))
+                    .isPresent();
+            return events.isEmpty()
+                    ? ContractTimeline.of(claim.applyTo(initial))
+                    : ContractTimeline.of(
+                            Optional.of(claim.applyTo(initial)).filter(any -> !createdLater),
+                            events,
+                            change -> claim.applyTo(change.applyTo(initial)),
+                            cluster.partition(name).replicas(),
+                            cluster.nodes());
+        });
     }
 
     /** Returns the claim of the header and of the user. */

@@ -13,7 +13,6 @@ import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TracedBatch;
 import io.sunder.histories.trace.TransactionApi;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -79,7 +78,7 @@ public final class ProducedBatches implements Consumer<TraceEntry> {
     private final Set<ProducedBatch> committed = new HashSet<>();
     private final Map<PartitionEpoch, Epoch> epochs = new HashMap<>();
     private final Map<String, Long> deletionSequences = new HashMap<>();
-    private final List<MetadataChange.Config> configChanges = new ArrayList<>();
+
     private Optional<TraceGap> gap = Optional.empty();
 
     /** {@code isExternal} returns whether the write of a Produce request to a partition is to be collected. */
@@ -208,8 +207,6 @@ public final class ProducedBatches implements Consumer<TraceEntry> {
         } else if (change.state() instanceof MetadataChange.DeletedTopic deleted) {
             deletionSequences.put(deleted.topic(), change.sequence());
             epochs.keySet().removeIf(key -> HeaderTopic.nameOf(key.partition).equals(deleted.topic()));
-        } else if (change.state() instanceof MetadataChange.Config config) {
-            configChanges.add(config);
         }
     }
 
@@ -231,11 +228,6 @@ public final class ProducedBatches implements Consumer<TraceEntry> {
     /** Returns the sequence number of a topic's last deletion, or -1. */
     public long deletionSequence(String topic) {
         return deletionSequences.getOrDefault(topic, -1L);
-    }
-
-    /** Returns all values that the dynamic settings of topics and brokers have had. */
-    public List<MetadataChange.Config> configChanges() {
-        return configChanges;
     }
 
     /** Returns the first traffic of a client that could not be recorded. */

@@ -83,7 +83,7 @@ final class CommitInvariants {
         if (possible.size() != 1) {
             return ofAny(possible, claim);
         }
-        return ofLeader(possible.get(0), claim).or(() -> ofCopies(possible.get(0), claim));
+        return ofLeader(possible.get(0), claim).or(() -> ofCopies(possible.get(0), request, claim));
     }
 
     /** Checks a claim that any leadership of a broker since the request may justify. */
@@ -234,8 +234,10 @@ final class CommitInvariants {
     }
 
     /** An acknowledgement with acks=all needs {@code min.insync.replicas} copies ({@code TopicConfig}; KIP-966). */
-    private Optional<BrokenInvariant> ofCopies(LeaderTenure leadership, Claim claim) {
-        int required = Math.min(partition.minReplicas(), partition.run().minInsyncReplicas(partition.name()));
+    private Optional<BrokenInvariant> ofCopies(LeaderTenure leadership, TraceMessage request, Claim claim) {
+        int required = Math.min(
+                partition.minReplicas(),
+                partition.run().lowestMinIsr(partition.name(), request.eventsBefore(), claim.response.eventsBefore()));
         long copies = partition.replicas().stream()
                 .filter(replica -> replica == leadership.leader()
                         || leadership.acknowledgedOffset(replica.id()) >= claim.offset

@@ -76,7 +76,7 @@ final class LoneLeader {
         RunFacts run = partition.run();
         return shrink.filter(last -> highWatermark <= last.fetchOffset
                         && exceedsLagTime(last.answeredNanos, request)
-                        && run.alwaysCommitsAlone(partition.name())
+                        && run.alwaysCommitsWith(1, partition.name(), response.eventsBefore())
                         && run.isUndisturbed(last.request.fromNode(), response.eventsBefore())
                         && run.isUndisturbed(last.request.toNode(), response.eventsBefore()))
                 .isPresent();

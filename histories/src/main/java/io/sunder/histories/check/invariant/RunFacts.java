@@ -2,8 +2,8 @@ package io.sunder.histories.check.invariant;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.rule.LossyElections;
+import io.sunder.histories.check.timeline.ContractTimeline;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
-import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.ExitCause;
 import io.sunder.histories.history.FaultEffects.Effect;
@@ -27,16 +27,14 @@ final class RunFacts {
     /** The registration of a broker, and the sequence number of its last change. */
     record Registration(MetadataChange.Broker state, long sequence) {}
 
-    private static final String ALL_TOPICS = "";
     private static final int FIRST_FETCH_VERSION_WITH_BROKER_EPOCH = 15;
     private static final String LAG_TIME = "replica.lag.time.max.ms";
 
     private final HistoryIndex history;
     private final Map<Integer, Registration> brokers = new HashMap<>();
-    private final Map<String, Integer> lowestMinIsr = new HashMap<>();
-    private final Set<String> topicsWithLargerMinIsr = new HashSet<>();
+
     private final OptionalLong simulatedLagTimeNanos;
-    private final Map<String, Optional<Contract>> contracts = new HashMap<>();
+    private final Map<String, Optional<ContractTimeline>> contracts = new HashMap<>();
     private final Set<String> tieredTopics = new HashSet<>();
 
     RunFacts(HistoryIndex history) {
@@ -103,13 +101,7 @@ final class RunFacts {
     }
 
     void onConfig(MetadataChange.Config config) {
-        if (config.name().equals("min.insync.replicas")) {
-            int value = config.value().matches("\\d{1,9}") ? Integer.parseInt(config.value()) : 1;
-            lowestMinIsr.merge(config.topic(), value, Math::min);
-            if (!config.value().equals("1")) {
-                topicsWithLargerMinIsr.add(config.topic());
-            }
-        } else if (config.name().equals("remote.storage.enable")
+        if (config.name().equals("remote.storage.enable")
                 && Boolean.parseBoolean(config.value().strip())) {
             tieredTopics.add(config.topic());
         }
@@ -120,21 +112,18 @@ final class RunFacts {
         return !tieredTopics.isEmpty() && tieredTopics.contains(HeaderTopic.nameOf(partition));
     }
 
-    /** Returns the lowest {@code min.insync.replicas} that a leader of the partition can have applied so far. */
-    int minInsyncReplicas(String partition) {
-        int dynamic = lowestMinIsr.getOrDefault(
-                HeaderTopic.nameOf(partition), lowestMinIsr.getOrDefault(ALL_TOPICS, Integer.MAX_VALUE));
-        return Math.min(
-                dynamic, contract(partition).map(Contract::effectiveMinIsr).orElse(1));
+    /** Returns the lowest minimum ISR size that a leader of the partition can have applied between two events. */
+    int lowestMinIsr(String partition, long fromEvent, long toEvent) {
+        return contracts(partition)
+                .map(known -> known.weakestBetween(fromEvent, toEvent).effectiveMinIsr())
+                .orElse(1);
     }
 
-    /** Returns whether {@code min.insync.replicas} of the partition has been 1 so far. */
-    boolean alwaysCommitsAlone(String partition) {
-        String topic = HeaderTopic.nameOf(partition);
-        return contract(partition)
-                        .filter(contract -> contract.effectiveMinIsr() == 1)
-                        .isPresent()
-                && !topicsWithLargerMinIsr.contains(lowestMinIsr.containsKey(topic) ? topic : ALL_TOPICS);
+    /** Returns whether an ISR of this size has been large enough to commit records at all times up to an event. */
+    boolean alwaysCommitsWith(int isrSize, String partition, long event) {
+        return contracts(partition)
+                .filter(known -> known.highestMinIsr(event) <= isrSize)
+                .isPresent();
     }
 
     /** Returns whether a fault had begun to delete the topic of a partition by an event. */
@@ -150,19 +139,16 @@ final class RunFacts {
 
     /** Returns whether the contract of a partition rules out that retention deletes records. */
     boolean hasUnlimitedRetention(String partition) {
-        return contract(partition)
-                .filter(contract -> contract.retention() == RecordRetention.UNLIMITED)
+        return contracts(partition)
+                .filter(known -> known.weakest().retention() == RecordRetention.UNLIMITED)
                 .isPresent();
     }
 
-    /** Returns the contract of a partition whose topic the header describes. */
-    private Optional<Contract> contract(String partition) {
+    /** Returns the contracts of a partition whose topic the header describes. */
+    private Optional<ContractTimeline> contracts(String partition) {
         return contracts.computeIfAbsent(
                 partition,
-                name -> history.header()
-                        .filter(header -> header.topics().stream()
-                                .anyMatch(topic -> topic.name().equals(HeaderTopic.nameOf(name))))
-                        .map(header -> header.judgedBy(name)));
+                name -> history.header().filter(header -> header.lists(name)).map(any -> history.contracts(name)));
     }
 
     /** Returns whether a node may have lost records of a partition between two events. */
@@ -219,6 +205,6 @@ final class RunFacts {
 
     /** Returns whether the rules for histories forbid an election that was not clean to lose committed records. */
     boolean forbidsLoss(String partition, int leaderEpoch) {
-        return contract(partition).isPresent() && LossyElections.forbidLoss(history, partition, leaderEpoch);
+        return contracts(partition).isPresent() && LossyElections.forbidLoss(history, partition, leaderEpoch);
     }
 }

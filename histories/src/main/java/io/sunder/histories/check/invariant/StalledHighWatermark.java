@@ -60,7 +60,7 @@ final class StalledHighWatermark {
         return change.filter(last -> last.partitionEpoch == partition.partitionEpoch()
                         && last.response.toNode() == leadership.leader().id()
                         && offset <= last.highWatermark
-                        && isCommittable(leadership, offset))
+                        && isCommittable(leadership, offset, response.eventsBefore()))
                 .map(last -> BrokenInvariant.at(
                         last.response,
                         AnomalyKind.STALLED_HIGH_WATERMARK,
@@ -73,8 +73,8 @@ final class StalledHighWatermark {
                         response.sequence()));
     }
 
-    private boolean isCommittable(LeaderTenure leadership, long offset) {
-        return leadership.isr().size() >= partition.run().minInsyncReplicas(partition.name())
+    private boolean isCommittable(LeaderTenure leadership, long offset, long event) {
+        return partition.run().alwaysCommitsWith(leadership.isr().size(), partition.name(), event)
                 && leadership.isr().stream()
                         .allMatch(member -> member == leadership.leader().id()
                                 || leadership.accepted(member).offset() > offset);

@@ -2,6 +2,7 @@ package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.PartitionIndex.SendAttributes;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Event;
@@ -52,7 +53,8 @@ final class Compaction {
      * @param removedEvent index of an event by which it was removed
      */
     Ruling ofRecord(int row, long offset, long detectedEvent, long removedEvent) {
-        if (partition.contract().cleanupPolicy() != CleanupPolicy.COMPACT) {
+        Contract contract = partition.contract(records.invoked(row), removedEvent);
+        if (contract.cleanupPolicy() != CleanupPolicy.COMPACT) {
             return Ruling.FORBIDDEN;
         }
         if (!partition.history().recordsSends()) {
@@ -68,7 +70,7 @@ final class Compaction {
 
         boolean superseded = offset == Event.UNKNOWN_OFFSET || successors.mayReplace(row, offset, removedEvent);
         Ruling removal = superseded ? SUPERSEDED : expiredTombstone(row, offset, detectedEvent, removedEvent);
-        long lagMs = partition.contract().lifetimes().uncompactedMs();
+        long lagMs = contract.lifetimes().uncompactedMs();
         Ruling byLag = ages.ofRemoval("min.compaction.lag.ms", lagMs, records.invoked(row), removedEvent);
         return byLag.isStricterThan(removal) ? byLag : removal;
     }
@@ -94,7 +96,10 @@ final class Compaction {
         return partition.isTombstone(row) && !hasOlderValue(row, offset, detectedEvent)
                 ? ages.ofRemoval(
                         "delete.retention.ms",
-                        partition.contract().lifetimes().tombstoneMs(),
+                        partition
+                                .contract(records.invoked(row), removedEvent)
+                                .lifetimes()
+                                .tombstoneMs(),
                         records.invoked(row),
                         removedEvent)
                 : Ruling.FORBIDDEN;

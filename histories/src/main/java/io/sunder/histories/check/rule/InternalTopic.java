@@ -64,8 +64,7 @@ final class InternalTopic {
     }
 
     private Stream<LossyElections.Loss> losses(PartitionTimeline timeline, long writtenEvent, long detectedEvent) {
-        LossyElections elections = new LossyElections(
-                partition.history(), timeline, partition.history().contract(timeline.name()));
+        LossyElections elections = new LossyElections(partition.history(), timeline);
         return timeline.elections().stream()
                 .filter(election ->
                         election.earliestEvent() <= detectedEvent && writtenEvent < steppedDownBy(timeline, election))

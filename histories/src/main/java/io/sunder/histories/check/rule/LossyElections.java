@@ -1,13 +1,14 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.ContractTimeline;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.NodeTimeline;
 import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
-import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.FaultEffects.Effect;
 import java.util.Arrays;
 import java.util.List;
@@ -38,19 +39,35 @@ public final class LossyElections {
     private final HistoryIndex history;
     private final PartitionTimeline timeline;
     private final NodeTimeline nodes;
-    private final Contract contract;
+    private final ContractTimeline contracts;
+    private final PowerFailures powerFailures;
 
-    LossyElections(HistoryIndex history, PartitionTimeline timeline, Contract contract) {
+    LossyElections(PartitionEvidence partition) {
+        this(partition.history(), partition.timeline(), partition.contracts(), Optional.of(partition));
+    }
+
+    /** Creates the rule for a partition whose records are unknown. */
+    LossyElections(HistoryIndex history, PartitionTimeline timeline) {
+        this(history, timeline, history.contracts(timeline.name()), Optional.empty());
+    }
+
+    private LossyElections(
+            HistoryIndex history,
+            PartitionTimeline timeline,
+            ContractTimeline contracts,
+            Optional<PartitionEvidence> evidence) {
         this.history = history;
         this.timeline = timeline;
         this.nodes = history.cluster().nodes();
-        this.contract = contract;
+        this.contracts = contracts;
+        this.powerFailures =
+                new PowerFailures(nodes.faults(), this::mayDestroyFlushedData, timeline, contracts, evidence);
     }
 
     /** Returns whether the history shows the election of a leader epoch, and nothing permits it to lose a record. */
     public static boolean forbidLoss(HistoryIndex history, String partition, int leaderEpoch) {
         PartitionTimeline timeline = history.cluster().partition(partition);
-        LossyElections rule = new LossyElections(history, timeline, history.contract(partition));
+        LossyElections rule = new LossyElections(history, timeline);
         return timeline.elections().stream()
                 .filter(election -> election.wasObserved() && election.after().epoch() == leaderEpoch)
                 .anyMatch(election ->
@@ -65,7 +82,7 @@ public final class LossyElections {
         }
         if (lostData(election.to(), election).isPresent()) {
             Ruling ruling = allCopiesLost(election.to(), election).or(() -> unclean(election));
-            return Optional.of(new Loss(ruling, EventIndex.NONE));
+            return Optional.of(new Loss(ruling, powerFailures.durableUntil(election)));
         }
         Ruling missedLeader = missedLeader(election);
         if (!missedLeader.isForbidden()) {
@@ -78,23 +95,48 @@ public final class LossyElections {
 
     /** The winner of an election after the last report was in sync until then, if every candidate was in that ISR. */
     private long allInSyncUntil(Election unobserved) {
-        List<Integer> isr = timeline.phases().stream()
-                .filter(phase -> phase.observedEvent() < unobserved.observedEvent())
+        List<Integer> isr = phasesBefore(unobserved)
                 .reduce((earlier, later) -> later)
                 .filter(phase -> phase.state().hasLeader())
                 .map(phase -> phase.state().isr())
                 .orElse(List.of());
-        boolean allCandidates = isr.size() >= contract.replicationFactor()
+        boolean allCandidates = isr.size() >= contracts.weakest().replicationFactor()
                 && !timeline.mayHaveBeenReassigned(unobserved.earliestEvent(), unobserved.observedEvent());
         boolean inSync =
                 !affectedNodes(unobserved, Effect.DATA_LOSS, Effect.CORRUPTION).containsAll(isr)
-                        && (!mayElectUncleanly() || allCandidates);
+                        && (!mayElectUncleanly(unobserved) || allCandidates);
         return inSync ? unobserved.earliestEvent() : EventIndex.NONE;
     }
 
-    private boolean mayElectUncleanly() {
-        return contract.replicationFactor() > 1
-                && (contract.uncleanLeaderElection() || requests().findAny().isPresent());
+    private boolean mayElectUncleanly(Election election) {
+        return contracts.weakest().replicationFactor() > 1
+                && (allowsUnclean(election) || requests().findAny().isPresent());
+    }
+
+    /** The controller decides after the previous phase has ended, which can be long before the new leader acts. */
+    private boolean allowsUnclean(Election election) {
+        long decidedEvent = Math.min(election.earliestEvent(), lastEventOf(phasesBefore(election)));
+        return contracts.weakestBetween(decidedEvent, election.observedEvent()).uncleanLeaderElection();
+    }
+
+    /** A lower minimum matters after it has been raised again, until the ISR has held enough copies of every record. */
+    private int minIsr(Election election) {
+        int highest = contracts.highestMinIsr(election.observedEvent());
+        long replicatedEvent = lastEventOf(phasesBefore(election)
+                .filter(phase -> timeline.isCurrent() && phase.state().isr().size() >= highest));
+        return contracts
+                .weakestBetween(Math.min(replicatedEvent, election.earliestEvent()), election.observedEvent())
+                .effectiveMinIsr();
+    }
+
+    private Stream<Phase> phasesBefore(Election election) {
+        return timeline.phases().stream().filter(phase -> phase.observedEvent() < election.observedEvent());
+    }
+
+    /** Returns the last event that certainly preceded the end of one of the phases, or {@link EventIndex#NONE}. */
+    private static long lastEventOf(Stream<Phase> phases) {
+        return phases.mapToLong(phase -> Math.max(phase.earliestEvent(), phase.confirmedEvent()))
+                .reduce(EventIndex.NONE, Math::max);
     }
 
     private long inSyncUntil(Election election) {
@@ -125,12 +167,11 @@ public final class LossyElections {
 
     private Ruling unclean(Election election) {
         boolean requested = requests().anyMatch(request -> isResultOf(request, election));
-        if (!mayBeUnclean(election) || !(contract.uncleanLeaderElection() || requested)) {
+        if (!mayBeUnclean(election) || !(allowsUnclean(election) || requested)) {
             return Ruling.FORBIDDEN;
         }
-        String clause = contract.uncleanLeaderElection()
-                ? "unclean-leader-election=true: "
-                : "an unclean election was requested: ";
+        String clause =
+                allowsUnclean(election) ? "unclean-leader-election=true: " : "an unclean election was requested: ";
         return isUnclean(election)
                 ? Ruling.permitted(clause + election.describe())
                 : Ruling.undecided(
@@ -179,7 +220,7 @@ public final class LossyElections {
                                         || election.after().isr().size() <= 1)));
         boolean noOtherCandidate = failed.containsAll(election.elrBefore())
                 && (lost.containsAll(isr) || (isr.contains(leader) && (failed.containsAll(isr) || shrankUnobserved)));
-        if (failed.size() < failuresNeeded()) {
+        if (failed.size() < failuresNeeded(election)) {
             return Ruling.FORBIDDEN;
         }
         if (!noOtherCandidate) {
@@ -192,10 +233,10 @@ public final class LossyElections {
         String data =
                 "the data on " + lost.stream().map(node -> "broker-" + node).collect(Collectors.joining(", "))
                         + " was deleted or corrupted";
-        if (lost.size() >= contract.effectiveMinIsr()) {
-            return Ruling.permitted("min-insync-replicas=" + contract.effectiveMinIsr() + ": " + data);
+        if (lost.size() >= minIsr(election)) {
+            return Ruling.permitted("min-insync-replicas=" + minIsr(election) + ": " + data);
         }
-        return Ruling.permitted((contract.eligibleLeaderReplicas()
+        return Ruling.permitted((contracts.weakest().eligibleLeaderReplicas()
                         ? "all eligible replicas crashed, so the last known leader was elected (KIP-966): "
                         : "eligible-leader-replicas=false, so the last ISR member holds the only guaranteed copy (KIP-966): ")
                 + data);
@@ -216,10 +257,10 @@ public final class LossyElections {
     }
 
     private Ruling unobserved(Election election) {
-        boolean unclean = mayElectUncleanly();
+        boolean unclean = mayElectUncleanly(election);
         Set<Integer> lost = affectedNodes(election, Effect.DATA_LOSS, Effect.CORRUPTION);
         Set<Integer> failed = affectedNodes(election, Effect.DATA_LOSS, Effect.CORRUPTION, Effect.CRASH);
-        boolean disks = !lost.isEmpty() && failed.size() >= failuresNeeded();
+        boolean disks = !lost.isEmpty() && failed.size() >= failuresNeeded(election);
         if (!unclean && !disks) {
             return Ruling.FORBIDDEN;
         }
@@ -237,12 +278,17 @@ public final class LossyElections {
                 .collect(Collectors.toSet());
     }
 
-    private int failuresNeeded() {
-        return contract.eligibleLeaderReplicas() ? contract.effectiveMinIsr() : 1;
+    private int failuresNeeded(Election election) {
+        return contracts.weakest().eligibleLeaderReplicas() ? minIsr(election) : 1;
+    }
+
+    /** Returns the fault that may have removed records which an elected replica had appended. */
+    Optional<RecordedFault> lostAppends(Election election) {
+        return lostData(election.to(), election).filter(fault -> !powerFailures.keptAllAppends(election));
     }
 
     /** Returns the last fault that removed data from a node, unless the node had recovered from it before the election. */
-    Optional<RecordedFault> lostData(int node, Election election) {
+    private Optional<RecordedFault> lostData(int node, Election election) {
         return nodes.faultsOn(node, Effect.DATA_LOSS, Effect.CORRUPTION, Effect.CRASH).stream()
                 .filter(fault -> fault.beginIndex() < election.observedEvent())
                 .filter(fault -> mayDestroyData(history, timeline.name(), node, fault))
@@ -254,6 +300,12 @@ public final class LossyElections {
     public static boolean mayDestroyData(HistoryIndex history, String partition, int node, RecordedFault fault) {
         return fault.effects().on(node, Effect.DATA_LOSS, Effect.CORRUPTION)
                 || (fault.effects().on(node, Effect.CRASH) && mayStillBeCorrupt(history, partition, node, fault));
+    }
+
+    private boolean mayDestroyFlushedData(int node, RecordedFault fault) {
+        return fault.effects().on(node, Effect.POWER_LOSS)
+                ? mayStillBeCorrupt(history, timeline.name(), node, fault)
+                : mayDestroyData(history, timeline.name(), node, fault);
     }
 
     /**

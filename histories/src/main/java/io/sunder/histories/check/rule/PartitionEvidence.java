@@ -4,6 +4,7 @@ import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.ContractTimeline;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.NodeTimeline;
 import io.sunder.histories.check.timeline.PartitionTimeline;
@@ -23,7 +24,7 @@ import java.util.OptionalInt;
 public record PartitionEvidence(
         HistoryIndex history,
         PartitionIndex index,
-        Contract contract,
+        ContractTimeline contracts,
         PartitionTimeline timeline,
         Optional<PartitionFinalRead> finalRead) {
     /** Returns the evidence for the partition with the given id. */
@@ -32,9 +33,19 @@ public record PartitionEvidence(
         return new PartitionEvidence(
                 history,
                 index,
-                history.contract(index.name()),
+                history.contracts(index.name()),
                 history.cluster().partition(index.name()),
                 history.finalRead(partition).filter(PartitionFinalRead::complete));
+    }
+
+    /** Returns the weakest contract of the run. A rule that excuses by a setting of the topic asks for a period. */
+    public Contract contract() {
+        return contracts.weakest();
+    }
+
+    /** Returns the weakest contract that may have been in force from one event through another. */
+    public Contract contract(long fromEvent, long toEvent) {
+        return contracts.weakestBetween(fromEvent, toEvent);
     }
 
     public Records records() {
@@ -47,7 +58,9 @@ public record PartitionEvidence(
 
     /** Returns the acks setting of a record's send. Transactions require idempotence, and therefore acks=all. */
     public Acks acks(int row) {
-        return records().inTransaction(row) ? Acks.ALL : records().acks(row, contract.acks());
+        return records().inTransaction(row)
+                ? Acks.ALL
+                : records().acks(row, contract().acks());
     }
 
     /**
@@ -128,7 +141,7 @@ public record PartitionEvidence(
 
     /** Returns whether a consumer fetched only from leaders, and only after an event. */
     boolean fetchedOnlyAfter(long process, long event) {
-        return !contract.followerReads() && history.firstAssignmentEvent(process) > event;
+        return !contract().followerReads() && history.firstAssignmentEvent(process) > event;
     }
 
     /** Returns whether a leader returned the record to a fetch that was sent after an event. */
@@ -152,7 +165,7 @@ public record PartitionEvidence(
 
     /** Returns whether a retry without idempotence may have written a record again. */
     public boolean mayBeRepeated(int row) {
-        return contract.retries() && !records().idempotent(row, contract.idempotence());
+        return contract().retries() && !records().idempotent(row, contract().idempotence());
     }
 
     /** Returns whether the log can have offsets that no consumer sees, or that belong to unrecorded sends. */

@@ -16,7 +16,6 @@ final class ProducerExpiry {
     private final CommittedPrefix prefix;
     private final Truncations truncations;
     private final Ages ages;
-    private final long expirationMs;
 
     ProducerExpiry(PartitionEvidence partition, CommittedPrefix prefix, Truncations truncations) {
         this.partition = partition;
@@ -24,7 +23,6 @@ final class ProducerExpiry {
         this.prefix = prefix;
         this.truncations = truncations;
         this.ages = new Ages(partition.history());
-        this.expirationMs = partition.contract().lifetimes().producerIdMs();
     }
 
     /**
@@ -58,6 +56,10 @@ final class ProducerExpiry {
     }
 
     private Ruling expiry(int lastRow, long writtenEvent) {
+        long expirationMs = partition
+                .contract(records.invoked(lastRow), writtenEvent)
+                .lifetimes()
+                .producerIdMs();
         return Ruling.permittedIf(
                 ages.mayReach(expirationMs, records.invoked(lastRow), writtenEvent),
                 "producer.id.expiration.ms=" + expirationMs + ": the broker may have forgotten the producer");

@@ -1,6 +1,7 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.ContractTimeline.Period;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.Contract.RetentionLimits;
 import io.sunder.histories.history.Event;
@@ -40,13 +41,18 @@ final class Retention {
      * @param sendEvent index of an event that preceded its write, or {@link Records#NONE}
      */
     Ruling ofOffset(long offset, long sendEvent, long deadlineEvent) {
-        if (partition.contract().retention() == RecordRetention.UNLIMITED) {
-            return Ruling.FORBIDDEN;
-        }
-        return partition
-                .contract()
+        return Ruling.anyOf(partition
+                .contracts()
+                .between(sendEvent, deadlineEvent)
+                .filter(period -> period.contract().retention() == RecordRetention.LIMITED)
+                .map(period -> during(period, offset, sendEvent, deadlineEvent)));
+    }
+
+    private Ruling during(Period period, long offset, long sendEvent, long deadlineEvent) {
+        long lastEvent = Math.min(deadlineEvent, period.untilEvent());
+        return period.contract()
                 .retentionLimits()
-                .map(limits -> bySize(limits, offset, deadlineEvent).or(() -> byTime(limits, sendEvent, deadlineEvent)))
+                .map(limits -> bySize(limits, offset, lastEvent).or(() -> byTime(limits, sendEvent, lastEvent)))
                 .orElse(Ruling.permitted("retention=limited: the oldest records may have been deleted"));
     }
 

@@ -27,7 +27,7 @@ final class Truncations {
         this.timeline = partition.timeline();
         this.prefix = prefix;
         this.deposed = deposed;
-        this.lossy = new LossyElections(partition.history(), timeline, partition.contract());
+        this.lossy = new LossyElections(partition);
     }
 
     /** Returns one truncation for each election, in order. */
@@ -176,7 +176,7 @@ final class Truncations {
         }
         return election.changesLeader()
                 ? Ruling.permitted("acks=1: " + election.describe())
-                : lossy.lostData(election.to(), election)
+                : lossy.lostAppends(election)
                         .map(fault -> Ruling.permitted(
                                 "acks=1: fault " + fault.describe() + " destroyed data on the leader's disk"))
                         .orElse(Ruling.FORBIDDEN);

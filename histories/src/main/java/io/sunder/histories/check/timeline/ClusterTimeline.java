@@ -1,6 +1,7 @@
 package io.sunder.histories.check.timeline;
 
 import io.sunder.histories.history.ApplicationEvent;
+import io.sunder.histories.history.ContractEvent;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.NodeEvent;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -51,6 +53,7 @@ public final class ClusterTimeline {
     private final Map<String, PartitionTimeline> partitions = new ConcurrentHashMap<>();
     private final Map<String, LocalStart> localStarts = new TreeMap<>();
     private final SortedMap<Long, QuorumEvent> quorum = new TreeMap<>();
+    private final Map<String, NavigableMap<Long, ContractEvent>> contractEvents = new TreeMap<>();
     private final ApplicationTimeline application = new ApplicationTimeline();
     private final ArrayDeque<Long> recentRows = new ArrayDeque<>();
     private Precision precision = Precision.EXACT;
@@ -76,6 +79,10 @@ public final class ClusterTimeline {
                     .forEach((name, offset) -> localStarts.put(name.text(), new LocalStart(offset, event.index())));
         } else if (value instanceof QuorumEvent ofQuorum) {
             quorum.put(event.index(), ofQuorum);
+        } else if (value instanceof ContractEvent ofContract) {
+            contractEvents
+                    .computeIfAbsent(ofContract.topic(), topic -> new TreeMap<>())
+                    .put(event.index(), ofContract);
         } else if (value instanceof ApplicationEvent ofApplication) {
             application.add(ofApplication, event.index(), event.time());
         }
@@ -159,6 +166,14 @@ public final class ClusterTimeline {
     /** Returns the events of the controller quorum and of the metadata workload, by event index. */
     public SortedMap<Long, QuorumEvent> quorum() {
         return Collections.unmodifiableSortedMap(quorum);
+    }
+
+    /** Returns the events about a topic's contract by index, or none unless it has changed. */
+    public NavigableMap<Long, ContractEvent> contractEvents(String topic) {
+        NavigableMap<Long, ContractEvent> events = contractEvents.getOrDefault(topic, Collections.emptyNavigableMap());
+        return events.values().stream().anyMatch(ContractEvent.Changed.class::isInstance)
+                ? Collections.unmodifiableNavigableMap(events)
+                : Collections.emptyNavigableMap();
     }
 
     /** Returns the events about the application under test. */

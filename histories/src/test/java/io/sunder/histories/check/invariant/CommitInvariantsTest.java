@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.histories.trace.ListOffsetsApi;
 import io.sunder.histories.trace.MessageBody;
-import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceMessage.Handling;
 import io.sunder.histories.trace.TracedBatch;
@@ -151,12 +150,19 @@ class CommitInvariantsTest extends TracedRun {
     }
 
     @Test
-    void aLoweredMinimumAppliesAtOnce() {
-        trace.state(1, 0, 1);
+    void aLoweredMinimumAppliesOnlyWhileItMayBeInForce() {
+        String lowered = "header\ncontroller: orders-0 1 epoch=0 isr=1\ncontract: orders min-insync-replicas=1\n";
+        trace.at(100, 4).state(1, 0, 1);
         trace.fetch(2, 1, 0, 0, -1);
-        trace.metadata(new MetadataChange.Config("orders", -1, "min.insync.replicas", "1"));
-        trace.produced(trace.produce(1, -1, 5), 0);
+        TraceMessage response = trace.produced(trace.produce(1, -1, 5), 0);
+        history = lowered + "contract: orders initial";
         assertLegal();
+
+        history = lowered + "contract: orders initial\ncontract: orders applied 1";
+        assertBroken(
+                response,
+                "under-replicated-ack: broker 1 acknowledged offset 4 of orders-0 with acks=all, although at most 1"
+                        + " replica had it and min.insync.replicas is 2");
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.sunder.histories.check.invariant;
 
 import static io.sunder.histories.trace.MessageBody.NO_ERROR;
 
-import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceMessage.Handling;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,7 +104,7 @@ class LoneLeaderTest extends TracedRun {
 
     @Test
     void nothingIsCommittedBelowARaisedMinimum() {
-        trace.metadata(new MetadataChange.Config("orders", -1, "min.insync.replicas", "2"));
+        history += "\ncontract: orders min-insync-replicas=2";
         shrink();
         report(2200, 10);
         assertLegal();

@@ -1,0 +1,130 @@
+package io.sunder.histories.check.rule;
+
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.ContractTimeline;
+import io.sunder.histories.check.timeline.Election;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.Event;
+import io.sunder.histories.history.FaultEffects.Effect;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * Derives from {@code flush.messages} which records a replica keeps in a power failure. An append fsyncs the whole log
+ * before it completes if that many records are unflushed ({@code UnifiedLog.append}), on followers too. So after each
+ * append, fewer are. {@code flush.ms} protects nothing, because it is left to a background task without a deadline.
+ */
+final class PowerFailures {
+    private final List<RecordedFault> faults;
+    private final BiPredicate<Integer, RecordedFault> destroysFlushed;
+    private final PartitionTimeline timeline;
+    private final ContractTimeline contracts;
+    private final Optional<PartitionEvidence> evidence;
+
+    /**
+     * Creates the rule.
+     *
+     * @param destroysFlushed whether a fault may remove fsynced records from a node's replica
+     * @param evidence empty for a coordinator's partition, whose records no client sees
+     */
+    PowerFailures(
+            List<RecordedFault> faults,
+            BiPredicate<Integer, RecordedFault> destroysFlushed,
+            PartitionTimeline timeline,
+            ContractTimeline contracts,
+            Optional<PartitionEvidence> evidence) {
+        this.faults = faults;
+        this.destroysFlushed = destroysFlushed;
+        this.timeline = timeline;
+        this.contracts = contracts;
+        this.evidence = evidence;
+    }
+
+    /** Returns whether an elected replica had fsynced every append, and lost nothing that was fsynced. */
+    boolean keptAllAppends(Election election) {
+        return intactSince(election) == EventIndex.NONE && flushesEachAppend(EventIndex.NONE, election);
+    }
+
+    /**
+     * Returns an event index such that an elected replica that lost data still has all records that were committed
+     * before it, or {@link EventIndex#NONE}.
+     */
+    long durableUntil(Election election) {
+        boolean neverFlushes = contracts
+                .between(EventIndex.NONE, election.observedEvent())
+                .allMatch(period -> period.contract().flushMessages() == Contract.NEVER_FLUSHED);
+        if (neverFlushes || election.afterMissedEpochs()) {
+            return EventIndex.NONE;
+        }
+        long inSyncEvent = timeline.inSyncUntil(election.to(), election);
+        return keptAllAppends(election)
+                ? inSyncEvent
+                : evidence.map(partition -> durableUntil(partition, election, inSyncEvent))
+                        .orElse(EventIndex.NONE);
+    }
+
+    /** Finds the append that has fsynced the most records, among those that the replica certainly completed. */
+    private long durableUntil(PartitionEvidence partition, Election election, long inSyncEvent) {
+        Records records = partition.records();
+        long intactEvent = intactSince(election);
+        int[] appended = IntStream.range(0, records.size())
+                .filter(row -> records.sent(row) && records.offset(row) != Event.UNKNOWN_OFFSET)
+                .filter(row -> records.invoked(row) > intactEvent && partition.committedEvent(row) < inSyncEvent)
+                .toArray();
+        long flushedEndOffset = 0;
+        long flushingSendEvent = EventIndex.NONE;
+        for (int row : appended) {
+            if (flushesEachAppend(records.invoked(row), election)) {
+                return inSyncEvent;
+            }
+            long maxUnflushed = flushMessages(records.invoked(row), appendedBy(partition, row, election)) - 1;
+            if (records.offset(row) + 1 - maxUnflushed > flushedEndOffset) {
+                flushedEndOffset = records.offset(row) + 1 - maxUnflushed;
+                flushingSendEvent = records.invoked(row);
+            }
+        }
+        // What was committed before a record was sent has a lower offset.
+        long durableEvent = EventIndex.NONE;
+        for (int row : appended) {
+            if (records.offset(row) <= flushedEndOffset && records.invoked(row) <= flushingSendEvent) {
+                durableEvent = Math.max(durableEvent, records.invoked(row));
+            }
+        }
+        return durableEvent;
+    }
+
+    /** A replica appends a record after its commit if it catches up later, or if it is moved. */
+    private long appendedBy(PartitionEvidence partition, int row, Election election) {
+        long sentEvent = partition.records().invoked(row);
+        long committedEvent = partition.committedEvent(row);
+        boolean beforeCommit = timeline.wasInIsr(election.to(), sentEvent, committedEvent)
+                && !timeline.mayHaveBeenReassigned(sentEvent, election.observedEvent())
+                && partition
+                        .nodes()
+                        .faultsOn(election.to(), Effect.LOG_DIR_MOVE)
+                        .isEmpty();
+        return beforeCommit ? committedEvent : election.observedEvent();
+    }
+
+    private boolean flushesEachAppend(long fromEvent, Election election) {
+        return flushMessages(fromEvent, election.observedEvent()) == 1;
+    }
+
+    private long flushMessages(long fromEvent, long toEvent) {
+        return contracts.weakestBetween(fromEvent, toEvent).flushMessages();
+    }
+
+    /** Returns the end of the last fault that may have removed fsynced records, or {@link EventIndex#NONE}. */
+    private long intactSince(Election election) {
+        return faults.stream()
+                .filter(fault -> fault.beginIndex() < election.observedEvent())
+                .filter(fault -> destroysFlushed.test(election.to(), fault))
+                .mapToLong(RecordedFault::endEventOrNever)
+                .reduce(EventIndex.NONE, Math::max);
+    }
+}

@@ -1,0 +1,82 @@
+package io.sunder.histories.check;
+
+import io.sunder.histories.verdict.Verdict.Outcome;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A power failure may lose only what {@code flush.messages} leaves unflushed. */
+class PowerFailuresTest extends HistoryCases {
+    private static final String POWER_LOSS = "crash=1,data-loss=1,power-loss=1";
+    private static final String FLUSHING = "contract: a flush-messages=1\ncontract: a applied 1\n";
+
+    /** The only replica takes four records, with {@code between} after the second, and keeps the first few. */
+    private static String history(String header, String between, String atEnd, String effects, int kept) {
+        return """
+                header replication-factor=1 min-insync-replicas=1 %s
+                controller: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                %s
+                1: send a 12 @ 2
+                1: send a 13 @ 3
+                %s
+                controller: a 1 epoch=0 isr=1
+                nemesis: power-loss f begin 1 effects %s
+                nemesis: power-loss f witness gone
+                controller: a -1 epoch=1 isr=1
+                nemesis: power-loss f end 1
+                controller: a 1 epoch=2 isr=1
+                3: end a=%d
+                4: assign-beginning a
+                4: read a %s
+                """.formatted(
+                        header,
+                        between,
+                        atEnd,
+                        effects,
+                        kept,
+                        IntStream.range(0, kept).mapToObj(i -> i + "=1" + i).collect(Collectors.joining(" ")));
+    }
+
+    @Test
+    void nothingMayBeLostIfEachAppendIsFlushed() {
+        expectOutcome(Outcome.VALID, history("", "", "", POWER_LOSS, 1));
+        expectOutcome(Outcome.INVALID, history("flush-messages=1", "", "", POWER_LOSS, 3));
+    }
+
+    @Test
+    void aLeaderFlushesBeforeItAcknowledgesAlone() {
+        String overwritten = history("acks=1 %s", "", "", POWER_LOSS, 3)
+                .replace("3: end a=3", "1: send a 14 @ 3\n3: end a=4")
+                .replace("2=12", "2=12 3=14");
+        expectOutcome(Outcome.VALID, overwritten.formatted(""));
+        expectOutcome(Outcome.INVALID, overwritten.formatted("flush-messages=1"));
+    }
+
+    @Test
+    void fewerRecordsThanTheIntervalMayBeLost() {
+        expectOutcome(Outcome.VALID, history("flush-messages=3", "", "", POWER_LOSS, 2));
+        expectOutcome(Outcome.INVALID, history("flush-messages=3", "", "", POWER_LOSS, 1));
+    }
+
+    @Test
+    void theFirstAppendUnderANewSettingFlushesTheEarlierRecords() {
+        expectOutcome(Outcome.INVALID, history("", FLUSHING, "", POWER_LOSS, 3));
+        expectOutcome(Outcome.VALID, history("", "", FLUSHING, POWER_LOSS, 1));
+        expectOutcome(Outcome.VALID, history("", "contract: a flush-messages=1", "", POWER_LOSS, 1));
+    }
+
+    @Test
+    void flushedRecordsStayAfterTheSettingIsRelaxed() {
+        String relaxed = "contract: a flush-messages=1000";
+        expectOutcome(Outcome.VALID, history("flush-messages=1", "", relaxed, POWER_LOSS, 4));
+        expectOutcome(Outcome.VALID, history("flush-messages=1", relaxed, "", POWER_LOSS, 2));
+        expectOutcome(Outcome.INVALID, history("flush-messages=1", "", relaxed, POWER_LOSS, 2));
+    }
+
+    @Test
+    void otherFaultsAlsoRemoveFlushedRecords() {
+        expectOutcome(Outcome.VALID, history("flush-messages=1", "", "", "crash=1,data-loss=1", 1));
+    }
+}
