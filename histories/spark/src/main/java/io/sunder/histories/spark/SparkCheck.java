@@ -1,24 +1,24 @@
 package io.sunder.histories.spark;
-import org.apache.hadoop.fs.FileSystem;
-import java.io.InputStream;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.Files;
-import java.util.Optional;
-import io.sunder.histories.history.Claim;
 
 import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.check.MultiPassCheck.Pass;
 import io.sunder.histories.check.MultiPassCheck.PassResult;
+import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryPacker.PackedPiece;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Serializable;
+import java.nio.file.Files;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
+import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.SparkConf;
 import org.apache.spark.api.java.JavaSparkContext;
@@ -65,8 +65,9 @@ final class SparkCheck {
         int examples = maxExamples;
         Path scratch = new Path(shared, "_packed-" + UUID.randomUUID());
         List<FilePiece> pieces = FilePiece.of(history, spark.hadoopConfiguration(), pieceBytes);
- Optional<java.nio.file.Path> trace = localTrace(history);
- try { List<PackedPiece> packed = stage(
+        Optional<java.nio.file.Path> trace = localTrace(history);
+        try {
+            List<PackedPiece> packed = stage(
                     "parsing " + history,
                     pieces,
                     PackedPiece.class,
@@ -74,7 +75,8 @@ final class SparkCheck {
             Broadcast<String> ordered = spark.broadcast(JSON.writeValueAsString(FilePiece.inOrder(pieces, packed)));
             MultiPassCheck passes = passes(ordered, hadoop, examples);
             return passes.verdict(
-                    history.getName(), trace.map(TraceFile::at).orElseGet(TraceFile::none),
+                    history.getName(),
+                    trace.map(TraceFile::at).orElseGet(TraceFile::none),
                     passes.plan(passBytes(), spark.defaultParallelism()),
                     round -> stage(
                             String.format(
@@ -111,7 +113,9 @@ final class SparkCheck {
             Broadcast<String> pieces, Broadcast<SerializableConfiguration> hadoop, int examples) {
         return new MultiPassCheck(
                 List.of(JSON.readValue(pieces.value(), PackedPiece[].class)),
-                packed -> new Path(packed).getFileSystem(hadoop.value().value()).open(new Path(packed)), examples, Claim.NONE);
+                packed -> new Path(packed).getFileSystem(hadoop.value().value()).open(new Path(packed)),
+                examples,
+                Claim.NONE);
     }
 
     /** Returns the memory budget of a pass: half of a task's share of the heap. */
