@@ -69,6 +69,32 @@ class ProgressTest {
     }
 
     @Test
+    void aGroupThatKeepsRereadingDoesNotAdvance() throws Exception {
+        String member = START + FAULT + "2: subscribe t\n";
+        String loop = SEND_A
+                + "2: rebalanced a=0\n2: poll\n2: ok\n2: read a 0=0\n2: read a 1=1\n2: poll\n2: ok\n2: rebalanced -a\n";
+        assertEquals("no-progress", check(member + rounds(20, loop)));
+        assertEquals("", check(member + rounds(20, loop) + "2: rebalanced a=0\n2: read a 0=0 1=1 2=2\n"));
+    }
+
+    @Test
+    void aGroupThatWentBackOnceAdvancesThroughTheSameRecords() throws Exception {
+        String read = rounds(30, SEND_A + "2: read a #=#\n").replaceAll("@\\d+s\n", "");
+        String again =
+                "2: rebalanced -a\n2: rebalanced a=1\n" + rounds(20, "1: send b # @ #\n8: read b #=#\n2: read a #=#\n");
+        assertEquals("", check(START + FAULT + "2: subscribe t\n2: rebalanced a=1\n" + read + again));
+    }
+
+    @Test
+    void aGroupWhoseCommitsAllFailDoesNotAdvance() throws Exception {
+        String member = START + FAULT + "2: subscribe t\n2: rebalanced a=1\n";
+        String rejected = rounds(20, SEND_A + "2: read a #=#\n2: commits a=# !\n");
+        assertEquals("no-progress", check(member + rejected));
+
+        assertEquals("", check(member + rejected + "2: commits a=21\n"));
+    }
+
+    @Test
     void sendsThatALiveLeaderRejectsPromptlyNeedNoOtherPartition() throws Exception {
         String rejected = "10#: send a 10# by 7\n10#: info SomeError\n";
         String responds = "3: end a=1\n";

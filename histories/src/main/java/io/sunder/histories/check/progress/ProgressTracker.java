@@ -31,6 +31,7 @@ public final class ProgressTracker implements HistoryVisitor {
     private final List<PartitionActivity> partitions = new ArrayList<>();
     private final TransactionProgress transactions = new TransactionProgress(period);
     private final ReadProgress reads = new ReadProgress(period, this::partition);
+    private final CommitProgress commits;
     private final StableOffsetProgress stableOffsets = new StableOffsetProgress(period);
 
     /** The clients that the run waited for in vain; absent if it did not wait. */
@@ -54,6 +55,7 @@ public final class ProgressTracker implements HistoryVisitor {
     /** Creates a tracker for a history whose partitions have the given ids. */
     public ProgressTracker(PartitionIds partitionIds) {
         this.partitionIds = partitionIds;
+        this.commits = new CommitProgress(period, partitionIds);
     }
 
     @Override
@@ -79,6 +81,7 @@ public final class ProgressTracker implements HistoryVisitor {
                     partition(operation.partition(0)).failed(event, operation);
                 }
             }
+            case COMMIT -> commits.completed(event, operation);
             case TXN -> transactions.completed(event, operation);
             case INIT_TRANSACTIONS -> transactions.initialized(event, operation);
             default -> {
@@ -185,6 +188,7 @@ public final class ProgressTracker implements HistoryVisitor {
         return Stream.of(
                         partitions.stream().flatMap(partition -> partition.stalls(acknowledgements).stream()),
                         transactions.stalls(acknowledgements).stream(),
+                        commits.stalls(acknowledgements),
                         reads.stalls().stream())
                 .flatMap(stalls -> stalls)
                 .filter(stall -> !allAdvanced || stall.evidence() != StalledService.Evidence.WITHIN_LIMIT)

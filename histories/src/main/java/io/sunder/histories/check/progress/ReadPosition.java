@@ -22,7 +22,17 @@ final class ReadPosition {
     /** The polls of any member since the group last assigned the partition, while it had such a record and no owner. */
     private final Attempts whileUnassigned;
 
+    private final QuietPeriod period;
+
     private long nextOffset = Event.UNKNOWN_OFFSET;
+
+    /** The offset after the last record whose delivery was an advance. */
+    private long reachedOffset;
+
+    /** The value of {@link #reachedOffset} before the reader went back, and the event that showed that; -1 if it has caught up. */
+    private long rewoundFromOffset;
+
+    private long rewoundEvent = -1;
     private boolean known;
     private long owner = NO_OWNER;
     private long assignedEvent;
@@ -30,12 +40,20 @@ final class ReadPosition {
     ReadPosition(String reader, PartitionActivity partition, QuietPeriod period) {
         this.reader = reader;
         this.partition = partition;
+        this.period = period;
         this.whileAcknowledged = new Attempts(period);
         this.whileAvailable = new Attempts(period);
         this.whileUnassigned = new Attempts(period);
     }
 
-    /** Moves the position without an advance, as a seek or a rebalance does. */
+    /** Starts anew, because the client has asked for the records again. */
+    void seekToBeginning() {
+        moveTo(0);
+        reachedOffset = 0;
+        rewoundEvent = -1;
+    }
+
+    /** Moves the position without an advance, as a rebalance does. */
     void moveTo(long offset) {
         nextOffset = offset;
         known = true;
@@ -66,11 +84,36 @@ final class ReadPosition {
     }
 
     /** Records a delivery. The members of a share group receive records in any order. */
-    void delivered(long lastOffset, long nanos, boolean inOrder) {
+    void delivered(long lastOffset, Event poll, boolean inOrder) {
         long next =
                 lastOffset == Event.UNKNOWN_OFFSET || lastOffset == Long.MAX_VALUE ? Long.MAX_VALUE : lastOffset + 1;
         moveTo(inOrder ? next : Math.max(next, nextOffset));
-        advanced(nanos);
+        if (!inOrder || next == Long.MAX_VALUE || reaches(next, poll.index())) {
+            advanced(poll.time());
+        }
+    }
+
+    /**
+     * Notes how far a delivery has led, and returns whether that is an advance. A fault can send a reader back, which then
+     * advances through the same records. If it goes back again before it has passed them, it is in a loop.
+     */
+    private boolean reaches(long next, long event) {
+        if (next <= reachedOffset) {
+            if (period.contains(rewoundEvent)) {
+                return false;
+            }
+            rewoundEvent = event;
+            rewoundFromOffset = reachedOffset;
+        } else if (next > rewoundFromOffset) {
+            rewoundEvent = -1;
+        }
+        reachedOffset = next;
+        return true;
+    }
+
+    /** Returns the first offset whose delivery would be an advance. */
+    private long awaitedOffset() {
+        return period.contains(rewoundEvent) ? Math.max(nextOffset, reachedOffset) : nextOffset;
     }
 
     private void advanced(long nanos) {
@@ -89,7 +132,8 @@ final class ReadPosition {
         if (nextOffset == Event.UNKNOWN_OFFSET) {
             nextOffset = partition.highestOffset() + 1; // the consumer may start at the end of the log
         }
-        if (partition.highestOffset() < nextOffset) {
+        long awaited = awaitedOffset();
+        if (partition.highestOffset() < awaited) {
             advanced(event.time());
             return;
         }
@@ -100,22 +144,19 @@ final class ReadPosition {
         if (assignmentsRecorded && owner == NO_OWNER) {
             whileUnassigned.failed(event.time(), event);
         }
-        boolean certain = known && (nextOffset > 0 || partition.startsAtZero());
-        if (certain
-                && !busy
-                && (owner == NO_OWNER || owner == event.process())
-                && partition.isAvailableFrom(nextOffset)) {
+        boolean certain = known && (awaited > 0 || partition.startsAtZero());
+        if (certain && !busy && (owner == NO_OWNER || owner == event.process()) && partition.isAvailableFrom(awaited)) {
             whileAvailable.failed(event.time(), event);
         }
     }
 
     /** Returns the stall, if another reader proved that there was a record to receive. */
     Optional<StalledService> stall(Service allDeliveries) {
-        if (nextOffset == Event.UNKNOWN_OFFSET || !partition.wasReadFrom(nextOffset)) {
+        if (nextOffset == Event.UNKNOWN_OFFSET || !partition.wasReadFrom(awaitedOffset())) {
             return Optional.empty();
         }
-        Supplier<String> description = () ->
-                reader + " received none of the records of " + partition.name() + " from offset " + nextOffset + " on";
+        Supplier<String> description = () -> reader + " received none of the records of " + partition.name()
+                + " from offset " + awaitedOffset() + " on";
         return Stream.of(whileAvailable, whileUnassigned)
                 .flatMap(polls ->
                         polls.stall(partition.id(), description, allDeliveries, partition.acknowledgements()).stream())

@@ -77,7 +77,7 @@ final class ReadProgress {
             }
             ReadPosition position = position(reader, event.process(), partition);
             if (event.seekToBeginning()) {
-                position.moveTo(0);
+                position.seekToBeginning();
             }
         }
     }
@@ -142,7 +142,7 @@ final class ReadProgress {
             partitions.apply(partition).read(lastOffset, event.index());
             if (reader != null) {
                 position(reader, event.process(), partition)
-                        .delivered(lastOffset, event.time(), reader.group.isEmpty() || assignment != Assignment.SHARE);
+                        .delivered(lastOffset, event, reader.group.isEmpty() || assignment != Assignment.SHARE);
             }
         }
     }
