@@ -1,7 +1,9 @@
 package io.sunder.histories.check;
 
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Tests the checks of groups: received records, start offsets and commits. */
@@ -274,5 +276,25 @@ class GroupCheckersTest extends HistoryCases {
                         "no records are available",
                         "valid",
                         SENT + "2: subscribe t\n2: read a 0=10 1=11 2=12 3=13\n@60s\n2: read\n" + ALL));
+    }
+
+    @Test
+    void anEvictedMemberThatSeeksBackAfterAnAbortHasLostNoCommit() {
+        String history = """
+        1: send a 10 @ 0
+        1: send a 11 @ 1
+        1: send a 12 @ 2
+        2: subscribe t
+        2: begin poll
+        2: abort poll a 1=11
+        3: subscribe t
+        3: whole poll a 0=10 1=11 2=12 consumed a=0..3
+        2: begin poll
+        2: abort poll a 1=11
+        2: begin poll
+        2: abort poll a %s
+        """;
+        expectOutcome(Outcome.VALID, history.formatted("1=11"));
+        expectOutcome(Outcome.INVALID, history.formatted("0=10"));
     }
 }

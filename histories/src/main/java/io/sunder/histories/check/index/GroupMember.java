@@ -3,6 +3,7 @@ package io.sunder.histories.check.index;
 import io.sunder.histories.check.index.GroupProgress.Move;
 import io.sunder.histories.check.timeline.Faults;
 import io.sunder.histories.history.Event;
+import io.sunder.histories.history.EventType;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import java.util.Optional;
 
@@ -50,6 +51,9 @@ final class GroupMember {
         /** In a share group, the index of an event that preceded the fetch of these records. */
         long fetchedAfter;
 
+        /** The first offset of the polls of the last transaction, if it did not commit; otherwise {@link Records#NONE}. */
+        long aborted = Records.NONE;
+
         void reset() {
             next = Records.NONE;
             last = Records.NONE;
@@ -91,6 +95,7 @@ final class GroupMember {
     void onRebalance(GroupProgress progress, Event event, int i) {
         MemberPosition position = position(event.partition(i));
         position.next = Records.NONE;
+        position.aborted = Records.NONE;
         confirmedEvent = Math.max(confirmedEvent, event.enclosingInvokeIndex());
         long start = event.endOffset(i);
         progress.onRebalance(event.process(), event.index(), start != Event.REVOKED);
@@ -122,8 +127,14 @@ final class GroupMember {
             lowest = Math.min(lowest, event.recordOffset(i)); // the order within a poll is checked separately
             highest = Math.max(highest, event.recordOffset(i));
         }
-        if (!shared && (lowest != position.next || lowest <= position.last)) {
+        // A client that seeks back to the start of an aborted transaction fetches no offset, and may not be a member
+        // any more.
+        boolean retries = position.next == Records.NONE && lowest == position.aborted;
+        if (!shared && !retries && (lowest != position.next || lowest <= position.last)) {
             moved(progress, position, lowest, event, false);
+        }
+        if (position.event != event.index()) {
+            position.aborted = event.type() == EventType.OK ? Records.NONE : lowest;
         }
         // A poll that continues forwards may return the rest of an earlier response.
         position.fetchedAfter = lowest <= position.last ? position.polledEvent : Math.max(position.fetchedAfter, since);
