@@ -14,6 +14,7 @@ import io.sunder.histories.check.anomaly.ClusterHealth;
 import io.sunder.histories.check.anomaly.DirtyReads;
 import io.sunder.histories.check.anomaly.Durability;
 import io.sunder.histories.check.anomaly.EndOffsetOrder;
+import io.sunder.histories.check.anomaly.EpochOrder;
 import io.sunder.histories.check.anomaly.ExternalWrites;
 import io.sunder.histories.check.anomaly.GroupOrder;
 import io.sunder.histories.check.anomaly.HangingTransactions;
@@ -105,6 +106,7 @@ final class Checkers {
             entry("replica truncations", ReplicaRegressions::truncations, DURABILITY),
             entry("replica agreement", ReplicaAgreement::check, REPLICATION),
             entry("leader epochs", ReplicaRegressions::epochs, REPLICATION),
+            entry("leader epochs of polls", EpochOrder::check, REPLICATION),
             entry("final reads and outages", Checkers::summarize, DURABILITY, AVAILABILITY));
 
     private static final List<Entry<Scope>> OF_TRANSACTIONS = List.of(

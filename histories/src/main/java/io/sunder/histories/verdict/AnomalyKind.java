@@ -163,7 +163,7 @@ public enum AnomalyKind implements AnomalySelector {
             REPLICATION,
             "commit-below-min-isr",
             "the high watermark passed a record with fewer copies than min.insync.replicas"),
-    EPOCH_REGRESSION(REPLICATION, "epoch-regression", "the leader epochs in a replica's log decrease"),
+    EPOCH_REGRESSION(REPLICATION, "epoch-regression", "the leader epochs in a log decrease"),
     EPOCH_FORK(REPLICATION, "epoch-fork", "one leader epoch has two leaders"),
     LOST_METADATA(
             REPLICATION,

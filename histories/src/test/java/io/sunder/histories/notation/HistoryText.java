@@ -54,6 +54,7 @@ import java.util.stream.Collectors;
  * observer: a 2 epoch=5 isr=2,3            leader, epoch and ISR of partition a
  * controller: a 2 epoch=5 isr=2,3          the same from the controller; the brokers may not know it yet
  * observer: a 2 follower                   a role change that the broker reports
+ * observer: a 2 leo=7 hw=5 epoch=1         the polled state of a replica; with "leader" at the end, a role change
  * observer: a 2 resigned-in=5              the broker has unloaded its coordinator
  * contract: a flush-messages=1             the contract of a topic changes; also with not-before=N, or to initial
  * contract: a applied 1 2                  these brokers have applied the last change
@@ -461,23 +462,12 @@ public final class HistoryText {
     }
 
     private void observer(String key, String rest) {
-        String[] role = rest.split(" (?=leader$|follower$)", -1);
-        if (role.length == 2) {
-            row(
-                    "\"observer\"",
-                    "info",
-                    "replica",
-                    "{\"%s\":{\"replica\":%s,\"role\":\"%s\"}}".formatted(key, role[0], role[1]),
-                    "");
+        if (!rest.matches(".* (leader|follower|leo=.*|resigned-in=.*)")) {
+            partitionState("cluster", key, rest);
             return;
         }
-        String[] resigned = rest.split(" resigned-in=", -1);
-        if (resigned.length == 2) {
-            String value = "{\"%s\":{\"replica\":%s,\"resigned-in\":%s}}".formatted(key, resigned[0], resigned[1]);
-            row("\"observer\"", "info", "replica", value, "");
-            return;
-        }
-        partitionState("cluster", key, rest);
+        String fields = rest.replaceAll(" ([a-z-]+)=", ",\"$1\":").replaceAll(" ([a-z]+)$", ",\"role\":\"$1\"");
+        row("\"observer\"", "info", "replica", "{\"%s\":{\"replica\":%s}}".formatted(key, fields), "");
     }
 
     private void partitionState(String source, String key, String rest) {

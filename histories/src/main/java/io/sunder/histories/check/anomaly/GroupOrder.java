@@ -13,10 +13,10 @@ import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.verdict.AnomalyKind;
+import it.unimi.dsi.fastutil.ints.IntList;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.function.IntPredicate;
 
 /**
  * Checks where group members start and continue. {@code lost-commit}: a member starts below the committed offset.
@@ -96,16 +96,7 @@ public final class GroupOrder {
         }
         int row = partition.firstSeenAtOrBeyond(startOffset - 1);
         return (row == Records.NONE || partition.seenEvent(row) > Math.max(move.offsetFetchAfter(), move.fromEvent()))
-                && (mayBeLogStart(move) || mayBeLogEnd(move));
-    }
-
-    /** Returns whether every record below the member's start offset may have been deleted. */
-    private boolean mayBeLogStart(Move move) {
-        IntPredicate retained = row -> partition.isConsistent(row)
-                && partition
-                        .skip(row, () -> Ruling.FORBIDDEN, move.to(), absence(move))
-                        .isForbidden();
-        return records.firstBetween(0, move.to(), retained) == Records.NONE;
+                && (partition.mayBeLogStart(move.to(), absence(move)) || mayBeLogEnd(move));
     }
 
     /** A correct client also commits beyond its last record, if transaction markers and aborted records follow it. */
@@ -137,11 +128,17 @@ public final class GroupOrder {
                 .rules()
                 .commits()
                 .loss(commit.existedEvent(), move.event())
-                .or(() -> mayBeLogStart(move)
+                .or(() -> partition.mayBeLogStart(move.to(), absence(move))
                         ? partition.rules().commits().expiry(commit.existedEvent(), move.event())
                         : Ruling.FORBIDDEN)
-                .or(() -> partition.losses().ofPosition(commit.acknowledged(), commit.event(), move.event()))
-                .or(() -> partition.losses().ofPosition(move.from(), move.fromEvent(), move.event()));
+                .or(() -> {
+                    Ruling lostPosition = partition
+                            .losses()
+                            .ofPosition(commit.acknowledged(), commit.event(), move.event())
+                            .or(() -> partition.losses().ofPosition(move.from(), move.fromEvent(), move.event()));
+                    // A client library may have committed any offset that its member reached after the truncation.
+                    return progress.group().autoCommits() ? lostPosition : rewind(lostPosition, move);
+                });
     }
 
     private void checkRegression(Move move, int row, boolean rebalanced) {
@@ -159,9 +156,15 @@ public final class GroupOrder {
     private void wentBack(Move move, int row, boolean consequence) {
         found.add(
                 AnomalyKind.NONMONOTONIC_POLL,
-                partition.losses().ofPosition(move.from(), move.fromEvent(), move.event()),
+                rewind(partition.losses().ofPosition(move.from(), move.fromEvent(), move.event()), move),
                 consequence,
                 () -> backwards(move, row));
+    }
+
+    private Ruling rewind(Ruling lostPosition, Move move) {
+        IntList rows = records.rowsAt(move.to());
+        return partition.rewind(
+                lostPosition, move.to(), rows.size() == 1 ? rows.getInt(0) : Records.NONE, move.event());
     }
 
     private void redelivered(Move move, int row) {
@@ -276,7 +279,9 @@ public final class GroupOrder {
                 row -> partition
                         .skip(
                                 row,
-                                () -> partition.losses().ofPosition(from, positionEvent, move.event()),
+                                () -> partition.contract().resetsToEarliest()
+                                        ? Ruling.FORBIDDEN
+                                        : partition.losses().ofPosition(from, positionEvent, move.event()),
                                 move.to(),
                                 absence(move))
                         .or(() -> reset));

@@ -282,6 +282,28 @@ public final class PartitionCheck {
     }
 
     /**
+     * Rules on a reader that resumed at a lower offset.
+     *
+     * @param lostPosition the ruling on the reader's loss of its previous position
+     * @param row the record that it received there, or {@link Records#NONE} if that is not known
+     */
+    Ruling rewind(Ruling lostPosition, long offset, int row, long detectedEvent) {
+        return lostPosition.isForbidden()
+                        || rules.rewinds().mayResumeAt(offset, row, detectedEvent)
+                        || mayBeLogStart(offset, Absence.by(detectedEvent))
+                ? lostPosition
+                : Ruling.FORBIDDEN;
+    }
+
+    /** Returns whether every record below an offset may have been deleted when a reader missed it. */
+    boolean mayBeLogStart(long offset, Absence absence) {
+        IntPredicate retained = row -> isConsistent(row)
+                && skip(row, () -> Ruling.FORBIDDEN, offset, absence)
+                        .isForbidden();
+        return records().firstBetween(0, offset, retained) == Records.NONE;
+    }
+
+    /**
      * Rules on a skip by a reader of another log than the record's. A truncation must have removed the record or the one
      * that the reader received, and the reader's log must have had a marker or a compacted record at the skipped offset.
      */

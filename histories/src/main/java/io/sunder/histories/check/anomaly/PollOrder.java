@@ -146,10 +146,14 @@ public final class PollOrder {
         }
         found.add(
                 AnomalyKind.NONMONOTONIC_POLL,
-                partition
-                        .losses()
-                        .ofPolledPosition(
-                                step.process(), step.previousOffset() + 1, step.previousEvent(), step.event()),
+                partition.rewind(
+                        partition
+                                .losses()
+                                .ofPolledPosition(
+                                        step.process(), step.previousOffset() + 1, step.previousEvent(), step.event()),
+                        step.offset(),
+                        step.row(),
+                        step.event()),
                 consequence,
                 () -> regression(step, " (" + partition.at(step.previousEvent()) + ")", ""));
     }
@@ -173,14 +177,14 @@ public final class PollOrder {
                 + " (" + partition.at(read.lastEvent()) + ") and then found the log truncated"
                 + (located ? " to offset " + read.divergentOffset() : "") + " (" + partition.at(read.event()) + ")";
         long offset = located ? read.divergentOffset() : read.lastOffset();
+        Ruling lostPosition = read.inherited()
+                ? partition.losses().ofPosition(read.lastOffset() + 1, read.lastEvent(), read.event())
+                : partition
+                        .losses()
+                        .ofPolledPosition(read.process(), read.lastOffset() + 1, read.lastEvent(), read.event());
         found.addAnomaly(
                 AnomalyKind.NONMONOTONIC_POLL,
-                read.inherited()
-                        ? partition.losses().ofPosition(read.lastOffset() + 1, read.lastEvent(), read.event())
-                        : partition
-                                .losses()
-                                .ofPolledPosition(
-                                        read.process(), read.lastOffset() + 1, read.lastEvent(), read.event()),
+                located ? partition.rewind(lostPosition, offset, Records.NONE, read.event()) : lostPosition,
                 () -> found.evidence(offset, Records.NONE, text, read.lastEvent(), read.event())
                         .upTo(Math.max(offset, read.lastOffset())));
     }

@@ -55,11 +55,6 @@ public final class Gaps {
         }
     }
 
-    /** Returns whether a reader ever skipped an offset. */
-    public boolean wasSkipped(long reader, long offset) {
-        return IntStream.range(0, size())
-                .anyMatch(gap -> process(gap) == reader && from(gap) < offset && offset < to(gap));
-    }
 
     public int size() {
         return kind.size();

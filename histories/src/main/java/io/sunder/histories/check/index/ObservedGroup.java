@@ -34,6 +34,11 @@ public final class ObservedGroup {
         changedAt = event;
     }
 
+    /** Returns whether the history lacks commits that the client library made by itself. */
+    public boolean autoCommits() {
+        return autoCommits;
+    }
+
     /** Returns the name, which is empty if the history does not record it. */
     public String name() {
         return name;

@@ -305,24 +305,6 @@ public final class PartitionIndex {
         private final SparseColumn recordKeys = new SparseColumn();
         private final BitSet tombstones = new BitSet(0);
 
-        /** A column that stays empty until a value is set. */
-        private static final class SparseColumn {
-            private LongColumn column = new LongColumn();
-            private int size;
-
-            void set(int row, long number) {
-                for (; size <= row; size++) {
-                    column.add(LongColumn.ABSENT);
-                }
-                column.set(row, number);
-            }
-
-            long get(int row, long otherwise) {
-                long number = row < size ? column.get(row) : LongColumn.ABSENT;
-                return number == LongColumn.ABSENT ? otherwise : number;
-            }
-        }
-
         /** Stores the attributes of the event's i-th send. */
         void sent(int row, Event event, int i) {
             if (event.producer() != Event.UNKNOWN_PRODUCER) {
@@ -336,12 +318,12 @@ public final class PartitionIndex {
 
         /** Returns whether any record has a producer id. */
         public boolean hasProducers() {
-            return producers.size > 0;
+            return !producers.isEmpty();
         }
 
         /** Returns whether any record has a record key. */
         public boolean hasRecordKeys() {
-            return recordKeys.size > 0;
+            return !recordKeys.isEmpty();
         }
 
         /** Returns the producer of a record, or {@link Event#UNKNOWN_PRODUCER}. */

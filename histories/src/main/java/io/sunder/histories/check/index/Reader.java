@@ -46,6 +46,9 @@ final class Reader {
         private long highestInPoll = NO_OFFSET;
         private long event = Records.NONE;
         private int row = Records.NONE;
+
+        /** The rows from this one on were sent after the first poll, so a read does not date them any later. */
+        private int olderRows = Records.NONE;
         /** The offset to which the client may have rewound. Rereading offsets above it is not a regression. */
         private long rewindOffset = Long.MAX_VALUE;
 
@@ -192,6 +195,8 @@ final class Reader {
         int first = event.groupStart(group);
         int end = event.groupEnd(group);
         position.highestInPoll = Position.NO_OFFSET;
+        position.olderRows =
+                position.olderRows == Records.NONE ? index.records().size() : position.olderRows;
         for (int i = first; i < end; i++) {
             long offset = event.recordOffset(i);
             if (offset == Event.UNKNOWN_OFFSET) {
@@ -207,6 +212,9 @@ final class Reader {
             }
             if (transaction != Records.NONE) {
                 transactions.read(transaction, partition, index.records(), row);
+            }
+            if (row < position.olderRows) {
+                index.records().fetchedAfter(row, firstAssignmentEvent);
             }
             delay.received(row);
             position.row = row;

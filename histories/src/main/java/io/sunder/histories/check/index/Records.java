@@ -61,6 +61,7 @@ public final class Records {
     private final LongColumn completed = new LongColumn();
     private final LongColumn firstRead = new LongColumn();
     private final LongColumn lastRead = new LongColumn();
+    private final SparseColumn fetchedAfter = new SparseColumn();
     private final RowTable byValue = new RowTable(values);
     private final RowTable byOffset = new RowTable(offsets);
     /** The rows of each offset that has several. */
@@ -159,6 +160,18 @@ public final class Records {
         }
         markRead(row, event);
         return row;
+    }
+
+    /** Notes that a reader received a record in response to a fetch that it sent after an event. */
+    void fetchedAfter(int row, long event) {
+        if (event > fetchedAfter(row)) {
+            fetchedAfter.set(row, event);
+        }
+    }
+
+    /** Returns the latest event after which a reader certainly fetched a record that was sent earlier, or {@link #NONE}. */
+    public long fetchedAfter(int row) {
+        return fetchedAfter.get(row, NONE);
     }
 
     /** Records a read without an offset, and returns the record's row. */

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -85,8 +86,23 @@ public final class CommittedPrefix {
         RisingOffsets endOffsets = partition.index().endOffsets().requestedSince(scope.requestedSinceEvent);
         // A follower can keep the high watermark of a truncated log for any length of time.
         return scope.level == Level.REPLICATED && scope.sinceEvent == EventIndex.NONE
-                ? List.of(ofRecords, endOffsets, partition.index().replicas().highWatermarks())
+                ? List.of(
+                        ofRecords,
+                        endOffsets,
+                        partition.index().replicas().highWatermarks(),
+                        reportedHighWatermarks(node -> true))
                 : List.of(ofRecords, endOffsets);
+    }
+
+    /** Returns the high watermarks that the observer has from some brokers. A report does not identify a recreated topic. */
+    RisingOffsets reportedHighWatermarks(IntPredicate brokers) {
+        RisingOffsets reported = new RisingOffsets();
+        if (!partition.timeline().mayHaveBeenRecreated(EventIndex.NONE, EventIndex.NEVER)) {
+            partition.timeline().replicaReports().stream()
+                    .filter(report -> report.highWatermark() > 0 && brokers.test(report.broker()))
+                    .forEach(report -> reported.addLater(report.highWatermark(), report.event()));
+        }
+        return reported;
     }
 
     private RowsByOffset committedRows() {

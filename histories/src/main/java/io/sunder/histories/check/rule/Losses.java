@@ -63,7 +63,7 @@ public final class Losses {
                 && !writtenBySuccessor
                 && !isReplacedBefore(election, row)
                 && (truncation.reversible()
-                        || !(partition.survived(row) || partition.wasFetchedAfter(row, truncation.servedUntilEvent())));
+                        || !(partition.survived(row) || records.fetchedAfter(row) > truncation.readableUntilEvent()));
     }
 
     /**
@@ -251,7 +251,8 @@ public final class Losses {
     /** Rules on the position at which the poll {@code pollEvent} left a consumer; see {@link #ofPosition}. */
     public Ruling ofPolledPosition(long process, long position, long pollEvent, long detectedEvent) {
         boolean startedInNewLog = truncations.lossy().stream()
-                .allMatch(truncation -> partition.fetchedOnlyAfter(process, truncation.servedUntilEvent()));
+                .allMatch(truncation ->
+                        partition.history().firstAssignmentEvent(process) > truncation.readableUntilEvent());
         return startedInNewLog ? Ruling.FORBIDDEN : ofPosition(position, pollEvent, pollEvent, detectedEvent);
     }
 

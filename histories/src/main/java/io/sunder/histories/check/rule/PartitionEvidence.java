@@ -139,25 +139,6 @@ public record PartitionEvidence(
                                 || records.lastRead(row) == records.lastRead(other)));
     }
 
-    /** Returns whether a consumer fetched only from leaders, and only after an event. */
-    boolean fetchedOnlyAfter(long process, long event) {
-        return !contract().followerReads() && history.firstAssignmentEvent(process) > event;
-    }
-
-    /** Returns whether a leader returned the record to a fetch that was sent after an event. */
-    boolean wasFetchedAfter(int row, long event) {
-        Records records = records();
-        long offset = records.offset(row);
-        return offset != Event.UNKNOWN_OFFSET
-                && records.lastRead(row) > event
-                && records.rowsAt(offset).intStream().allMatch(other -> other == row || records.lastRead(other) < event)
-                && index.readerSpans().stream()
-                        .anyMatch(read -> read.seekEvent() != Records.NONE
-                                && fetchedOnlyAfter(read.process(), event)
-                                && offset <= read.highestOffset().getAsLong()
-                                && !index.gaps().wasSkipped(read.process(), offset));
-    }
-
     /** Returns whether a record can be at an offset at which no client saw it: it has no known one, or a retry copied it. */
     boolean mayBeUnseen(int row) {
         return records().offset(row) == Event.UNKNOWN_OFFSET || mayBeRepeated(row);

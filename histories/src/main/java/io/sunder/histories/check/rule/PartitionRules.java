@@ -3,6 +3,7 @@ package io.sunder.histories.check.rule;
 /** The rules for one partition. They share one committed prefix and one list of truncations. Not thread-safe. */
 public record PartitionRules(
         Losses losses,
+        Rewinds rewinds,
         EndOffsetBounds endOffsets,
         Cleanup cleanup,
         Retries retries,
@@ -19,6 +20,7 @@ public record PartitionRules(
         Cleanup cleanup = new Cleanup(partition, deposed, truncations);
         return new PartitionRules(
                 losses,
+                new Rewinds(partition, truncations, losses),
                 new EndOffsetBounds(partition, prefix, deposed, losses, cleanup),
                 cleanup,
                 new Retries(partition, new ProducerExpiry(partition, prefix, truncations)),

@@ -12,6 +12,7 @@ import io.sunder.histories.history.Event;
  *     stopped by then
  * @param servedUntilEvent only requests that were sent before this event can have returned the old log's end offset. The
  *     leader of an earlier epoch can outlast its successors
+ * @param readableUntilEvent only fetches that were sent before this event can have returned removed records
  * @param fromOffset the lowest offset that can have been removed
  * @param uncommitted the ruling on the loss of a record that only the leader acknowledged
  * @param committed the ruling on the loss of committed data
@@ -22,6 +23,7 @@ record Truncation(
         Election election,
         long latestEvent,
         long servedUntilEvent,
+        long readableUntilEvent,
         long fromOffset,
         Ruling uncommitted,
         Ruling committed,

@@ -5,6 +5,7 @@ import io.sunder.histories.check.rule.LossyElections.Loss;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -73,23 +74,38 @@ final class Truncations {
             fromOffset = Math.max(fromOffset, prefix.writtenSurvivingEndOffset(election.earliestEvent()));
         }
         if (!reversible && !restores && followedPreviousLeader(position)) {
-            fromOffset = Math.max(fromOffset, endOfEarlierEpochs(election));
+            fromOffset = Math.max(fromOffset, Math.max(endOfEarlierEpochs(election), logEndOfElected(position)));
         }
         if (!reversible && IntStream.range(0, position).noneMatch(this::isLossy)) {
             fromOffset = Math.max(fromOffset, highWatermarkOfElected(election));
         }
+        long servedUntilEvent = timeline.elections().subList(0, position + 1).stream()
+                .mapToLong(deposed::steppedDownBy)
+                .max()
+                .orElseThrow();
         return new Truncation(
                 election,
                 deposed.steppedDownBy(election),
-                timeline.elections().subList(0, position + 1).stream()
-                        .mapToLong(deposed::steppedDownBy)
-                        .max()
-                        .orElseThrow(),
+                servedUntilEvent,
+                partition.contract().followerReads()
+                        ? Math.max(servedUntilEvent, followedBy(election))
+                        : servedUntilEvent,
                 fromOffset,
                 uncommitted(election),
                 loss(position).map(Loss::ruling).orElse(Ruling.FORBIDDEN),
                 loss(position).map(Loss::inSyncUntilEvent).orElse(EventIndex.NEVER),
                 reversible);
+    }
+
+    /** Returns the first event at which every other replica had certainly adopted the log of the elected leader. */
+    private long followedBy(Election election) {
+        return !election.wasObserved()
+                ? EventIndex.NEVER
+                : timeline.replicas().stream()
+                        .filter(node -> node != election.to())
+                        .mapToLong(node -> deposed.fetchedBy(node, election))
+                        .max()
+                        .orElse(EventIndex.NONE);
     }
 
     /** Returns the truncations that a later leader may have escaped, so that it kept the uncommitted tail of its log. */
@@ -127,10 +143,46 @@ final class Truncations {
     /** Returns whether the new leader's log was a prefix of the previous leader's, and not a branch of an older one. */
     private boolean followedPreviousLeader(int position) {
         Election election = timeline.elections().get(position);
-        return !election.afterMissedEpochs()
-                && (position == 0
-                        || deposed.fetchedBy(election.to(), timeline.elections().get(position - 1))
-                                < election.earliestEvent());
+        return !election.afterMissedEpochs() && followedSince(position) < election.earliestEvent();
+    }
+
+    /** Returns the first event at which the elected replica had certainly adopted the log of the previous leader. */
+    private long followedSince(int position) {
+        return position == 0
+                ? EventIndex.NONE
+                : deposed.fetchedBy(
+                        timeline.elections().get(position).to(),
+                        timeline.elections().get(position - 1));
+    }
+
+    /**
+     * Returns an offset that the log of the elected replica had reached, or 0. A follower truncates only for a new
+     * leader, and a leader never does (KIP-101). The replica must have followed the previous leader.
+     */
+    private long logEndOfElected(int position) {
+        Election election = timeline.elections().get(position);
+        int node = election.to();
+        long followedEvent = followedSince(position);
+        return timeline.replicaReports().stream()
+                .filter(report -> report.broker() == node)
+                .filter(report -> report.isPolled()
+                        ? followedEvent <= report.asOfEvent()
+                                && report.event() < election.earliestEvent()
+                                && !timeline.mayHaveLostLog(node, report.asOfEvent(), election.observedEvent())
+                        : isStartOfEpoch(report, election))
+                .mapToLong(ReplicaReport::logEnd)
+                .reduce(0, Math::max);
+    }
+
+    /** A restarted leader announces its old epoch again, with the records that it has written since. */
+    private boolean isStartOfEpoch(ReplicaReport report, Election election) {
+        long lastEvent = Math.max(report.event(), election.observedEvent());
+        return report.leads()
+                && election.changesLeader()
+                && report.epoch() == election.after().epoch()
+                && !timeline.mayHaveBeenRecreated(EventIndex.NONE, EventIndex.NEVER)
+                && !timeline.mayHaveLostLog(report.broker(), election.earliestEvent(), lastEvent)
+                && !partition.nodes().mayHaveRestarted(report.broker(), election.earliestEvent(), lastEvent);
     }
 
     /** Returns a high watermark that the elected replica had before, and below which it has kept its log; or 0. */
@@ -139,7 +191,9 @@ final class Truncations {
                 || timeline.mayHaveLostLog(election.to(), EventIndex.NONE, election.observedEvent())) {
             return 0;
         }
-        return partition.index().replicas().highWatermarkBefore(election.to(), election.earliestEvent());
+        return Math.max(
+                partition.index().replicas().highWatermarkBefore(election.to(), election.earliestEvent()),
+                prefix.reportedHighWatermarks(node -> node == election.to()).highestBefore(election.earliestEvent()));
     }
 
     /** Returns the end of the records of earlier epochs in the final read, or 0 if it records no epochs. */
