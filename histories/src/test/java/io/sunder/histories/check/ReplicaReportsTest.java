@@ -1,5 +1,8 @@
 package io.sunder.histories.check;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.histories.verdict.RecordCounts;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import org.junit.jupiter.api.Test;
 
@@ -59,5 +62,33 @@ class ReplicaReportsTest extends HistoryCases {
                 nemesis: lose-unflushed f1 witness gone
                 nemesis: lose-unflushed f1 end 2""";
         expectOutcome(Outcome.VALID, history(UNCLEAN, "1", shortened, ""));
+    }
+
+    @Test
+    void nothingIsHeldBackBeyondTheLogEndOfTheLastLeader() {
+        String history = history(UNCLEAN, "1", "", "observer: a 2 leo=LEO hw=1 epoch=1")
+                .replace("1: send a 11 @ 1", "1: whole a 11 @ 1");
+        assertEquals(
+                new RecordCounts(3, 2, 0, 0),
+                verdict(history.replace("LEO", "1")).guarantees().records());
+        assertEquals(
+                new RecordCounts(3, 0, 0, 2),
+                verdict(history.replace("LEO", "3")).guarantees().records());
+    }
+
+    @Test
+    void anUnreplicatedRecordMustStillBeInTheLogOfItsLeader() {
+        String history = ACKS_1 + """
+
+        controller: a 1 epoch=0 isr=1,2
+        1: send a 10 @ 0
+        1: send a 11 @ 1
+        observer: a 1 leo=%d hw=1 epoch=0
+        8: end a=1
+        8: assign-beginning a
+        8: read a 0=10
+        """;
+        expectOutcome(Outcome.UNKNOWN, history.formatted(2));
+        expectOutcome(Outcome.INVALID, history.formatted(1));
     }
 }

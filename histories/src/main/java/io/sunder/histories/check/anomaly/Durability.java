@@ -112,7 +112,8 @@ public final class Durability {
         long offset = records.offset(row);
         boolean readLater = records.lastRead(row) > read.requestEvent() && !isLost(row);
         if (offset >= read.targetOffset()) {
-            boolean heldBack = !partition.rules().endOffsets().heldBack(read).isForbidden();
+            boolean heldBack =
+                    !partition.rules().endOffsets().heldBack(row, read).isForbidden();
             if (readLater) {
                 // The reader may have fetched it long before, if a truncation can have removed it.
                 return heldBack

@@ -207,7 +207,7 @@ public final class LostWrites {
     private void missing(int row, PartitionFinalRead read) {
         boolean beyondEnd = records.offset(row) >= read.targetOffset();
         Ruling pending = beyondEnd
-                ? partition.rules().endOffsets().heldBack(read).or(() -> notReplicatedYet(row, read))
+                ? partition.rules().endOffsets().heldBack(row, read).or(() -> notReplicatedYet(row, read))
                 : Ruling.FORBIDDEN;
         if (pending.isForbidden()) {
             lost(
@@ -240,6 +240,7 @@ public final class LostWrites {
         return Ruling.permittedIf(
                 partition.evidence().acks(row) == Acks.LEADER
                         && !partition.losses().wasCommitted(row, read.requestEvent())
+                        && partition.rules().endOffsets().mayBeBeyondEndOffset(row, read)
                         && !lostByAllReplicas
                         && partition
                                 .losses()

@@ -123,10 +123,11 @@ public final class VanishedReads {
                 String detail = "the log ended at " + read.targetOffset()
                         + " when the final read requested the end offset (" + partition.at(read.responseEvent()) + ")";
                 // The last stable offset falls if the marker of an earlier transaction is lost.
+                Ruling heldBack = partition.rules().endOffsets().heldBack(row, read);
                 Ruling ruling = partition
                         .losses()
                         .ofVisibleRecord(row, read.responseEvent())
-                        .or(() -> partition.rules().endOffsets().heldBack(read));
+                        .or(() -> heldBack);
                 report(row, new Proof(Ruling.FORBIDDEN, ruling, read.responseEvent(), () -> detail));
             }
         }

@@ -2,12 +2,17 @@ package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.EndOffsets;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
 import io.sunder.histories.check.rule.CommittedPrefix.Level;
 import io.sunder.histories.check.rule.CommittedPrefix.Scope;
+import io.sunder.histories.check.timeline.Election;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.Event;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +29,7 @@ public final class EndOffsetBounds {
     private final Losses losses;
     private final Cleanup cleanup;
     private @Nullable StableOffsets stable;
+    private OptionalLong logEndedEvent = OptionalLong.empty();
 
     EndOffsetBounds(
             PartitionEvidence partition,
@@ -114,13 +120,45 @@ public final class EndOffsetBounds {
                 "the previous leader may have deleted the start of an open transaction");
     }
 
-    /** Rules on a final read that ended before an acknowledged record: an open transaction may have held it back. */
-    public Ruling heldBack(PartitionFinalRead read) {
+    /** Rules on a final read that ended before a record: an open transaction may have held it back. */
+    public Ruling heldBack(int row, PartitionFinalRead read) {
         Scope scope = losses.scope(Level.VISIBLE, Event.UNKNOWN_OFFSET, read.responseEvent());
         return partition.index().hasTransactions()
+                        && mayBeBeyondEndOffset(row, read)
                         && prefix.firstEvent(read.targetOffset(), scope) > read.requestEvent()
                 ? mayHoldBack(read.targetOffset(), read.responseEvent(), read.requestEvent(), read.responseEvent())
                 : Ruling.FORBIDDEN;
+    }
+
+    /** Returns whether the last leader's log may have had a record beyond the end offset of the final read. */
+    public boolean mayBeBeyondEndOffset(int row, PartitionFinalRead read) {
+        if (logEndedEvent.isEmpty()) {
+            logEndedEvent = OptionalLong.of(lastEndedAt(read.targetOffset()));
+        }
+        long seenEvent = partition.records().firstSeen(row);
+        return seenEvent == Records.NONE || seenEvent >= logEndedEvent.getAsLong();
+    }
+
+    /** Returns the latest event after which the last leader's log had nothing from an offset on, or {@link EventIndex#NONE}. */
+    private long lastEndedAt(long offset) {
+        PartitionTimeline timeline = partition.timeline();
+        Optional<Election> last = timeline.elections().stream().reduce((earlier, later) -> later);
+        if (timeline.phases().isEmpty()
+                || last.filter(election -> !election.wasObserved()).isPresent()) {
+            return EventIndex.NONE;
+        }
+        int leader = timeline.phases().get(timeline.phases().size() - 1).state().leader();
+        // An elected replica goes on fetching until it learns of its election.
+        long ledEvent = last.map(election -> Math.max(election.observedEvent(), timeline.reportedBy(leader, election)))
+                .orElse(EventIndex.NONE);
+        return timeline.replicaReports().stream()
+                .filter(report -> report.isPolled()
+                        && report.broker() == leader
+                        && report.logEnd() <= offset
+                        && report.asOfEvent() >= ledEvent)
+                .mapToLong(report -> report.asOfEvent())
+                .max()
+                .orElse(EventIndex.NONE);
     }
 
     /** Returns the first evidence, before an event, that an offset of the current log was committed. */
