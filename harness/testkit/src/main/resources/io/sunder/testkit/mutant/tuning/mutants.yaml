@@ -90,6 +90,14 @@ mutants:
     at: UnifiedLog.assignEpochStartOffset
     skip: true
 
+  - name: append-not-flushed
+    area: log
+    about: An append ignores `flush.messages`, and leaves its records unflushed.
+    breaks: [durability, end-offsets]
+    in: org.apache.kafka.storage.internals.log.UnifiedLog.append
+    at: LocalLog.unflushedMessages
+    returns: 0
+
   - name: producer-state-kept-on-truncation
     area: producer state
     about: A truncation keeps the producer state of the removed batches, so their retries count as duplicates.
