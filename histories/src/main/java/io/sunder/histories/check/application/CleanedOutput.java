@@ -84,7 +84,7 @@ final class CleanedOutput {
     }
 
     private boolean mayRemove(String partition, long sentEvent) {
-        Contract output = history.contract(partition);
+        Contract output = history.contracts(partition).weakestBetween(sentEvent, readEvent);
         boolean compacted = output.cleanupPolicy() == CleanupPolicy.COMPACT
                 && contract.compare() == Compare.ALL
                 && mayExceed("min.compaction.lag.ms", output.lifetimes().uncompactedMs(), sentEvent);
