@@ -9,11 +9,15 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -31,10 +35,13 @@ import java.util.zip.ZipOutputStream;
 /**
  * The patched JDK classes and the rewritten jars, in a directory that only the user can write to. They are derived from
  * other people's software on first use, and must not be distributed. A file's name is a checksum of all its inputs, so
- * several processes can share the directory. Thread-safe.
+ * several processes can share the directory. A damaged file is written again. Thread-safe.
  */
 public final class RewriteCache {
     private static final Duration MAX_UNUSED_AGE = Duration.ofDays(14);
+
+    /** A jar ends with its comment, which is the CRC-32C of all bytes before it, in hexadecimal. */
+    private static final int SEAL_BYTES = 8;
 
     private final Path directory;
     private final Consumer<String> progress;
@@ -126,11 +133,14 @@ public final class RewriteCache {
         UUID digest = UUID.nameUUIDFromBytes((simulatorChecksum + key).getBytes(StandardCharsets.UTF_8));
         Path jar =
                 directory.resolve(name + "-" + HexFormat.of().toHexDigits(digest.getLeastSignificantBits()) + ".jar");
-        if (!jar.toFile().setLastModified(Instant.now().toEpochMilli())) {
-            progress.accept("preparing " + description + " for simulation (first use)");
+        boolean exists = jar.toFile().setLastModified(Instant.now().toEpochMilli());
+        if (!exists || !isIntact(jar)) {
+            progress.accept("preparing " + description + " for simulation ("
+                    + (exists ? jar + " is damaged" : "first use") + ")");
             Path draft = Files.createTempFile(directory, name, ".unfinished");
             try {
                 write(draft, content.files());
+                seal(draft);
                 Files.move(draft, jar, StandardCopyOption.ATOMIC_MOVE);
             } finally {
                 Files.deleteIfExists(draft);
@@ -142,6 +152,7 @@ public final class RewriteCache {
     /** Stores the files without compression, which makes both writing and class loading faster. */
     private static void write(Path jar, Map<String, byte[]> files) throws IOException {
         try (ZipOutputStream out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)))) {
+            out.setComment(" ".repeat(SEAL_BYTES));
             for (Map.Entry<String, byte[]> file : files.entrySet()) {
                 CRC32 checksum = new CRC32();
                 checksum.update(file.getValue());
@@ -153,6 +164,29 @@ public final class RewriteCache {
                 out.write(file.getValue());
             }
         }
+    }
+
+    private static void seal(Path jar) throws IOException {
+        try (FileChannel file = FileChannel.open(jar, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            long length = file.size() - SEAL_BYTES;
+            file.write(sealOf(file.map(MapMode.READ_ONLY, 0, length)), length);
+        }
+    }
+
+    /** The JVM verifies no checksum of a jar, and a power failure can leave any part of one unwritten. */
+    private static boolean isIntact(Path jar) throws IOException {
+        try (FileChannel file = FileChannel.open(jar)) {
+            long length = file.size() - SEAL_BYTES;
+            return length > 0
+                    && sealOf(file.map(MapMode.READ_ONLY, 0, length))
+                            .equals(file.map(MapMode.READ_ONLY, length, SEAL_BYTES));
+        }
+    }
+
+    private static ByteBuffer sealOf(ByteBuffer content) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(content);
+        return StandardCharsets.US_ASCII.encode(HexFormat.of().toHexDigits((int) checksum.getValue()));
     }
 
     /** Returns a checksum of a jar or of the files in a directory. It detects changes, not forgeries. */

@@ -81,6 +81,21 @@ class RewriteCacheTest {
     }
 
     @Test
+    void writesADamagedJarAgain() throws IOException {
+        Path program = program();
+        Path jar = rewrite(program);
+        byte[] flipped = Files.readAllBytes(jar);
+        flipped[flipped.length / 2] ^= 1;
+
+        for (byte[] damaged : List.of(new byte[0], new byte[flipped.length], flipped)) {
+            steps.clear();
+            Files.write(jar, damaged);
+            assertThat(JarRewriter.read(rewrite(program))).containsKey(CLASS_FILE);
+            assertThat(steps).singleElement().asString().contains(jar + " is damaged");
+        }
+    }
+
+    @Test
     void deletesOnlyWhatHasNotBeenUsedForWeeks() throws IOException {
         Path program = program();
         Path used = rewrite(program);

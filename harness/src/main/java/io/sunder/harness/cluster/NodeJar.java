@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
@@ -34,16 +35,17 @@ public final class NodeJar {
 
     private NodeJar() {}
 
-    /** Returns the jar in the cache directory, and writes it if necessary. */
+    /** Returns the jar in the cache directory, and writes it if it is missing or damaged. */
     public static synchronized Path in(Path cacheDirectory) {
         byte[] content = content();
         CRC32 sum = new CRC32();
         sum.update(content);
         Path jar = cacheDirectory.resolve("launcher-" + Long.toHexString(sum.getValue()) + ".jar");
-        if (!Files.exists(jar)) {
-            ClusterException.wrapIo(
-                    "cannot write the node launcher to " + cacheDirectory, () -> AtomicFile.write(jar, content));
-        }
+        ClusterException.wrapIo("cannot write the node launcher to " + cacheDirectory, () -> {
+            if (!Files.exists(jar) || !Arrays.equals(Files.readAllBytes(jar), content)) {
+                AtomicFile.write(jar, content);
+            }
+        });
         return jar;
     }
 

@@ -108,6 +108,9 @@ public final class Seal {
 
     private byte[] key() throws IOException {
         Path file = keyDirectory.get().resolve(KEY);
+        if (Files.isRegularFile(file) && Files.size(file) != KEY_BYTES) {
+            Files.deleteIfExists(file); // a power failure can leave it empty
+        }
         if (!Files.exists(file)) {
             createKey(file);
         }

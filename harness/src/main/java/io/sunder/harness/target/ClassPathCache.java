@@ -2,6 +2,7 @@ package io.sunder.harness.target;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ record ClassPathCache(Path cacheDirectory) {
             }
             List<Path> jars = lines.stream().skip(1).map(Path::of).toList();
             return jars.stream().allMatch(Files::isReadable) ? Optional.of(jars) : Optional.empty();
-        } catch (IOException e) {
+        } catch (IOException | InvalidPathException e) {
             LOG.warn("cannot read {}; resolving the class path again: {}", file, e.toString());
             return Optional.empty();
         }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -51,5 +52,11 @@ class NodeJarTest {
         try (var files = Files.list(cache)) {
             assertTrue(files.allMatch(first::equals), "no draft is left");
         }
+    }
+
+    @Test
+    void aDamagedJarIsWrittenAgain(@TempDir Path directory) throws IOException {
+        Files.write(NodeJar.in(directory), new byte[0]);
+        assertEquals(NodeJar.content().length, Files.size(NodeJar.in(directory)));
     }
 }

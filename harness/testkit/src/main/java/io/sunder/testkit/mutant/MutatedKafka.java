@@ -14,6 +14,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ public final class MutatedKafka implements DefectCatalogue.Build {
     }
 
     /**
-     * Returns the home with these mutants in {@code parent}, and writes it if necessary. Its name is a checksum of its
+     * Returns the home with these mutants in {@code parent}, and writes it if it is missing or damaged. Its name is a checksum of its
      * contents, so several processes can share it.
      *
      * @throws IllegalArgumentException if a mutant does not fit the jars
@@ -84,6 +85,9 @@ public final class MutatedKafka implements DefectCatalogue.Build {
             files.values().forEach(checksum::update);
         });
         Path directory = parent.resolve("kafka-" + VERSION + "-" + Long.toHexString(checksum.getValue()));
+        if (Files.exists(directory) && !isIntact(patches, directory.resolve("libs"))) {
+            DirectoryTree.delete(directory);
+        }
         if (!Files.exists(directory)) {
             Path draft = Files.createTempDirectory(Files.createDirectories(parent), "unfinished");
             try {
@@ -98,6 +102,29 @@ public final class MutatedKafka implements DefectCatalogue.Build {
             }
         }
         return directory;
+    }
+
+    /** Returns whether all jars exist, and the patched ones have their checksums. */
+    private static boolean isIntact(Map<Path, Map<String, byte[]>> patches, Path libs) {
+        return patches.entrySet().stream().allMatch(patch -> {
+            Path copy = libs.resolve(patch.getKey().getFileName());
+            return patch.getValue().isEmpty() ? Files.exists(copy) : hasItsChecksums(copy);
+        });
+    }
+
+    private static boolean hasItsChecksums(Path jar) {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                CRC32 checksum = new CRC32();
+                checksum.update(zip.getInputStream(entry).readAllBytes());
+                if (checksum.getValue() != entry.getCrc()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException damaged) {
+            return false;
+        }
     }
 
     /** Returns the new and the changed files of each jar. */
