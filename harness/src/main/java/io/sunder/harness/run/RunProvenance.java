@@ -13,6 +13,7 @@ import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -79,10 +80,19 @@ public final class RunProvenance {
                         .toList(),
                 client(client, hello),
                 client.equals(Workload.CLIENT.defaultValue()),
-                BuiltInBroker.defectsIn(scenario.cluster().properties()),
+                plantedDefects(settings),
                 scenario.claim().words(),
                 ChangedSettings.of(settings, nodes.defaults(), nodes.configuration()),
                 settings.isSimulated());
+    }
+
+    /** Released Kafka ignores the property that names the defects. */
+    private static List<String> plantedDefects(RunSettings settings) {
+        List<String> named =
+                BuiltInBroker.defectsIn(settings.scenario().cluster().properties());
+        return named.isEmpty() || settings.cluster().targets().stream().anyMatch(Target::mayPlantDefects)
+                ? named
+                : List.of();
     }
 
     private static Software broker(Target target, RunningNodes nodes) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.ZipFile;
 
 /** Apache Kafka in KRaft mode: a published release or a local build. */
 public sealed interface ApacheKafka extends JvmTarget {
@@ -159,6 +160,11 @@ public sealed interface ApacheKafka extends JvmTarget {
         }
 
         @Override
+        public boolean mayPlantDefects() {
+            return false;
+        }
+
+        @Override
         public List<Path> sources(ClusterProgress progress) {
             return new MavenClassPath(version, progress).resolveSources();
         }
@@ -244,6 +250,22 @@ public sealed interface ApacheKafka extends JvmTarget {
                     : release()
                             .orElseThrow(() -> new ClusterException(this + " lacks LocalTieredStorage"))
                             .remoteStoreJars(cacheDirectory, progress);
+        }
+
+        /** The build with mutants has a class of Sunder in the server's jar, which switches them on. */
+        @Override
+        public boolean mayPlantDefects() {
+            return jarsIn(directory.resolve("libs")).stream()
+                    .filter(jar -> SERVER.matcher(jar.getFileName().toString()).matches())
+                    .anyMatch(Home::hasClassOfSunder);
+        }
+
+        private static boolean hasClassOfSunder(Path jar) {
+            return ClusterException.wrapIo(jar + " cannot be read", () -> {
+                try (ZipFile zip = new ZipFile(jar.toFile())) {
+                    return zip.stream().anyMatch(entry -> entry.getName().startsWith("io/sunder/"));
+                }
+            });
         }
 
         private boolean hasRemoteStore() {

@@ -157,6 +157,11 @@ public interface Target {
         return Set.of();
     }
 
+    /** Returns whether the nodes read {@link BuiltInBroker#DEFECT_PROPERTY}. Sunder cannot tell for a target file. */
+    default boolean mayPlantDefects() {
+        return existingCluster().isEmpty();
+    }
+
     /** Returns whether the target tracks eligible leader replicas (ELR) without advertising the feature. */
     default boolean alwaysKeepsEligibleLeaders() {
         return false;

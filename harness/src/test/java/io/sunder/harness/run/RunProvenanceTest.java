@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -45,6 +47,21 @@ class RunProvenanceTest {
                         workload: {client: "java:3.9.1"}
                         """).describe())
                 .contains("; planted defects KIP-101, KIP-279; client kafka-clients 3.9.1; claims acks=all;");
+    }
+
+    @Test
+    void aKafkaWithoutMutantsHasNoPlantedDefect(@TempDir Path home) throws IOException {
+        String property = "properties: {sunder.defect: some-mutant}\n";
+        assertThat(provenance(property).defects()).isEmpty();
+
+        Path jar = Files.createDirectory(home.resolve("libs")).resolve("kafka_2.13-4.4.0.jar");
+        for (String entry : List.of("kafka/Kafka.class", "io/sunder/Switch.class")) {
+            try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+                zip.putNextEntry(new ZipEntry(entry));
+            }
+            assertThat(provenance(property + "target: kafka-home:" + home).defects())
+                    .hasSize(entry.startsWith("io/") ? 1 : 0);
+        }
     }
 
     @Test

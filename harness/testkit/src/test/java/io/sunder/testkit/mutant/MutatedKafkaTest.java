@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.target.ApacheKafka;
+import io.sunder.harness.target.CacheDirectory;
+import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.yaml.YamlValue;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +22,7 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -104,6 +108,18 @@ class MutatedKafkaTest {
                                 .equals("mutant$" + mutant.name().replace('-', '_')));
             }
         }
+    }
+
+    @Test
+    void aDamagedBuildIsWrittenAgain(@TempDir Path parent) throws IOException {
+        List<Path> jars =
+                new ApacheKafka.Release(MutatedKafka.VERSION).jars(CacheDirectory.find(), ClusterProgress.silent());
+        Path server =
+                MutatedKafka.build(jars, List.of(), parent).resolve("libs/kafka_2.13-" + MutatedKafka.VERSION + ".jar");
+        Files.write(server, new byte[0]);
+
+        assertThat(new ApacheKafka.Home(MutatedKafka.build(jars, List.of(), parent)).mayPlantDefects())
+                .isTrue();
     }
 
     @Test
