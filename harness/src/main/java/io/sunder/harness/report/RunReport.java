@@ -77,6 +77,7 @@ public final class RunReport {
 
     private final Verdict verdict;
     private final HistoryIndex index;
+    private final TraceFile traceFile;
     private final Optional<Path> run;
     /** Sorted by decreasing severity. */
     private final List<Findings> findings;
@@ -93,6 +94,7 @@ public final class RunReport {
     private RunReport(CheckedHistory checked, List<ViolationGroup> signatures, Path history, Optional<Path> run) {
         this.verdict = checked.verdict();
         this.index = checked.history();
+        this.traceFile = checked.trace();
         this.run = run;
         this.signatures = signatures;
         this.simulation =
@@ -199,7 +201,7 @@ public final class RunReport {
         model.put("inRun", run.isPresent() && Files.isSameFile(run.get(), directory));
         model.put("commands", commands());
         model.put("files", files(history, directory));
-        model.put("trace", trace.read(TraceFile.of(history)));
+        model.put("trace", trace.read(traceFile));
         model.put("data", data(outages));
         model.put("thinned", omissions);
         model.put("runStyle", HtmlTemplates.chartLibrary("dist/uPlot.min.css") + concatenate(STYLES));

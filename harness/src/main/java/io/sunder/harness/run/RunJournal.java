@@ -2,6 +2,7 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.nemesis.FaultScheduler;
 import io.sunder.harness.report.Console;
+import io.sunder.harness.trace.TraceRecorder.TracedHistory;
 import io.sunder.histories.history.ExitCause;
 import io.sunder.histories.history.FaultEvent;
 import io.sunder.histories.history.HistoryHeader;
@@ -72,6 +73,15 @@ final class RunJournal implements AutoCloseable {
     /** Returns the time on the run's clock at which the history starts. */
     long originNanos() {
         return origin;
+    }
+
+    /** Returns what binds a protocol trace to this history. */
+    TracedHistory forTrace() {
+        return new TracedHistory(
+                header.startedAt(started).identity(),
+                origin,
+                this::nextIndex,
+                checksum -> recorder.record(new NemesisEvent.TraceCompleted(checksum)));
     }
 
     /** Returns the wall-clock time at the start of the run. */

@@ -230,8 +230,8 @@ public final class ScenarioRun {
                             observer::respondedSince,
                             clock::nanoTime,
                             journal::node);
-                    TraceRecorder.Recording unusedTrace = bed.trace()
-                            .begin(directory.trace(), traceBytes, journal.originNanos(), journal::nextIndex)) {
+                    TraceRecorder.Recording unusedTrace =
+                            bed.trace().begin(directory.trace(), traceBytes, journal.forTrace())) {
                 observer.repeat(NodeJournal.POLL_INTERVAL, nodes::poll);
                 // External clients may create topics, whose elections decide whether a loss is legal.
                 boolean allTopics =

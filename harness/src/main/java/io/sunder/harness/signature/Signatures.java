@@ -74,7 +74,7 @@ public final class Signatures {
         Map<Boolean, List<Findings>> byInvariant = checked.verdict().violations().stream()
                 .collect(Collectors.partitioningBy(found -> found.kind().isInvariant()));
         List<Findings> invariants = byInvariant.getOrDefault(true, List.of());
-        TraceFacts trace = new TraceFacts(invariants, run);
+        TraceFacts trace = new TraceFacts(invariants, checked.trace());
         for (Findings found : byInvariant.getOrDefault(false, List.of())) {
             if (found.kind().concernsApplication()) {
                 addOfApplication(groups, found, checked.history(), trace);

@@ -20,8 +20,6 @@ import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.FaultyStep.Mechanism;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,12 +57,9 @@ final class TraceFacts {
     private @Nullable RemovedElrMembers removedElrMembers;
     private @Nullable Function<String, List<KeptOffsets>> keptOffsets;
 
-    TraceFacts(List<Findings> invariants, Optional<Path> run) {
+    TraceFacts(List<Findings> invariants, TraceFile trace) {
         this.invariants = invariants;
-        this.trace = run.map(directory -> directory.resolve(TraceFile.NAME))
-                .filter(Files::isRegularFile)
-                .map(TraceFile::at)
-                .orElseGet(TraceFile::none);
+        this.trace = trace;
     }
 
     /** Returns whether a broker rejected the first batch of a sequence after it had received only later ones. */

@@ -3,12 +3,10 @@ package io.sunder.harness.simulation;
 import io.sunder.harness.target.AtomicFile;
 import io.sunder.harness.target.StateFile;
 import io.sunder.histories.history.IoReason;
-import io.sunder.histories.trace.TraceFile;
 import io.sunder.simulator.kernel.StepReader;
 import io.sunder.simulator.kernel.StepReader.Divergence;
 import io.sunder.simulator.kernel.StepReader.TraceStep;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The comparison of a simulated run with a replay of its scenario and seed. That of a finding's automatic replay is
  * saved as {@value #FILE}.
  *
- * @param exact whether both have the same trace hash, history and protocol trace
+ * @param exact whether both have the same trace hash and history, which has the checksum of the protocol trace
  * @param differences where the replay has diverged, and which builds differ; empty if it is exact
  */
 public record ReplayComparison(boolean exact, List<String> differences) {
@@ -40,10 +38,7 @@ public record ReplayComparison(boolean exact, List<String> differences) {
             boolean sameTrace =
                     first.totals().traceHash().equals(second.totals().traceHash());
             if (sameTrace && first.historyHash().equals(second.historyHash())) {
-                return haveSameMessages(original, replay)
-                        ? new ReplayComparison(true, List.of())
-                        : new ReplayComparison(
-                                false, List.of("the steps are the same, but the protocol traces differ"));
+                return new ReplayComparison(true, List.of());
             }
             List<String> differences = new ArrayList<>(
                     sameTrace
@@ -59,12 +54,6 @@ public record ReplayComparison(boolean exact, List<String> differences) {
     /** Returns the comparison with a replay that did not finish. */
     public static ReplayComparison failed(String reason) {
         return new ReplayComparison(false, List.of("the replay cannot be compared: " + reason));
-    }
-
-    /** A user may have deleted the protocol trace of the original. */
-    private static boolean haveSameMessages(Path original, Path replay) throws IOException {
-        Path trace = original.resolve(TraceFile.NAME);
-        return !Files.isRegularFile(trace) || Files.mismatch(trace, replay.resolve(TraceFile.NAME)) < 0;
     }
 
     private static SimulationRecord recordOf(Path run) throws IOException {

@@ -39,9 +39,9 @@ final class TraceOutput {
     private long flushedNanos;
     private String unreadableReason = "";
 
-    TraceOutput(Path path, long limitBytes) throws IOException {
+    TraceOutput(Path path, long limitBytes, String history) throws IOException {
         this.file = new CountingOutputStream(Files.newOutputStream(path));
-        this.writer = new TraceWriter(Compression.of(path).compress(file));
+        this.writer = new TraceWriter(Compression.of(path).compress(file), Optional.of(history));
         this.limitBytes = limitBytes;
     }
 
@@ -136,5 +136,10 @@ final class TraceOutput {
             writer.finish(summary);
         }
         return summary;
+    }
+
+    /** Returns the checksum of the closed file. */
+    String checksum() {
+        return writer.checksum();
     }
 }

@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -56,6 +57,16 @@ public final class TraceRecorder implements AutoCloseable {
         /** On the links' threads. In a simulation that takes no time, and another thread would change the schedule. */
         INLINE
     }
+
+    /**
+     * The history that is recorded with a trace.
+     *
+     * @param identity its name in the header of the trace
+     * @param originNanos the time at which its clock is zero
+     * @param events returns the number of its events so far, without blocking
+     * @param onCompleted records the checksum of the completed trace in it
+     */
+    public record TracedHistory(String identity, long originNanos, LongSupplier events, Consumer<String> onCompleted) {}
 
     /** The trace of one run. */
     public interface Recording extends AutoCloseable {
@@ -212,25 +223,22 @@ public final class TraceRecorder implements AutoCloseable {
      * Starts the trace of a run. If nothing can be recorded, the file has only the reason.
      *
      * @param limitBytes the compressed size at which the trace ends
-     * @param historyOriginNanos the time at which the history's clock is zero
-     * @param historyEvents returns the number of events in the history so far, without blocking
      */
-    public synchronized Recording begin(
-            Path file, long limitBytes, long historyOriginNanos, LongSupplier historyEvents) {
+    public synchronized Recording begin(Path file, long limitBytes, TracedHistory history) {
         poll();
         TraceOutput out;
         try {
-            out = new TraceOutput(file, limitBytes);
+            out = new TraceOutput(file, limitBytes, history.identity());
         } catch (IOException e) {
             LOG.warn("the trace {} cannot be created", file, e);
             return () -> {};
         }
         output = Optional.of(out);
-        originNanos = historyOriginNanos;
+        originNanos = history.originNanos();
         merger.ifPresent(CaptureMerger::resetMarker);
-        nextEvent = historyEvents;
+        nextEvent = history.events();
         decoder.ifPresentOrElse(traffic -> traffic.begin(out), () -> out.end(stopReason));
-        return () -> end(out);
+        return () -> end(out, history);
     }
 
     /** Returns a copy of the lowest acknowledged offset of each partition that the current trace has writes to. */
@@ -244,13 +252,14 @@ public final class TraceRecorder implements AutoCloseable {
         return failed || decoder.filter(TrafficDecoder::hasLostMetadata).isPresent();
     }
 
-    private synchronized void end(TraceOutput out) {
+    private synchronized void end(TraceOutput out, TracedHistory history) {
         nextEvent = () -> 0;
         poll();
         decoder.ifPresent(TrafficDecoder::end);
         output = Optional.empty();
         try {
             TraceSummary summary = out.close();
+            history.onCompleted().accept(out.checksum());
             LOG.info("protocol trace: {}", summary.describe());
         } catch (IOException | RuntimeException e) {
             LOG.warn("the trace cannot be completed", e);

@@ -165,7 +165,7 @@ class HuntTest {
         Verdict crashed = DiagnosisTest.withUnknown(VALID.verdict(), UnknownReason.Kind.CHECKER_CRASHED);
 
         List<TrialResult> results =
-                hunt(1, scenario -> new CheckedHistory(crashed, VALID.history(), List.of(), List.of()));
+                hunt(1, scenario -> new CheckedHistory(crashed, VALID.history(), VALID.trace(), List.of(), List.of()));
 
         assertThat(results).map(TrialResult::status).containsExactly(Status.HARNESS_ERROR);
         assertThat(printed()).doesNotContain("found ");

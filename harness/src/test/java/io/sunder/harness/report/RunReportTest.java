@@ -128,7 +128,8 @@ class RunReportTest {
         Path history = Files.copy(Path.of("../histories/examples/lost-write.jsonl"), folder.resolve("history.jsonl"));
         assertThat(page(history)).doesNotContain("the limit is 0");
 
-        try (TraceWriter writer = new TraceWriter(Files.newOutputStream(folder.resolve("trace.jsonl")))) {
+        try (TraceWriter writer =
+                new TraceWriter(Files.newOutputStream(folder.resolve("trace.jsonl")), Optional.empty())) {
             writer.finish(TraceSummary.absent("the limit is 0"));
         }
         String warning = "there is no protocol trace: the limit is 0";

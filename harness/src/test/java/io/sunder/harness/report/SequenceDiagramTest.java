@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -186,7 +187,7 @@ class SequenceDiagramTest {
     @Test
     void saysWhyATraceIsAbsentOrIncomplete(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("trace.jsonl");
-        try (TraceWriter writer = new TraceWriter(Files.newOutputStream(file))) {
+        try (TraceWriter writer = new TraceWriter(Files.newOutputStream(file), Optional.empty())) {
             writer.finish(TraceSummary.absent("the links run on Toxiproxy"));
         }
         assertThat(warnings(TraceFile.at(file)))

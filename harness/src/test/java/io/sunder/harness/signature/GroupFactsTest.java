@@ -15,6 +15,7 @@ import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceMessage.Handling;
+import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.trace.TraceWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class GroupFactsTest {
+    private static final TraceSummary COMPLETE = new TraceSummary(TraceSummary.Status.COMPLETE, "", 0, 0, 0, 0, 0, 0);
     private static final String SENT = "1: send a 0 @ 0\n1: send b 0 @ 0\n8: read a 0=0, b 0=0\n";
     private static final String LED = "observer: __consumer_offsets-0 1 epoch=0 isr=1\n";
     private static final String OFFLINE =
@@ -102,8 +104,10 @@ class GroupFactsTest {
     })
     void aPartitionWithoutAnOwnerIsKnownOnlyWithStaticCooperativeMembers(
             String revoked, String setting, String api, String expected) throws IOException {
-        try (TraceWriter trace = new TraceWriter(Files.newOutputStream(run.resolve(TraceFile.NAME)))) {
+        try (TraceWriter trace =
+                new TraceWriter(Files.newOutputStream(run.resolve(TraceFile.NAME)), Optional.empty())) {
             trace.write(ofGroup(0, 1, new GroupApi.Request(api, "g", "m", 1, "", -1, -1, List.of())));
+            trace.finish(COMPLETE);
         }
         String header = SyntheticRun.header("4.4.0")
                 .replace(
@@ -121,8 +125,10 @@ class GroupFactsTest {
     @CsvSource({"group.instance.id, kafka-unassigned-partitions", "client.rack, new"})
     void aPartitionThatWasNeverAssignedIsKnownOnlyWithStaticMembers(String setting, String expected)
             throws IOException {
-        try (TraceWriter trace = new TraceWriter(Files.newOutputStream(run.resolve(TraceFile.NAME)))) {
+        try (TraceWriter trace =
+                new TraceWriter(Files.newOutputStream(run.resolve(TraceFile.NAME)), Optional.empty())) {
             trace.write(ofGroup(0, 1, new GroupApi.Request("Heartbeat", "g", "m", 1, "", -1, -1, List.of())));
+            trace.finish(COMPLETE);
         }
         String header = SyntheticRun.header("4.4.0")
                 .replace("'tested':{", "'tested':{'settings':{'consumer':{'" + setting + "':{'value':'m'}}},");
@@ -145,7 +151,8 @@ class GroupFactsTest {
     })
     void aGroupWithoutAssignmentsIsKnownOnlyIfAStaticMemberConvertedItInItsLastEpoch(
             String heartbeats, long eventsBefore, String setting, String expected) throws IOException {
-        try (TraceWriter trace = new TraceWriter(Files.newOutputStream(run.resolve(TraceFile.NAME)))) {
+        try (TraceWriter trace =
+                new TraceWriter(Files.newOutputStream(run.resolve(TraceFile.NAME)), Optional.empty())) {
             long sequence = 0;
             for (String sent : heartbeats.split(" ", -1)) {
                 String api = sent.startsWith("c") ? "Heartbeat" : "ConsumerGroupHeartbeat";
@@ -154,6 +161,7 @@ class GroupFactsTest {
                         new GroupApi.Request(api, "g", sent.substring(0, 1), epoch, "", -1, -1, List.of());
                 trace.write(ofGroup(sequence++, eventsBefore, 1, request));
             }
+            trace.finish(COMPLETE);
         }
         String header = SyntheticRun.header("4.4.0")
                 .replace("'tested':{", "'tested':{'settings':{'consumer':{'" + setting + "':{'value':'m'}}},");
@@ -211,10 +219,12 @@ class GroupFactsTest {
     }
 
     private List<String> ticketsOfLostCommit(TraceEntry... entries) throws IOException {
-        try (TraceWriter trace = new TraceWriter(Files.newOutputStream(run.resolve(TraceFile.NAME)))) {
+        try (TraceWriter trace =
+                new TraceWriter(Files.newOutputStream(run.resolve(TraceFile.NAME)), Optional.empty())) {
             for (TraceEntry entry : entries) {
                 trace.write(entry);
             }
+            trace.finish(COMPLETE);
         }
         return tickets(
                 SENT
@@ -294,11 +304,13 @@ class GroupFactsTest {
         var commit = List.of(new GroupApi.Offset("t-0", oldOffset, oldEpoch));
         var created = new MetadataChange.Partition("t-0", 1, 0, 0, List.of(1), List.of(1), List.of(), List.of(), false);
         var fetched = List.of(new GroupApi.Result("t-0", MessageBody.NO_ERROR, "g", 1));
-        try (TraceWriter trace = new TraceWriter(Files.newOutputStream(run.resolve(TraceFile.NAME)))) {
+        try (TraceWriter trace =
+                new TraceWriter(Files.newOutputStream(run.resolve(TraceFile.NAME)), Optional.empty())) {
             trace.write(ofGroup(0, 9, new GroupApi.Request("OffsetCommit", "g", "m", 1, "", -1, -1, commit)));
             trace.write(new MetadataChange(1, 1, 0, 1, false, new MetadataChange.DeletedTopic("t")));
             trace.write(new MetadataChange(2, 2, 0, 2, false, created));
             trace.write(ofGroup(3, fetchVersion, new GroupApi.Response("OffsetFetch", MessageBody.NO_ERROR, fetched)));
+            trace.finish(COMPLETE);
         }
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +21,7 @@ class TraceSearchTest {
     @Test
     void eachIncarnationOfATopicHasItsOwnSearch(@TempDir Path run) throws IOException {
         Path file = run.resolve(TraceFile.NAME);
-        try (TraceWriter trace = new TraceWriter(Files.newOutputStream(file))) {
+        try (TraceWriter trace = new TraceWriter(Files.newOutputStream(file), Optional.empty())) {
             trace.write(fetch(0));
             trace.write(new MetadataChange(1, 1, 0, 1, false, new MetadataChange.DeletedTopic("orders")));
             trace.write(fetch(2));

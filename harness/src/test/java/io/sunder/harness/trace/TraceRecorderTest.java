@@ -81,6 +81,7 @@ class TraceRecorderTest {
     private final List<TraceEntry> entries = new ArrayList<>();
     private LinkMesh mesh;
     private ServerSocket broker;
+    private final List<String> checksums = new ArrayList<>();
     private TraceRecorder recorder;
     private TraceRecorder.Recording recording;
     private TraceSummary summary;
@@ -136,7 +137,10 @@ class TraceRecorderTest {
     }
 
     private void begin(long limitBytes) {
-        recording = recorder.begin(directory.resolve("trace.jsonl"), limitBytes, System.nanoTime(), events::get);
+        recording = recorder.begin(
+                directory.resolve("trace.jsonl"),
+                limitBytes,
+                new TraceRecorder.TracedHistory("a run", System.nanoTime(), events::get, checksums::add));
     }
 
     private Wire record(LinkId link) throws IOException {
@@ -158,7 +162,10 @@ class TraceRecorderTest {
 
     private List<String> finish() {
         recording.close();
-        summary = TraceFile.at(directory.resolve("trace.jsonl")).read(entries::add);
+        TraceFile file = TraceFile.at(directory.resolve("trace.jsonl"));
+        assertThat(file.fingerprint())
+                .contains(new TraceFile.Fingerprint(Optional.of("a run"), checksums.get(checksums.size() - 1), true));
+        summary = file.read(entries::add);
         return entries.stream().map(TraceRecorderTest::describe).toList();
     }
 

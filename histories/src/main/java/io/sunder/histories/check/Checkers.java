@@ -135,7 +135,7 @@ final class Checkers {
     /** Prepares the check of a history; see {@link Report#Report} for the last two parameters. */
     Checkers(HistoryIndex history, TraceFile trace, int maxExamples, Optional<Predicate<Finding>> filter) {
         this.history = history;
-        this.trace = trace;
+        this.trace = TraceBinding.bind(trace, history);
         this.maxExamples = maxExamples;
         this.filter = filter;
     }
@@ -197,6 +197,11 @@ final class Checkers {
         OF_THE_RUN.forEach(entry -> entry.run(run, "", report));
         reports.add(report);
         return CheckResult.merge(List.of(report.result(), run.partitions()));
+    }
+
+    /** Returns the trace as the checkers have seen it. */
+    TraceFile trace() {
+        return trace;
     }
 
     /** Returns the findings so far that match the filter. */

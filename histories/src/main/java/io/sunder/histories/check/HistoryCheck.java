@@ -37,11 +37,16 @@ public final class HistoryCheck {
     /**
      * The detailed result of a check.
      *
+     * @param trace the protocol trace, which reads as absent unless it is intact and belongs to the history
      * @param matches the findings that match the filter, including those beyond the verdict's examples
      * @param locations the locations of all findings other than notes
      */
     public record CheckedHistory(
-            Verdict verdict, HistoryIndex history, List<Finding> matches, List<AnomalyLocations> locations) {
+            Verdict verdict,
+            HistoryIndex history,
+            TraceFile trace,
+            List<Finding> matches,
+            List<AnomalyLocations> locations) {
         /** Maximum number of matching findings to keep. Further ones are only counted in the verdict. */
         public static final int MAX_MATCHES = Report.MAX_MATCHES;
 
@@ -132,7 +137,7 @@ public final class HistoryCheck {
             HistorySource source, HistoryIndex history, Optional<Predicate<Finding>> filter) {
         Checkers checkers = new Checkers(history, TraceFile.of(source), Findings.DEFAULT_EXAMPLES, filter);
         Verdict verdict = verdict(source, history, checkers);
-        return new CheckedHistory(verdict, history, checkers.matches(), checkers.locations());
+        return new CheckedHistory(verdict, history, checkers.trace(), checkers.matches(), checkers.locations());
     }
 
     private static Verdict verdict(HistorySource source, HistoryIndex history, Checkers checkers) {

@@ -2,6 +2,7 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.check.TraceBinding;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.explain.RecordFinder.Subject;
 import io.sunder.histories.history.HistoryReader;
@@ -51,8 +52,9 @@ public final class Explainer {
 
     /** Explains a record or an anomaly, with about this many messages of the protocol trace before the anomaly. */
     public static Explanation explain(Path file, Query query, int messages) {
-        Explanation explanation = withoutMessages(file, query);
-        TraceFile trace = TraceFile.of(file);
+        HistoryIndex historyIndex = HistoryIndex.of(file);
+        Explanation explanation = withoutMessages(file, historyIndex, query);
+        TraceFile trace = TraceBinding.bind(TraceFile.of(file), historyIndex);
         MessageList list = MessageSelector.select(trace, focus(explanation, query, messages));
         if (query instanceof Query.OfMessage of
                 && list.rows().stream().noneMatch(row -> row.sequence() == of.sequence())) {
@@ -87,8 +89,7 @@ public final class Explainer {
                 messages);
     }
 
-    private static Explanation withoutMessages(Path file, Query query) {
-        HistoryIndex historyIndex = HistoryIndex.of(file);
+    private static Explanation withoutMessages(Path file, HistoryIndex historyIndex, Query query) {
         if (query instanceof Query.OfAnomaly of) {
             return ofFinding(file, historyIndex, ChosenFinding.of(file, historyIndex, of));
         } else if (query instanceof Query.OfMessage of) {

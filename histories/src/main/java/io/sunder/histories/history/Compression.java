@@ -44,18 +44,16 @@ public enum Compression {
         return name.endsWith(".zst") ? ZSTD : PLAIN;
     }
 
-    /** Returns a compressing stream whose {@code flush} makes all data so far readable, even if nothing follows. */
+    /**
+     * Returns a compressing stream whose {@code flush} makes all data so far readable, even if nothing follows. Closing
+     * it adds a checksum of the content, which readers verify.
+     */
     public OutputStream compress(OutputStream out) throws IOException {
         return switch (this) {
             case PLAIN -> out;
             case GZIP -> new FastGzip(out);
-            case ZSTD -> new ZstdOutputStream(out, 1).setCloseFrameOnFlush(false);
+            case ZSTD -> new ZstdOutputStream(out, 1).setChecksum(true).setCloseFrameOnFlush(false);
         };
-    }
-
-    /** Returns the content of a stream that may be compressed. Truncated data ends after its last readable byte. */
-    public static InputStream decompress(InputStream in) throws IOException {
-        return new Decompressed(new PeekStream(in));
     }
 
     /**
@@ -164,7 +162,7 @@ public enum Compression {
             } catch (EOFException e) {
                 truncated = true;
             } catch (ZstdIOException e) {
-                if (!raw.ended()) {
+                if (!raw.wasReadBeyondEnd()) {
                     throw e; // the data is corrupt, not truncated
                 }
                 truncated = true;
@@ -193,6 +191,7 @@ public enum Compression {
         private int limit;
         private long buffered;
         private boolean ended;
+        private boolean readBeyondEnd;
         private Optional<IOException> failure = Optional.empty();
 
         PeekStream(InputStream in) {
@@ -217,8 +216,9 @@ public enum Compression {
             return buffered - (limit - position);
         }
 
-        boolean ended() {
-            return ended;
+        /** Returns whether a read has asked for more than the stream has. Looking ahead does not count. */
+        boolean wasReadBeyondEnd() {
+            return readBeyondEnd;
         }
 
         private void readMore() {
@@ -249,7 +249,8 @@ public enum Compression {
 
         @Override
         public int read() throws IOException {
-            return ensureBuffered() ? buffer[position++] & 0xFF : -1;
+            readBeyondEnd = !ensureBuffered();
+            return readBeyondEnd ? -1 : buffer[position++] & 0xFF;
         }
 
         @Override
@@ -257,7 +258,8 @@ public enum Compression {
             if (length == 0) {
                 return 0;
             }
-            if (!ensureBuffered()) {
+            readBeyondEnd = !ensureBuffered();
+            if (readBeyondEnd) {
                 return -1;
             }
             int count = Math.min(length, limit - position);

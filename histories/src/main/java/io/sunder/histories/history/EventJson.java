@@ -3,6 +3,7 @@ package io.sunder.histories.history;
 import io.sunder.histories.history.NemesisEvent.HarnessPause;
 import io.sunder.histories.history.NemesisEvent.Note;
 import io.sunder.histories.history.NemesisEvent.NoteKind;
+import io.sunder.histories.history.NemesisEvent.TraceCompleted;
 import io.sunder.histories.history.ObserverEvent.LocalStartOffsets;
 import io.sunder.histories.history.ObserverEvent.PartitionReports;
 import io.sunder.histories.history.ObserverEvent.Source;
@@ -41,7 +42,7 @@ final class EventJson {
             return json;
         }
         ObjectNode fields = RecordJson.write(event).without("f");
-        if (event instanceof Note || event instanceof HarnessPause) {
+        if (event instanceof Note || event instanceof HarnessPause || event instanceof TraceCompleted) {
             json.put("id", event.f()).put("phase", "note").putArray("targets");
             fields.remove("kind");
         } else if (fields.has("kind")) {
@@ -95,6 +96,8 @@ final class EventJson {
         } else if (f.equals(HarnessPause.F) && value.path("from").isIntegralNumber()) {
             return RecordJson.read(
                     HarnessPause.class, NODES.objectNode().put("to", timeNanos).setAll(fields));
+        } else if (f.equals(TraceCompleted.F) && value.has("checksum")) {
+            return RecordJson.read(TraceCompleted.class, value);
         }
         Optional<NoteKind> note =
                 named(NoteKind.values(), f).filter(kind -> value.has("problems") || !AMBIGUOUS_NOTES.contains(kind));

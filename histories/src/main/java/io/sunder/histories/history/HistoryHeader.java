@@ -92,6 +92,11 @@ public record HistoryHeader(
                 run, seed, target, contract, claim, topics, expectations, Optional.of(start), provenance, application);
     }
 
+    /** Returns the name by which a protocol trace refers to this history: the run, and the time of its start. */
+    public String identity() {
+        return run + started.map(start -> ", started " + start).orElse("");
+    }
+
     /** Returns a copy for a run that tests an application. */
     public HistoryHeader with(ApplicationContract tested) {
         return new HistoryHeader(

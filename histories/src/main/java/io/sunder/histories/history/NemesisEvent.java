@@ -7,7 +7,11 @@ import java.util.List;
 
 /** An event of the process {@code nemesis}: a phase of a fault, or a note on the run. */
 public sealed interface NemesisEvent extends RunEvent
-        permits FaultEvent, NemesisEvent.Note, NemesisEvent.HarnessPause, NemesisEvent.Unpaired {
+        permits FaultEvent,
+                NemesisEvent.Note,
+                NemesisEvent.HarnessPause,
+                NemesisEvent.TraceCompleted,
+                NemesisEvent.Unpaired {
     /** The subject of a {@link Note}. */
     enum NoteKind {
         /** The cluster could not be restored before the final read. */
@@ -50,6 +54,16 @@ public sealed interface NemesisEvent extends RunEvent
             @JsonField(value = "by", absent = "the harness was paused")
             String cause) implements NemesisEvent {
         static final String F = "harness";
+
+        @Override
+        public String f() {
+            return F;
+        }
+    }
+
+    /** The protocol trace is complete, and its content has this checksum, such as {@code crc32c:0a1b2c3d}. */
+    record TraceCompleted(String checksum) implements NemesisEvent {
+        static final String F = "trace";
 
         @Override
         public String f() {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import tools.jackson.databind.ObjectWriter;
+import java.util.function.Supplier;
 
 /**
  * The trace that belongs to a history, which may not exist. The trace of {@code history.jsonl.zst} is {@value #NAME} in
@@ -23,10 +23,25 @@ public final class TraceFile {
 
     private static final TraceSummary MISSING = TraceSummary.absent("there is no trace file next to the history");
 
+    /**
+     * What identifies the content of a trace, whatever its compression.
+     *
+     * @param history the identity of the history that its header names
+     * @param checksum see {@link TraceWriter#checksum}
+     * @param complete whether the file ends as a finished recording does
+     */
+    public record Fingerprint(Optional<String> history, String checksum, boolean complete) {}
+
     private final Optional<Path> path;
+    private Supplier<Optional<String>> verification;
 
     private TraceFile(Optional<Path> path) {
+        this(path, Optional::empty);
+    }
+
+    private TraceFile(Optional<Path> path, Supplier<Optional<String>> verification) {
         this.path = path;
+        this.verification = verification;
     }
 
     /** Returns the trace of a history file. */
@@ -59,6 +74,23 @@ public final class TraceFile {
         return new TraceFile(Optional.empty());
     }
 
+    /** Returns this trace with a verification, which runs once, on first use, and returns its {@link #problem}. */
+    public TraceFile verifiedBy(Supplier<Optional<String>> problem) {
+        return new TraceFile(path, problem);
+    }
+
+    /** Returns why the file is no evidence, such as {@code is damaged: ...}. The trace then reads as absent. */
+    public synchronized Optional<String> problem() {
+        Optional<String> found = verification.get();
+        verification = () -> found;
+        return found;
+    }
+
+    /** Returns the fingerprint of the file, if there is one. This decompresses it, but does not parse its entries. */
+    public Optional<Fingerprint> fingerprint() {
+        return path.map(file -> new TraceReader(file, Optional.empty()).fingerprint());
+    }
+
     /** Returns the file, if there is one. It may contain only the reason why nothing was recorded. */
     public Optional<Path> path() {
         return path;
@@ -69,29 +101,30 @@ public final class TraceFile {
         if (path.isEmpty()) {
             return MISSING;
         }
+        if (problem().isPresent()) {
+            return TraceSummary.absent("the file " + problem().orElseThrow());
+        }
         TraceReader reader = new TraceReader(path.get(), Optional.of(consumer));
         return reader.read().orElseGet(reader::interrupted);
     }
 
     /** Returns the summary. This decompresses the file, but does not parse its entries. */
     public TraceSummary summary() {
-        return path.flatMap(file -> new TraceReader(file, Optional.empty()).read())
+        return path.filter(unused -> problem().isEmpty())
+                .flatMap(file -> new TraceReader(file, Optional.empty()).read())
                 .orElseGet(() -> read(entry -> {}));
     }
 
-    /** Writes the trace as uncompressed JSON Lines, with a summary even if the recording was interrupted. */
+    /**
+     * Writes the uncompressed lines of the file, which must exist. They keep their checksum. A summary is added if the
+     * recording was interrupted.
+     */
     public void export(Writer out) throws IOException {
-        ObjectWriter entries = TraceJson.MAPPER.writerFor(TraceEntry.class);
-        out.write(TraceJson.MAPPER.writeValueAsString(new TraceJson.Header(TraceJson.FORMAT)) + "\n");
+        TraceReader reader = new TraceReader(path.orElseThrow(), Optional.of(entry -> {}));
         try {
-            TraceSummary summary = read(entry -> {
-                try {
-                    out.write(entries.writeValueAsString(entry) + "\n");
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
-            out.write(TraceJson.MAPPER.writeValueAsString(new TraceJson.Trailer(summary)) + "\n");
+            if (reader.read(Optional.of(out)).isEmpty()) {
+                out.write(TraceJson.MAPPER.writeValueAsString(new TraceJson.Trailer(reader.interrupted())) + "\n");
+            }
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

@@ -1,17 +1,21 @@
 package io.sunder.histories.trace;
 
-import io.sunder.histories.history.Compression;
 import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
 
 /** Reads the lines of one trace file, once. An incomplete last line, as a killed recorder leaves it, is ignored. */
@@ -22,11 +26,14 @@ final class TraceReader {
     private final ObjectReader entries = TraceJson.MAPPER.readerFor(TraceEntry.class);
     private final Path file;
     private final Optional<Consumer<? super TraceEntry>> consumer;
+    private final CRC32C checksum = new CRC32C();
     private byte[] buffer = new byte[1 << 16];
     private long line;
     private long messages;
     private long lastSequence = -1;
     private long endNanos;
+    private boolean truncated;
+    private Optional<String> history = Optional.empty();
     private Optional<TraceSummary> summary = Optional.empty();
 
     /** Without a consumer, the entries are skipped without being parsed. */
@@ -37,17 +44,32 @@ final class TraceReader {
 
     /** Returns the summary that the file ends with, if it has one. */
     Optional<TraceSummary> read() {
-        try (InputStream in = Compression.decompress(Files.newInputStream(file))) {
-            int length = 0;
-            for (int count; (count = in.read(buffer, length, buffer.length - length)) >= 0; ) {
-                length = readLines(length, length + count);
+        return read(Optional.empty());
+    }
+
+    /** Like {@link #read()}, and copies the complete lines. Failures of the copy are {@link UncheckedIOException}s. */
+    Optional<TraceSummary> read(Optional<Writer> copy) {
+        try {
+            HistorySource.Content content = HistorySource.of(file).content();
+            try (InputStream in = new CheckedInputStream(content.bytes(), checksum)) {
+                int length = 0;
+                for (int count; (count = in.read(buffer, length, buffer.length - length)) >= 0; ) {
+                    length = readLines(length, length + count, copy);
+                }
             }
+            truncated = content.truncation().get().isPresent();
             return summary;
         } catch (IOException e) {
             throw new HistoryException(file, 0, "cannot read the trace: " + IoReason.of(e));
         } catch (JacksonException e) {
             throw new HistoryException(file, line, "malformed trace entry: " + e.getOriginalMessage());
         }
+    }
+
+    /** Reads the file, and returns what identifies it. */
+    TraceFile.Fingerprint fingerprint() {
+        boolean summarized = read().isPresent();
+        return new TraceFile.Fingerprint(history, TraceJson.text(checksum), summarized && !truncated);
     }
 
     /** Returns the summary of a trace that has none, from the entries that were parsed. */
@@ -57,13 +79,20 @@ final class TraceReader {
     }
 
     /** Handles the complete lines in the buffer, moves the rest to its start, and returns the length of the rest. */
-    private int readLines(int scanned, int length) {
+    private int readLines(int scanned, int length, Optional<Writer> copy) {
         int start = 0;
         for (int at = scanned; at < length; at++) {
             if (buffer[at] == '\n') {
                 readLine(start, at - start);
                 start = at + 1;
             }
+        }
+        try {
+            if (copy.isPresent()) {
+                copy.get().write(new String(buffer, 0, start, StandardCharsets.UTF_8));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         int rest = length - start;
         System.arraycopy(buffer, start, buffer, 0, rest);
@@ -77,10 +106,9 @@ final class TraceReader {
 
     private void readLine(int start, int length) {
         if (++line == 1) {
-            String format = TraceJson.MAPPER
-                    .readTree(buffer, start, length)
-                    .path("format")
-                    .asString("");
+            JsonNode header = TraceJson.MAPPER.readTree(buffer, start, length);
+            String format = header.path("format").asString("");
+            history = header.path("history").stringValueOpt();
             if (!format.equals(TraceJson.FORMAT)) {
                 throw new HistoryException(
                         file, line, "expected a trace of format " + TraceJson.FORMAT + ", found '" + format + "'");

@@ -1,9 +1,13 @@
 package io.sunder.histories.trace;
 
+import io.sunder.histories.history.HistoryHeader;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.databind.SequenceWriter;
@@ -13,18 +17,24 @@ import tools.jackson.databind.SerializationFeature;
 public final class TraceWriter implements Closeable {
     private static final int BUFFER_BYTES = 1 << 16;
 
+    private final CRC32C checksum = new CRC32C();
     private final JsonGenerator json;
     private final SequenceWriter lines;
 
-    /** Writes the header to a stream, which this writer closes. The caller adds any compression. */
-    public TraceWriter(OutputStream out) throws IOException {
+    /**
+     * Writes the header to a stream, which this writer closes. The caller adds any compression.
+     *
+     * @param history the {@linkplain HistoryHeader#identity identity} of the history that is recorded with the trace
+     */
+    public TraceWriter(OutputStream out, Optional<String> history) throws IOException {
         var writer = TraceJson.MAPPER
                 .writer()
                 .withRootValueSeparator("")
                 .without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
-        this.json = writer.createGenerator(new BufferedOutputStream(out, BUFFER_BYTES));
+        this.json =
+                writer.createGenerator(new BufferedOutputStream(new CheckedOutputStream(out, checksum), BUFFER_BYTES));
         this.lines = writer.writeValues(json);
-        line(new TraceJson.Header(TraceJson.FORMAT));
+        line(TraceJson.header(history));
     }
 
     public void write(TraceEntry entry) throws IOException {
@@ -43,6 +53,11 @@ public final class TraceWriter implements Closeable {
     @Override
     public void close() throws IOException {
         checked(json::close);
+    }
+
+    /** Returns the checksum of the uncompressed content, such as {@code crc32c:0a1b2c3d}. Call this after closing. */
+    public String checksum() {
+        return TraceJson.text(checksum);
     }
 
     private void line(Object value) throws IOException {

@@ -86,6 +86,8 @@ public record UnknownReason(Kind kind, String message, List<Guarantee> guarantee
         NODE_EXITED(Category.MACHINE, AVAILABILITY),
         /** The history file is truncated. */
         HISTORY_TRUNCATED(Category.MISSING_EVIDENCE, Guarantee.values()),
+        /** The protocol trace is damaged, empty or truncated, or belongs to another run. */
+        TRACE_UNUSABLE(Category.MISSING_EVIDENCE, Guarantee.REPLICATION),
         /** The history has too few sends or polls, and contains operations that the checkers do not support. */
         UNSUPPORTED_OPERATIONS(Category.MISSING_EVIDENCE),
         /** The tool that wrote an imported log reported a problem itself. */

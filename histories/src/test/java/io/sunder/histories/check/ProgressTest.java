@@ -95,6 +95,12 @@ class ProgressTest {
     }
 
     @Test
+    void theChecksumOfTheTraceDoesNotEndAStall() throws Exception {
+        String checksum = "'time':201000000000,'process':'nemesis','type':'info','f':'trace','value':{'checksum':'x'}";
+        assertEquals("no-progress", check(START + FAULT + rounds(20, SEND_A + "2: send b #\n2: fail\n"), checksum));
+    }
+
+    @Test
     void sendsThatALiveLeaderRejectsPromptlyNeedNoOtherPartition() throws Exception {
         String rejected = "10#: send a 10# by 7\n10#: info SomeError\n";
         String responds = "3: end a=1\n";

@@ -58,6 +58,7 @@ class EventJsonTest {
             Ended cut {'id':'f','targets':[],'phase':'end','witness':'w','note':'n','error':'e','error-source':'cluster','heal-invoked':4}
             Note never-ready {'id':'never-ready','phase':'note','targets':[],'problems':['x']}
             HarnessPause harness {'id':'harness','phase':'note','targets':[],'from':1,'to':5,'by':'x'}
+            TraceCompleted trace {'id':'trace','phase':'note','targets':[],'checksum':'crc32c:0a1b2c3d'}
             """;
 
     static Stream<String> written() {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -187,7 +188,8 @@ public final class TraceBuilder {
 
     /** Writes a complete trace, compressed as the name of the file says. */
     public TraceFile write(Path file) {
-        try (TraceWriter writer = new TraceWriter(Compression.of(file).compress(Files.newOutputStream(file)))) {
+        try (TraceWriter writer =
+                new TraceWriter(Compression.of(file).compress(Files.newOutputStream(file)), Optional.empty())) {
             for (TraceEntry entry : entries) {
                 writer.write(entry);
             }

@@ -30,16 +30,21 @@ public final class InvariantCheck {
 
     private InvariantCheck() {}
 
-    /** Reports each violation as an example, because a partition has at most three, and what was not checked. */
+    /** Reports each violation as an example, because a partition has only a few, and what was not checked. */
     public static void check(RunEvidence run, Report report) {
+        Optional<String> problem = run.trace().problem();
+        if (problem.isPresent()) {
+            report.add(new UnknownReason(UnknownReason.Kind.TRACE_UNUSABLE, "the protocol trace " + problem.get()));
+            return;
+        }
         TraceMonitor monitor = new TraceMonitor(run.history());
         try {
             reportCoverage(run.trace(), run.trace().read(monitor), monitor, report);
         } catch (HistoryException e) {
+            // The checksum also holds for a trace with entries that only another release can parse.
             report.add(new UnknownReason(
-                    UnknownReason.Kind.HISTORY_TRUNCATED,
-                    "the protocol trace is damaged: " + e.getMessage(),
-                    List.of(Guarantee.REPLICATION)));
+                    UnknownReason.Kind.TRACE_UNUSABLE, "the protocol trace cannot be read: " + e.getMessage()));
+            return;
         }
         Set<String> unavailable = run.partitions().findings().stream()
                 .filter(found -> found.kind() == AnomalyKind.UNAVAILABLE)

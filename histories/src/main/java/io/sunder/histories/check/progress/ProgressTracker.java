@@ -151,7 +151,7 @@ public final class ProgressTracker implements HistoryVisitor {
             } else if (note.kind() == NoteKind.RECOVERED) {
                 period.restart(event);
             }
-        } else if (value != null) {
+        } else if (value != null && !(value instanceof NemesisEvent.TraceCompleted)) {
             if (!(value instanceof NemesisEvent.HarnessPause) && awaited.isPresent()) {
                 endOutage();
             }

@@ -133,6 +133,8 @@ public final class Faults {
             notes.add(note);
         } else if (value instanceof NemesisEvent.HarnessPause pause) {
             notes.add(pause, event.index());
+        } else if (value instanceof NemesisEvent.TraceCompleted trace) {
+            notes.add(trace);
         } else if (value instanceof NemesisEvent.Unpaired other) {
             unpaired.merge(other.f(), 1, Integer::sum);
         }

@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Collects the nemesis events that describe a run instead of a fault. */
 public final class RunNotes {
     private final Map<NoteKind, List<String>> problems = new EnumMap<>(NoteKind.class);
     private final List<HarnessPause> harnessPauses = new ArrayList<>();
     private long lastPauseEvent = EventIndex.NONE;
+    private Optional<String> traceChecksum = Optional.empty();
 
     void add(NemesisEvent.Note note) {
         problems.computeIfAbsent(note.kind(), kind -> new ArrayList<>()).addAll(note.problems());
@@ -21,6 +23,10 @@ public final class RunNotes {
     void add(HarnessPause pause, long event) {
         harnessPauses.add(pause);
         lastPauseEvent = event;
+    }
+
+    void add(NemesisEvent.TraceCompleted trace) {
+        traceChecksum = Optional.of(trace.checksum());
     }
 
     private List<String> problemsOf(NoteKind kind) {
@@ -64,6 +70,11 @@ public final class RunNotes {
     /** Returns the ways in which missing evidence limits the check, in a run or in the input of an import. */
     public List<String> warnings() {
         return problemsOf(NoteKind.WARNING);
+    }
+
+    /** Returns the checksum of the protocol trace, which a run records when it has completed that file. */
+    public Optional<String> traceChecksum() {
+        return traceChecksum;
     }
 
     /** Returns the periods in which the harness was paused. */

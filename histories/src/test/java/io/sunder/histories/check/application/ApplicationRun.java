@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -206,7 +207,8 @@ public final class ApplicationRun {
         Path file = HistoryText.write(directory, history.toString());
         if (!trace.isEmpty()) {
             String name = file.getFileName().toString().replace(".jsonl", ".trace.jsonl");
-            try (TraceWriter writer = new TraceWriter(Files.newOutputStream(file.resolveSibling(name)))) {
+            try (TraceWriter writer =
+                    new TraceWriter(Files.newOutputStream(file.resolveSibling(name)), Optional.empty())) {
                 for (TraceEntry entry : trace) {
                     writer.write(entry);
                 }

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -119,7 +120,8 @@ class InvariantCheckTest extends TracedRun {
         assertEquals(
                 Status.HELD, verdict().guarantees().of(Guarantee.REPLICATION).status());
         Path history = write();
-        try (TraceWriter writer = new TraceWriter(Files.newOutputStream(directory.resolve(TraceFile.NAME)))) {
+        try (TraceWriter writer =
+                new TraceWriter(Files.newOutputStream(directory.resolve(TraceFile.NAME)), Optional.empty())) {
             for (TraceEntry entry : trace.entries()) {
                 writer.write(entry);
             }
@@ -208,7 +210,11 @@ class InvariantCheckTest extends TracedRun {
     @Test
     void aDamagedTraceMakesTheVerdictUnknown() throws IOException {
         Path file = write();
-        Files.writeString(directory.resolve(TraceFile.NAME), "{\"format\":\"sunder-trace/1\"}\n{\"type\":7}\n");
+        String summary =
+                "{\"summary\":{\"status\":\"complete\",\"reason\":\"\",\"messages\":1,\"folded\":0,\"unparsed\":0,"
+                        + "\"unreadable-connections\":0,\"omitted\":0,\"end-nanos\":0}}";
+        Files.writeString(
+                directory.resolve(TraceFile.NAME), "{\"format\":\"sunder-trace/1\"}\n{\"type\":7}\n" + summary + "\n");
         Verdict verdict = HistoryCheck.check(file);
         assertTrue(verdict.unknownMessages().toString().contains("the protocol trace is damaged"), verdict::toJson);
     }

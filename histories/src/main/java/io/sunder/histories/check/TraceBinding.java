@@ -1,0 +1,92 @@
+package io.sunder.histories.check;
+
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.EventTimes;
+import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.Provenance;
+import io.sunder.histories.trace.TraceEntry;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceFile.Fingerprint;
+import java.util.Optional;
+
+/**
+ * Decides whether a trace is the intact trace of a history. The history of a finished run records the checksum of its
+ * trace. Before that, the trace's header names the history. Earlier releases wrote neither, so that only the clock and
+ * the event indexes, which both files share, can show a contradiction.
+ */
+public final class TraceBinding {
+    private final TraceFile trace;
+    private final HistoryIndex history;
+    private Optional<TraceEntry> contradiction = Optional.empty();
+
+    private TraceBinding(TraceFile trace, HistoryIndex history) {
+        this.trace = trace;
+        this.history = history;
+    }
+
+    /** Returns the trace, which reads as absent if it is damaged or belongs to another run. It is verified on first use. */
+    public static TraceFile bind(TraceFile trace, HistoryIndex history) {
+        return trace.verifiedBy(new TraceBinding(trace, history)::problem);
+    }
+
+    private Optional<String> problem() {
+        try {
+            return trace.fingerprint().flatMap(this::problem);
+        } catch (HistoryException e) {
+            return Optional.of("is damaged: " + e.getMessage());
+        }
+    }
+
+    private Optional<String> problem(Fingerprint found) {
+        Optional<String> recorded = history.faults().notes().traceChecksum();
+        if (found.complete() && recorded.equals(Optional.of(found.checksum()))) {
+            return Optional.empty();
+        }
+        boolean named = found.history().isPresent();
+        if (named && !found.history().equals(history.header().map(HistoryHeader::identity))) {
+            return Optional.of("belongs to another run: " + found.history().get());
+        }
+        boolean finished = recorded.isPresent()
+                || (!named && history.summary().truncation().isEmpty());
+        if (finished && !found.complete()) {
+            return Optional.of("is empty or truncated, although its history is complete");
+        }
+        if (recorded.isPresent()) {
+            return Optional.of("is damaged or belongs to another run: its checksum is " + found.checksum()
+                    + ", but the history has recorded " + recorded.get());
+        }
+        return contradiction(named, finished)
+                .map(entry -> "belongs to another run: its entry " + entry.sequence() + " at "
+                        + EventTimes.seconds(entry.timeNanos()) + " does not fit the events of the history");
+    }
+
+    /** Parses all entries, so that no check sees the start of a malformed trace. */
+    private Optional<TraceEntry> contradiction(boolean named, boolean finished) {
+        Optional<Provenance> tested = history.header()
+                .filter(header ->
+                        header.started().isPresent() && header.expectations().complete())
+                .flatMap(HistoryHeader::provenance);
+        boolean simulated = tested.filter(Provenance::simulated).isPresent();
+        // Only simulations can share a name, because they start at the same time.
+        boolean comparable = simulated || (tested.isPresent() && !named);
+        trace.read(entry -> {
+            if (comparable && contradiction.isEmpty() && !fits(entry, finished, simulated)) {
+                contradiction = Optional.of(entry);
+            }
+        });
+        return contradiction;
+    }
+
+    /** An entry follows the events that it counts. Only a simulation counts all events that precede it. */
+    private boolean fits(TraceEntry entry, boolean finished, boolean simulated) {
+        long events = history.summary().events();
+        long before = entry.eventsBefore();
+        if (before > events) {
+            return !finished;
+        }
+        EventTimes times = history.times();
+        return (before == 0 || times.earliestNanos(before - 1) <= entry.timeNanos())
+                && (!simulated || before == events || entry.timeNanos() <= times.latestNanos(before));
+    }
+}
