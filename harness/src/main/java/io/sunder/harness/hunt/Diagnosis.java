@@ -53,6 +53,11 @@ record Diagnosis(Verdict verdict, TrialResult result, Optional<String> symptom) 
         return result.hasOnlyKnownFindings() && result.category() == TrialResult.Category.AS_EXPECTED;
     }
 
+    /** Returns whether there are faults to shrink. A cluster that never became ready has seen none. */
+    boolean sawFaults() {
+        return !symptom.equals(Optional.of(NEVER_READY));
+    }
+
     /** Returns whether there is no verdict only because the episode tested too little. */
     boolean isVacuous() {
         return verdict.outcome() == Outcome.UNKNOWN && !isInconclusive(verdict);

@@ -9,7 +9,11 @@ import io.sunder.harness.report.Console;
 import io.sunder.harness.report.Console.Colour;
 import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
+import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.run.SimulationOptions;
+import io.sunder.harness.run.SimulationOptions.FollowUp;
 import io.sunder.harness.summary.CampaignPlan;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.trial.TimeBudget;
@@ -18,6 +22,7 @@ import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.DurationText;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.workloads.client.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,6 +83,7 @@ public final class Hunt implements AutoCloseable {
     private final TimeBudget budget;
     private final double earlierSeconds;
     private final Map<String, List<Long>> findings;
+    private final UnfinishedWork unfinished;
     private int episodes;
     private int vacuous;
     private int savedResults;
@@ -118,6 +124,7 @@ public final class Hunt implements AutoCloseable {
         earlierSeconds = state.seconds();
         findings = new LinkedHashMap<>(state.findings());
         List<TrialResult> earlier = directory.results().latest();
+        unfinished = new UnfinishedWork(earlier);
         // A killed hunt may not have saved its latest numbers. Reusing one would replace that episode's result.
         episodes = earlier.stream()
                 .mapToInt(result ->
@@ -249,6 +256,10 @@ public final class Hunt implements AutoCloseable {
         return coverage.isPresent();
     }
 
+    UnfinishedWork unfinished() {
+        return unfinished;
+    }
+
     synchronized int nextEpisode() {
         return shardFile.shard().episode(++episodes);
     }
@@ -287,8 +298,13 @@ public final class Hunt implements AutoCloseable {
             directory.results().add(disposition == Disposition.KEEP ? result : result.deleteRun());
             note("episode " + result.key().seed() + " has no verdict: " + result.headline());
         }
-        savedResults += vacuous == vacuousBefore ? 1 : 0;
+        boolean rerun = unfinished.isRerun(result.key().seed());
+        savedResults += (vacuous == vacuousBefore ? 1 : 0) - (rerun ? 1 : 0);
         saveState();
+        if (rerun && vacuous > vacuousBefore) {
+            // No result replaces the earlier harness error.
+            directory.results().remove(result.key());
+        }
         return disposition;
     }
 
@@ -307,6 +323,22 @@ public final class Hunt implements AutoCloseable {
         TrialResult repeat = result.withDetails(List.of("the same symptom as episode " + numbers.get(0)));
         directory.results().add(keep ? repeat : repeat.deleteRun());
         return keep ? Disposition.KEEP : Disposition.DELETE;
+    }
+
+    /** Returns whether an earlier invocation's finding is new, and the first with its symptom. */
+    synchronized boolean isFirstOfNewSymptom(Diagnosis diagnosis) {
+        long number = diagnosis.result().key().seed();
+        // A killed hunt may have saved only the result.
+        Optional<List<Long>> numbers = diagnosis
+                .symptom()
+                .map(symptom -> findings.computeIfAbsent(symptom, first -> new ArrayList<>(List.of(number))));
+        return !diagnosis.known() && numbers.filter(all -> all.get(0) == number).isPresent();
+    }
+
+    /** Saves the verdict and the report of an earlier invocation's finding, and replays it if it is new. */
+    void conclude(RunSettings episode, RunDirectory run, CheckedHistory checked, boolean isNew) {
+        FollowUp followUp = isNew ? FollowUp.REPORT_AND_REPLAY : FollowUp.REPORT;
+        runs.conclude(episode.withSimulation(SimulationOptions.DEFAULT.withFollowUp(followUp)), run, checked);
     }
 
     /** Prints a remark on a finding, and adds it to the saved result. Returns that result. */

@@ -10,16 +10,8 @@ import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.ScenarioRun;
-import io.sunder.harness.run.Seal;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.shrink.Rerun;
-import io.sunder.harness.shrink.ShrinkDirectory;
-import io.sunder.harness.shrink.ShrinkListener;
-import io.sunder.harness.shrink.ShrinkResult;
-import io.sunder.harness.shrink.Shrinker;
 import io.sunder.harness.trial.Symptom;
-import io.sunder.harness.trial.TimeBudget;
 import io.sunder.harness.trial.Trial;
 import io.sunder.harness.trial.TrialExecutor;
 import io.sunder.harness.trial.TrialKey;
@@ -29,11 +21,11 @@ import io.sunder.harness.trial.TrialSource;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.SunderException;
-import io.sunder.histories.verdict.AnomalyKind;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,16 +39,8 @@ final class Hunter implements TrialSource {
     private static final int MAX_CONSECUTIVE_ERRORS = 3;
     private static final int MAX_CONSECUTIVE_UNSUPPORTED = 50;
 
-    /** The number of trials by which the shrinker measures a scenario. */
-    private static final int SHRINK_TRIALS = 2;
-
-    /** The number of seeds with which the shrinker tries a scenario in simulation. */
-    private static final int SHRINK_SEEDS = 3;
-
-    /** The partitions and settings of a finding are shrunk for at most a tenth of the hunt's budget. */
-    private static final int SETUP_BUDGET_DIVISOR = 10;
-
-    private record Episode(EpisodePlan plan, Trial trial) {}
+    /** An episode, which is {@code repeated} if its first simulation has just failed. */
+    private record Episode(EpisodePlan plan, Trial trial, boolean repeated) {}
 
     private final Hunt hunt;
     private final HuntSettings settings;
@@ -86,8 +70,14 @@ final class Hunter implements TrialSource {
     }
 
     @Override
-    public Optional<Trial> next() {
-        if (hunt.isOver()) {
+    public Optional<Trial> next() throws InterruptedException {
+        UnfinishedWork unfinished = hunt.unfinished();
+        for (var finding = unfinished.nextFinding();
+                finding.isPresent() && !runner.isStopped();
+                finding = unfinished.nextFinding()) {
+            resume(finding.get());
+        }
+        if (hunt.isOver() && episodes.stream().noneMatch(Episode::repeated)) {
             return Optional.empty();
         }
         return Optional.of(episodes.isEmpty() ? enqueue().trial : episodes.element().trial);
@@ -96,11 +86,11 @@ final class Hunter implements TrialSource {
     /** Queues the next episode that the target supports. */
     private Episode enqueue() {
         while (true) {
-            int number = hunt.nextEpisode();
+            int number = hunt.unfinished().nextRerun().orElseGet(hunt::nextEpisode);
             try {
                 EpisodePlan plan = hunt.plan(number);
                 RunSettings run = trial(onNewTopic(plan, number)).settings();
-                episodes.add(new Episode(plan, new Trial(new TrialKey(Hunt.NAME, number), run)));
+                episodes.add(new Episode(plan, new Trial(new TrialKey(Hunt.NAME, number), run), false));
                 return episodes.getLast();
             } catch (ScenarioException e) {
                 skipUnsupported(e);
@@ -172,7 +162,7 @@ final class Hunter implements TrialSource {
 
     @Override
     public void completed(Trial trial, TrialResult result) throws InterruptedException {
-        EpisodePlan plan = episodes.remove().plan;
+        Episode episode = episodes.remove();
         if (unsupported.isPresent() && settings.base().isPresent() && !hunt.hasVerdicts()) {
             // The user's scenario is at fault, such as an application that does not start. Its log stays.
             throw unsupported.get();
@@ -180,14 +170,24 @@ final class Hunter implements TrialSource {
         if (unsupported.isPresent() && settings.base().isEmpty()) {
             result.deleteRun();
             skipUnsupported(unsupported.get());
-            return;
+        } else if (settings.isSimulated() && diagnosis.isEmpty() && !episode.repeated) {
+            // A simulation is deterministic. If the second attempt passes, the machine has ended the first one.
+            hunt.note("episode " + trial.key().seed() + " is run again: " + result.headline());
+            result.deleteRun();
+            episodes.addFirst(new Episode(episode.plan, trial, true));
+        } else {
+            consecutiveUnsupported = 0;
+            record(episode.plan, result);
         }
-        consecutiveUnsupported = 0;
+    }
+
+    private void record(EpisodePlan plan, TrialResult result) throws InterruptedException {
+        diagnosis.flatMap(Diagnosis::symptom).ifPresent(symptom -> UnfinishedWork.begin(result));
         Disposition disposition = hunt.record(result, diagnosis);
         boolean broken = isClusterSuspect();
+        boolean isNew = disposition == Disposition.NEW_FINDING;
         if (disposition != Disposition.DELETE && result.directory().isPresent()) {
             // Repeated findings leave the cluster running, or restarts would dominate a hunt with a frequent bug.
-            boolean isNew = disposition == Disposition.NEW_FINDING;
             // A replay doubles the cost of a simulated episode, and those that break their cluster cost the most.
             saveEvidence(
                     result.directory().get(),
@@ -197,15 +197,45 @@ final class Hunter implements TrialSource {
         if (broken) {
             cluster.close();
         }
-        consecutiveErrors = result.hasVerdict() ? 0 : consecutiveErrors + 1;
+        // Episodes that fail every time must not keep a resumed hunt from starting new ones.
+        int errors = hunt.unfinished().isRerun(result.key().seed()) ? 0 : 1;
+        consecutiveErrors = result.hasVerdict() ? 0 : consecutiveErrors + errors;
         if (consecutiveErrors == MAX_CONSECUTIVE_ERRORS) {
             throw new RunException("the hunt was aborted after " + consecutiveErrors + " harness errors in a row: "
                     + result.message());
         }
-        // A cluster that never became ready has seen no fault, so there is nothing to shrink.
-        boolean sawFaults = !diagnosis.flatMap(Diagnosis::symptom).equals(Optional.of(Diagnosis.NEVER_READY));
-        if (disposition == Disposition.NEW_FINDING && sawFaults && !settings.firstOnly()) {
+        finish(plan, result, isNew && diagnosis.filter(Diagnosis::sawFaults).isPresent());
+    }
+
+    /** Completes the evidence and the shrinking of an earlier invocation's finding. */
+    private void resume(TrialResult finding) throws InterruptedException {
+        long number = finding.key().seed();
+        RunDirectory directory = finding.directory().orElseThrow();
+        try {
+            EpisodePlan plan = hunt.plan(Math.toIntExact(number));
+            CheckedHistory checked = HistoryCheck.examine(directory.history());
+            Diagnosis found =
+                    Diagnosis.of(finding.key(), ScenarioRun.Result.of(directory, checked), settings.baseline());
+            boolean isNew = hunt.isFirstOfNewSymptom(found);
+            hunt.note("resuming the work on the finding of episode " + number);
+            if (!Files.exists(directory.report())) {
+                hunt.conclude(trial(onNewTopic(plan, number)).settings(), directory, checked, isNew);
+                hunt.showReplay(finding, isNew);
+            }
+            // The saved details may have remarks on the interrupted attempt.
+            finish(plan, isNew ? finding.withDetails(found.result().details()) : finding, isNew && found.sawFaults());
+        } catch (HistoryException e) {
+            hunt.note("the finding of episode " + number + " stays unfinished: " + e.getMessage());
+        }
+    }
+
+    private void finish(EpisodePlan plan, TrialResult result, boolean shrinkable) throws InterruptedException {
+        boolean shrink = shrinkable && !settings.firstOnly();
+        if (shrink) {
             followUp(plan, result);
+        }
+        if (!shrink || !hunt.isFollowUpOver()) {
+            UnfinishedWork.end(result);
         }
     }
 
@@ -214,7 +244,15 @@ final class Hunter implements TrialSource {
                 .findFirst()
                 .map(group -> Symptom.of(group.signature()))
                 .orElse(Symptom.NO_RECOVERY);
-        TrialResult shrunk = hunt.annotate(finding, shrink(plan, finding, symptom));
+        TrialResult shrunk = hunt.annotate(
+                finding,
+                new FindingShrinker(settings, generator)
+                        .shrink(
+                                plan,
+                                finding,
+                                symptom,
+                                candidate -> rerun(plan, candidate, finding),
+                                candidate -> rerunAlone(candidate, finding)));
         if (settings.isSimulated()) {
             hunt.annotate(
                     shrunk,
@@ -229,65 +267,6 @@ final class Hunter implements TrialSource {
             hunt.note("the evidence in " + directory.path() + " is incomplete: " + e.getMessage());
             cluster.close();
         }
-    }
-
-    /** Reruns a finding on a fresh cluster, removes what it does not need, and saves the rest. Returns a summary. */
-    private String shrink(EpisodePlan plan, TrialResult finding, Symptom symptom) throws InterruptedException {
-        Path directory = Path.of(finding.runPath());
-        Optional<AnomalyKind> anomaly = finding.newFindings().stream()
-                .findFirst()
-                .map(group -> group.signature().anomaly());
-        Scenario original = generator.scenario(
-                plan, EpisodeGenerator.DEFAULT_TOPIC, finding.key().seed());
-        Scenario smallest = original;
-        List<String> remaining = List.of();
-        String summary;
-        try {
-            anomaly.ifPresent(kind -> ShrinkDirectory.writeSlice(directory, kind, directory.resolve(Hunt.SLICE)));
-            ShrinkResult shrunk = shrinker(
-                            candidate -> rerun(plan, candidate, finding), symptom, directory, TimeBudget.UNLIMITED)
-                    .shrinkFaults(original);
-            smallest = generator.reduced(shrunk.smallest().orElse(original));
-            if (shrunk.unfinished().isEmpty()) {
-                Duration share = settings.budget().dividedBy(SETUP_BUDGET_DIVISOR);
-                shrunk = shrunk.followedBy(
-                        shrinker(candidate -> rerunAlone(candidate, finding), symptom, directory, share)
-                                .shrinkSetup(smallest));
-                smallest = generator.reduced(shrunk.smallest().orElseThrow());
-            }
-            remaining = shrunk.describeSettings();
-            summary = summarize(original, smallest, shrunk);
-        } catch (SunderException e) {
-            summary = "not shrunk: " + e.getMessage();
-        }
-        String heading = String.join("\n", finding.headline(), summary, String.join("\n", remaining))
-                .strip()
-                .replaceAll("(?m)^", "# ");
-        Seal.ofThisUser().write(directory.resolve(Hunt.SHRUNK), heading + "\n" + ScenarioWriter.text(smallest));
-        return summary;
-    }
-
-    private Shrinker shrinker(Rerun rerun, Symptom symptom, Path finding, Duration limit) {
-        Path trials = finding.resolve("shrink");
-        TimeBudget budget = new TimeBudget(limit);
-        return settings.isSimulated()
-                ? Shrinker.forSimulation(rerun, symptom, SHRINK_SEEDS, 1, trials, budget, new ShrinkListener() {})
-                : new Shrinker(rerun, symptom, SHRINK_TRIALS, trials, budget, new ShrinkListener() {});
-    }
-
-    private String summarize(Scenario original, Scenario smallest, ShrinkResult shrunk) {
-        String size = smallest.faults().size() + " of " + original.faults().size() + " faults and "
-                + smallest.partitions().size() + " of " + original.partitions().size() + " partitions";
-        if (shrunk.originalRate().trials() == 0) {
-            return "the hunt ended before it could be rerun";
-        }
-        if (settings.isSimulated()) {
-            return shrunk.rate().hits() == 0
-                    ? "not reproduced in simulation"
-                    : "shrunk to " + size + "; reproduced with --runtime simulation and seed " + smallest.seed();
-        }
-        return "reproduced on a fresh cluster in " + shrunk.originalRate()
-                + (!smallest.equals(original) ? "; shrunk to " + size + ", reproduced in " + shrunk.rate() : "");
     }
 
     /** Runs the faults that are left in a candidate, on a new topic. Returns empty if the hunt is over. */

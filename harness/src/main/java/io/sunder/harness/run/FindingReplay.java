@@ -16,6 +16,9 @@ final class FindingReplay {
     /** The directory of the replay within the run's. It is kept only if the replay has diverged. */
     private static final String DIRECTORY = "diverged-replay";
 
+    /** Its name until the comparison, so that a killed process leaves no claim that a replay has diverged. */
+    private static final String DRAFT = "unfinished-replay";
+
     private FindingReplay() {}
 
     /**
@@ -25,7 +28,9 @@ final class FindingReplay {
      */
     static void save(RunContext run, Consumer<RunContext> simulation) throws IOException {
         Path original = run.directory().path();
-        Path replay = Files.createDirectory(original.resolve(DIRECTORY));
+        DirectoryTree.delete(original.resolve(DIRECTORY));
+        DirectoryTree.delete(original.resolve(DRAFT));
+        Path replay = Files.createDirectory(original.resolve(DRAFT));
         run.console().progressIfSlow("replaying the finding");
         ReplayComparison comparison;
         try {
@@ -43,7 +48,7 @@ final class FindingReplay {
         if (comparison.exact()) {
             DirectoryTree.delete(replay);
         } else {
-            NodeData.condense(replay, List.of(), false);
+            NodeData.condense(Files.move(replay, original.resolve(DIRECTORY)), List.of(), false);
         }
     }
 }

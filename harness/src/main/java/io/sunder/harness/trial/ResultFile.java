@@ -64,6 +64,11 @@ public final class ResultFile {
         RunDirectory.write(file, results.stream().map(ResultFile::line).collect(Collectors.joining()));
     }
 
+    /** Removes the results of a trial. */
+    public synchronized void remove(TrialKey key) {
+        write(read().stream().filter(result -> !result.key().equals(key)).toList());
+    }
+
     /** Applies a baseline to all results. The file is written only if a ticket changes. */
     public synchronized void classify(Baseline baseline) {
         List<TrialResult> saved = read();

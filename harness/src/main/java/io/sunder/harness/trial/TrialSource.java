@@ -5,7 +5,7 @@ import java.util.Optional;
 /** Chooses the trials of a job of a {@link TrialRunner}. A source that several jobs share must be thread-safe. */
 public interface TrialSource extends AutoCloseable {
     /** Returns the next trial, or empty to finish the job. */
-    Optional<Trial> next();
+    Optional<Trial> next() throws InterruptedException;
 
     /** Returns the executor for the trials of this source. */
     TrialExecutor executor();

@@ -153,6 +153,53 @@ class HuntTest {
     }
 
     @Test
+    void aSimulationThatFailsOnceIsRunAgainAtOnce() throws IOException, InterruptedException {
+        runtime = RuntimeKind.SIMULATION;
+        List<TrialResult> results = hunt(2, scenario -> executed.size() == 2 ? VALID : example("killed"));
+
+        assertThat(executed).map(Scenario::seed).containsExactly(1L, 1L, 2L, 2L);
+        assertThat(results).map(TrialResult::status).containsExactly(Status.VALID, Status.HARNESS_ERROR);
+    }
+
+    @Test
+    void aResumedHuntRunsItsHarnessErrorsAgain() throws IOException, InterruptedException {
+        hunt(3, scenario -> scenario.seed() == 2 ? VALID : example("killed"));
+        executed.clear();
+
+        List<TrialResult> results = hunt(3, scenario -> scenario.seed() == 1 ? VALID : example("vacuous-fault"));
+
+        assertThat(executed).map(Scenario::seed).containsExactly(1L, 3L);
+        assertThat(results).map(TrialResult::status).containsExactly(Status.VALID, Status.VALID);
+        assertThat(HuntState.read(folder).orElseThrow().savedResults()).isEqualTo(2);
+    }
+
+    @Test
+    void aResumedHuntFinishesAnInterruptedShrinkAndItsReport() throws IOException, InterruptedException {
+        Function<Scenario, CheckedHistory> needsF2 = scenario ->
+                scenario.faults().stream().anyMatch(fault -> fault.id().equals("f2")) ? DUPLICATE : VALID;
+        try (Hunt hunt = Hunt.open(settings(Duration.ofHours(1)), runs, console)) {
+            hunt.run(() -> new FakeCluster(scenario -> {
+                if (printed().contains("found ")) {
+                    runs.stop();
+                }
+                return needsF2.apply(scenario);
+            }));
+        }
+
+        TrialResult resumed = hunt(1, needsF2).get(0);
+
+        Path finding = Path.of(resumed.runPath());
+        Scenario shrunk = ScenarioFile.parse("shrunk", Files.readString(finding.resolve("shrunk.yaml")));
+        assertThat(shrunk.faults()).map(FaultSpec::id).containsExactly("f2");
+        assertThat(resumed.details()).noneMatch(detail -> detail.contains("the hunt ended"));
+        assertThat(finding.resolve("report.html")).exists();
+        executed.clear();
+        output.reset();
+        hunt(1, needsF2);
+        assertThat(printed()).doesNotContain("resuming");
+    }
+
+    @Test
     void threeHarnessErrorsInARowAbortTheHunt() {
         assertThatThrownBy(() -> hunt(10, scenario -> example("no-such-history")))
                 .isInstanceOf(RunException.class)
