@@ -55,7 +55,9 @@ public final class InvariantCheck {
 
     /** Replication holds only if the invariants were checked in all partitions, until the end of the run. */
     private static void reportCoverage(TraceFile trace, TraceSummary summary, TraceMonitor monitor, Report report) {
-        Optional<String> missing = whyIncomplete(trace, summary, monitor).or(() -> unexplainedFetch(monitor));
+        Optional<String> missing = whyIncomplete(trace, summary, monitor)
+                .or(() -> unexplainedFetch(monitor))
+                .or(() -> lastingDamage(monitor));
         if (missing.isPresent()) {
             report.untested(Guarantee.REPLICATION, INVARIANTS, missing.get());
         } else if (monitor.followerFetches() > 0) {
@@ -82,6 +84,16 @@ public final class InvariantCheck {
                 .map(first -> "from " + Extent.seconds(first.timeNanos()) + " on, a follower of "
                         + String.join(", ", fetches.keySet())
                         + " fetched in a leader epoch that the trace does not show");
+    }
+
+    private static Optional<String> lastingDamage(TraceMonitor monitor) {
+        List<BrokenInvariant> damage = monitor.lastingDamage();
+        return damage.stream()
+                .findFirst()
+                .map(first -> "the check of "
+                        + damage.stream().map(BrokenInvariant::partition).collect(Collectors.joining(", "))
+                        + " did not resume after the violation at "
+                        + Extent.seconds(first.step().timeNanos()));
     }
 
     private static Findings findings(HistoryIndex history, BrokenInvariant broken) {

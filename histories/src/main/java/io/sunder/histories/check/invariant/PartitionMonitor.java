@@ -11,15 +11,16 @@ import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceMessage.Handling;
 import io.sunder.histories.trace.TracedBatch;
-import io.sunder.histories.verdict.FaultyStep.Mechanism;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Applies the entries of one partition to its model, and checks the invariants. As a model checker does, it stops at
- * the first violation that damages the state: later ones would be consequences.
+ * Applies the entries of one partition to its model, and checks the invariants. After a violation that damages
+ * the state, it follows the partition until that has recovered. A new monitor then takes over.
  */
 final class PartitionMonitor {
     private final TracedPartition partition;
@@ -31,15 +32,11 @@ final class PartitionMonitor {
     private final LogStartInvariant logStarts;
     private final StalledHighWatermark progress;
     private final LoneLeader loneLeader;
-    private Optional<BrokenInvariant> stalled = Optional.empty();
-    private Optional<BrokenInvariant> stalledIfUnavailable = Optional.empty();
-    private Optional<BrokenInvariant> lowLogStart = Optional.empty();
-    private Optional<BrokenInvariant> broken = Optional.empty();
-    /** A violation before {@link #broken} that a deletion of records would explain. It does not end the check. */
-    private Optional<BrokenInvariant> brokenUnlessDeleted = Optional.empty();
+    private final PartitionViolations violations;
+    private final PartitionRecovery recovery;
+    /** The monitors of this partition before each of its recoveries. */
+    private final List<PartitionMonitor> earlier = new ArrayList<>();
 
-    private Optional<BrokenInvariant> lowEndOffset = Optional.empty();
-    private int lowEndOffsetEpoch;
     private Optional<TraceMessage> unexplainedFetch = Optional.empty();
     private boolean deleted;
     private boolean hasTransactions;
@@ -56,10 +53,12 @@ final class PartitionMonitor {
         this.logStarts = new LogStartInvariant(partition);
         this.progress = new StalledHighWatermark(partition);
         this.loneLeader = new LoneLeader(partition);
+        this.violations = new PartitionViolations(partition);
+        this.recovery = new PartitionRecovery(partition);
     }
 
     boolean isActive() {
-        return broken.isEmpty() && unexplainedFetch.isEmpty() && !deleted;
+        return unexplainedFetch.isEmpty() && !deleted;
     }
 
     /** Ends the check, because the topic was deleted. */
@@ -74,29 +73,48 @@ final class PartitionMonitor {
 
     /** Returns the violations, given the partitions that have exceeded the scenario's limit on unavailability. */
     Stream<BrokenInvariant> violations(Set<String> unavailable) {
-        Optional<BrokenInvariant> stall = stalledIfUnavailable
-                .filter(found -> unavailable.contains(found.partition()))
-                .or(() -> stalled);
-        Optional<BrokenInvariant> confirmed = brokenUnlessDeleted.filter(unused -> partition.keepsAllOffsets());
-        long endSequence = confirmed.map(found -> found.step().sequence()).orElse(Long.MAX_VALUE);
-        return Stream.of(lowEndOffset, stall, lowLogStart, confirmed.or(() -> broken))
-                .flatMap(Optional::stream)
-                .filter(found -> found.step().sequence() <= endSequence);
+        return Stream.concat(earlier.stream(), Stream.of(this)).flatMap(each -> each.violations.all(unavailable));
+    }
+
+    /** Returns the violation after which the check has not resumed. */
+    Optional<BrokenInvariant> damage() {
+        return violations.damage();
+    }
+
+    /** Returns the monitor that resumes the check at an entry, if the partition has recovered from a violation. */
+    Optional<PartitionMonitor> resumedAt(TraceEntry entry) {
+        if (damage().isEmpty() || earlier.size() + 1 == PartitionViolations.MAX_REPETITIONS || !recovery.isComplete()) {
+            return Optional.empty();
+        }
+        PartitionMonitor next = new PartitionMonitor(partition.restartedAt(entry));
+        next.earlier.addAll(earlier);
+        next.earlier.add(this);
+        next.hasTransactions = hasTransactions;
+        next.tracedEndOffset = tracedEndOffset;
+        return Optional.of(next);
     }
 
     /** Records a log start offset, also after the check has ended. */
     void onLogStart(long offset) {
         partition.onLogStart(offset);
+        earlier.forEach(monitor -> monitor.partition.onLogStart(offset));
     }
 
     private void reportUnlessDeleted(Optional<BrokenInvariant> found) {
-        if (broken.isEmpty()) {
-            brokenUnlessDeleted = brokenUnlessDeleted.or(() -> found);
-        }
+        report(found, violations::addUnlessDeleted);
     }
 
     private void report(Optional<BrokenInvariant> found) {
-        broken = broken.or(() -> found);
+        report(found, violations::add);
+    }
+
+    private void report(Optional<BrokenInvariant> found, Consumer<BrokenInvariant> add) {
+        if (found.isPresent()) {
+            if (damage().isEmpty()) {
+                recovery.onViolation();
+            }
+            add.accept(found.get());
+        }
     }
 
     void onLoggedState(MetadataChange change, MetadataChange.Partition state) {
@@ -157,7 +175,7 @@ final class PartitionMonitor {
             report(leadership.flatMap(current -> commits.ofUnconfirmed(follower, current, request)));
             report(truncated);
             report(epochs.ofFetch(follower.id(), request, position));
-            lowLogStart = lowLogStart.or(() -> logStarts.ofLatestFetch(follower, request, position));
+            logStarts.ofLatestFetch(follower, request, position).ifPresent(violations::addLowLogStart);
         }
         if (request.handling() == Handling.FORWARDED) {
             loneLeader.onFetch(follower.id(), position.fetchOffset(), request);
@@ -210,6 +228,11 @@ final class PartitionMonitor {
                 result.batches().forEach(batch -> leadership.onServed(batch.lastOffset() + 1));
             }
             onHighWatermark(leadership, request, response, result.highWatermark());
+            if (result.divergingEndOffset() >= 0) {
+                recovery.onMismatch(follower.id());
+            } else if (latest) {
+                recovery.onAccepted(follower.id(), leadership, position);
+            }
         });
     }
 
@@ -244,6 +267,7 @@ final class PartitionMonitor {
      */
     void onFollowerOutOfRange(TraceMessage response, FetchApi.Position position) {
         logStarts.onOffsetUnavailable(response.toNode());
+        recovery.onMismatch(response.toNode());
         int epoch = position.currentLeaderEpoch();
         var query = new EpochEndApi.Query(position.partition(), position.lastFetchedEpoch(), epoch);
         reportUnlessDeleted(partition
@@ -258,6 +282,7 @@ final class PartitionMonitor {
     void onMovedToRemoteStore(TraceMessage response, FetchApi.Position position) {
         if (response.handling() != Handling.DROPPED) {
             logStarts.onOffsetUnavailable(response.toNode());
+            recovery.onMismatch(response.toNode());
             partition.replica(response.toNode()).admitUnknownLog(position.currentLeaderEpoch());
         }
     }
@@ -316,11 +341,9 @@ final class PartitionMonitor {
             onServed(leadership, response, epoch);
             // A last stable offset is the high watermark, unless a transaction can have started there.
             if (!stable || (!hasTransactions && endOffset < tracedEndOffset)) {
-                onPossiblyLow(leadership, request, endOffset);
-                if (lowEndOffset.isEmpty() && broken.isEmpty()) {
-                    lowEndOffset = commits.ofEndOffset(leadership, response, endOffset);
-                    lowEndOffsetEpoch = leadership.firstEpoch();
-                }
+                violations.onPossiblyLow(leadership, request.sequence(), endOffset);
+                commits.ofEndOffset(leadership, response, endOffset)
+                        .ifPresent(low -> violations.addLowEndOffset(leadership, low));
             }
             if (!stable) {
                 onHighWatermark(leadership, request, response, endOffset);
@@ -346,23 +369,15 @@ final class PartitionMonitor {
             return;
         }
         report(commits.ofLeader(leadership, new Claim(Kind.HIGH_WATERMARK, response, offset)));
-        if (stalled.isEmpty() && loneLeader.mustExceed(request, response, offset)) {
-            stalled = progress.ofHighWatermark(leadership, request, response, offset);
+        if (loneLeader.mustExceed(request, response, offset)) {
+            progress.ofHighWatermark(leadership, request, response, offset).ifPresent(violations::addStall);
         }
-        if (stalledIfUnavailable.isEmpty() && progress.exceedsMaxUnavailable(request)) {
-            stalledIfUnavailable = progress.ofHighWatermark(leadership, request, response, offset);
+        if (progress.exceedsMaxUnavailable(request)) {
+            progress.ofHighWatermark(leadership, request, response, offset)
+                    .ifPresent(violations::addStallIfUnavailable);
         }
         leadership.boundInherited(offset);
         leadership.leader().boundUnknownHighWatermark(offset);
-        onPossiblyLow(leadership, request, offset);
-    }
-
-    /** A leader that checks its high watermark too late returns a low offset only while it catches up, not before. */
-    private void onPossiblyLow(LeaderTenure leadership, TraceMessage request, long offset) {
-        lowEndOffset = lowEndOffset.map(low -> leadership.firstEpoch() == lowEndOffsetEpoch
-                        && request.sequence() > low.step().sequence()
-                        && offset <= low.offsets().orElseThrow().last()
-                ? low.by(Mechanism.HIGH_WATERMARK_STILL_BEHIND, "")
-                : low);
+        violations.onPossiblyLow(leadership, request.sequence(), offset);
     }
 }

@@ -40,6 +40,9 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private static final String OFFSETS = "__consumer_offsets";
     private static final String TRANSACTION_STATE = "__transaction_state";
     private static final Set<String> COMMIT_APIS = Set.of("OffsetCommit", "TxnOffsetCommit");
+    private static final Comparator<BrokenInvariant> BY_STEP = Comparator.comparingLong(
+                    (BrokenInvariant found) -> found.step().sequence())
+            .thenComparing(BrokenInvariant::partition);
 
     private final RunFacts run;
     private final long events;
@@ -71,9 +74,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                 .flatMap(partition -> partition.violations(unavailable));
         return Stream.concat(ofPartitions, rotations.violation().stream())
                 .filter(unused -> followerFetches > 0)
-                .sorted(Comparator.comparingLong(
-                                (BrokenInvariant found) -> found.step().sequence())
-                        .thenComparing(BrokenInvariant::partition))
+                .sorted(BY_STEP)
                 .toList();
     }
 
@@ -88,6 +89,15 @@ final class TraceMonitor implements Consumer<TraceEntry> {
         partitions.forEach(
                 (name, partition) -> partition.unexplainedFetch().ifPresent(fetch -> fetches.put(name, fetch)));
         return fetches;
+    }
+
+    /** Returns the violations after which the check of a partition has not resumed, the earliest first. */
+    List<BrokenInvariant> lastingDamage() {
+        return Stream.concat(deletedPartitions.stream(), partitions.values().stream())
+                .flatMap(partition -> partition.damage().stream())
+                .filter(unused -> followerFetches > 0)
+                .sorted(BY_STEP)
+                .toList();
     }
 
     /** Returns the gap at which the check ended. */
@@ -213,6 +223,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
             forEach(fetched.partitions(), (partition, result) -> {
                 if (succeeded(result.error())) {
                     partition.onReplicated(response, result);
+                    partition.resumedAt(response).ifPresent(next -> partitions.put(result.partition(), next));
                 }
             });
         } else if (response.body() instanceof ProduceApi.Response produced) {

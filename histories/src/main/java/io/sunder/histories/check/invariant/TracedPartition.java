@@ -39,6 +39,17 @@ final class TracedPartition {
         this.minReplicas = first.replicas().size();
     }
 
+    /** Returns the partition as if the trace began at an entry, with what may excuse a later loss of records. */
+    TracedPartition restartedAt(TraceEntry entry) {
+        TracedPartition next = new TracedPartition(run, logged, true);
+        replicas.forEach((id, replica) -> next.replicas.put(id, replica.withUnknownLog(logged.leaderEpoch())));
+        next.minReplicas = minReplicas;
+        next.highestLogStart = highestLogStart;
+        next.uncleanElection = uncleanElection;
+        next.onState(entry, logged.leader(), logged.leaderEpoch(), logged.partitionEpoch(), logged.isr());
+        return next;
+    }
+
     String name() {
         return logged.partition();
     }

@@ -52,6 +52,15 @@ final class TracedReplica {
         return replica;
     }
 
+    /** Returns a replica with this one's membership in the ISR and the assignment, whose log is unknown. */
+    TracedReplica withUnknownLog(int leaderEpoch) {
+        TracedReplica replica = unknown(id, leaderEpoch);
+        replica.registeredFetchEvent = registeredFetchEvent;
+        replica.joinedEvent = joinedEvent;
+        replica.removed = removed;
+        return replica;
+    }
+
     /** Admits any records up to a leader epoch, and any high watermark, until the next fetch bounds them. */
     void admitUnknownLog(int leaderEpoch) {
         log.addUnknown(leaderEpoch, LogBound.UNBOUNDED);

@@ -330,6 +330,18 @@ class CommitInvariantsTest extends TracedRun {
     }
 
     @Test
+    void aLowEndOffsetIsReportedOnceForEachLeader() {
+        trace.state(1, 0, 1, 2, 3);
+        commitTen(2, 3);
+        for (int leader = 2; leader <= 3; leader++) {
+            trace.state(leader, leader - 1, 1, 2, 3);
+            endOffset(leader, leader - 1, 0, false);
+            endOffset(leader, leader - 1, 0, false);
+        }
+        assertEquals(2, verdict().count(AnomalyKind.PREMATURE_END_OFFSET));
+    }
+
+    @Test
     void aHighWatermarkIsStillBehindUntilEveryFollowerHasFetched() {
         trace.state(1, 0, 1, 2, 3);
         commitTen(2, 3);
