@@ -20,6 +20,7 @@ import io.sunder.histories.check.anomaly.GroupOrder;
 import io.sunder.histories.check.anomaly.HangingTransactions;
 import io.sunder.histories.check.anomaly.IncompleteFlushes;
 import io.sunder.histories.check.anomaly.IsrMembers;
+import io.sunder.histories.check.anomaly.LogStructure;
 import io.sunder.histories.check.anomaly.LostWrites;
 import io.sunder.histories.check.anomaly.MinIsrCommits;
 import io.sunder.histories.check.anomaly.NoProgress;
@@ -41,6 +42,7 @@ import io.sunder.histories.check.finding.AnomalyLocations;
 import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.finding.Checker;
+import io.sunder.histories.check.finding.DumpCoverage;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -107,6 +109,7 @@ final class Checkers {
             entry("replica agreement", ReplicaAgreement::check, REPLICATION),
             entry("leader epochs", ReplicaRegressions::epochs, REPLICATION),
             entry("leader epochs of polls", EpochOrder::check, REPLICATION),
+            entry("dumped logs", LogStructure::check, Guarantee.values()),
             entry("final reads and outages", Checkers::summarize, DURABILITY, AVAILABILITY));
 
     private static final List<Entry<Scope>> OF_TRANSACTIONS = List.of(
@@ -117,6 +120,7 @@ final class Checkers {
 
     private static final List<Entry<RunEvidence>> OF_THE_RUN = List.of(
             entry("coverage", TestedOperations::check, Guarantee.values()),
+            entry("the coverage of dumps", TestedDumps::check, Guarantee.values()),
             entry("the writes of your clients", ExternalWrites::check, DURABILITY, NO_DUPLICATES),
             entry("missing evidence", UnknownReasons::check, Guarantee.values()),
             entry("nodes and metadata", ClusterHealth::check, REPLICATION, AVAILABILITY),
@@ -236,6 +240,7 @@ final class Checkers {
                                 .map(wait -> sends.withReadDelay(wait.millis(), wait.consumer()))
                                 .orElse(sends)),
                 CleanedRecords.count(history, number),
-                index.records().hasReadsWithoutOffset()));
+                index.records().hasReadsWithoutOffset(),
+                DumpCoverage.of(index.name(), index.replicas().dumpedLogs())));
     }
 }

@@ -108,7 +108,8 @@ final class GuaranteeTable {
                 results,
                 result.records(),
                 breaches,
-                result.application().isPresent());
+                result.application().isPresent(),
+                new TestedDumps(result).headline());
     }
 
     private GuaranteeResult of(Guarantee guarantee) {

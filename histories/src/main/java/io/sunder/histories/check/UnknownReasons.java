@@ -62,7 +62,7 @@ final class UnknownReasons {
                 .notes()
                 .untested()
                 .forEach(problem -> unknown.add(Kind.STATE_NOT_REACHED, "vacuous: " + problem));
-        unknown.traffic();
+        unknown.traffic(!new TestedDumps(checked).isEmpty());
         unknown.faults();
         if (history.requiresFinalRead()) {
             unknown.finalRead(checked);
@@ -85,7 +85,7 @@ final class UnknownReasons {
         reasons.add(new UnknownReason(kind, message));
     }
 
-    private void traffic() {
+    private void traffic(boolean hasDumps) {
         long minAcknowledged = history.header()
                 .map(HistoryHeader::expectations)
                 .map(Expectations::minAcknowledged)
@@ -109,7 +109,7 @@ final class UnknownReasons {
         if (expectsSends) {
             acknowledgedBeforeHeal();
         }
-        if (history.okPolls() == 0) {
+        if (history.okPolls() == 0 && (expectsSends || !hasDumps)) {
             add(Kind.NO_SUCCESSFUL_POLL, "no poll succeeded, so the writes cannot be verified");
         }
     }

@@ -5,7 +5,9 @@ import static io.sunder.histories.convert.ImportedEvents.NODES;
 import io.sunder.histories.convert.DumpedReplica.DumpedRecord;
 import io.sunder.histories.convert.ImportedEvents.Polled;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.LogBatch;
 import io.sunder.histories.history.TransactionEntry;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -13,9 +15,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes the dumps of a partition as ordinary evidence. Each replica becomes a {@code replica-read}. The committed
- * records also become the polls of a consumer, so that they are compared with what producers and other consumers
- * logged. The transactions that aborted are written by {@link UnloggedSends}.
+ * Writes the dumps of a partition as ordinary evidence. Each replica becomes a {@code replica-read}. If there are
+ * logs of clients, the committed records also become the polls of a consumer, so that they are compared with those
+ * logs. The transactions that aborted are written by {@link UnloggedSends}.
  */
 final class DumpEvents {
     private static final int MAX_POLL_RECORDS = 10_000;
@@ -33,8 +35,7 @@ final class DumpEvents {
     static void write(DumpedPartition dumps, ImportIndex index, ImportedEvents out) {
         DumpEvents events = new DumpEvents(dumps, index, out);
         dumps.replicas().forEach(events::replicaRead);
-        // A dump that is compared with nothing verifies nothing, so it must not count as a successful read.
-        if (index.hasClientRecords() || dumps.hasOverlap()) {
+        if (index.hasClientRecords()) {
             events.consumers();
         }
     }
@@ -48,16 +49,29 @@ final class DumpEvents {
         found.set("records", ImportedEvents.records(named(log.records())));
         ArrayNode epochs = found.putArray("epochs");
         log.epochs().forEach(epoch -> epochs.addArray().add(epoch.epoch()).add(epoch.startOffset()));
-        for (TransactionEntry entry : log.transactions()) {
+        for (TransactionEntry entry : showsTransactions() ? log.transactions() : List.<TransactionEntry>of()) {
             found.withArrayProperty("transactions")
                     .addArray()
                     .add(entry.offset())
                     .add(entry.producerId())
                     .add(entry.type().json());
         }
+        for (LogBatch batch : log.batches()) {
+            ArrayNode fields = found.withArrayProperty("batches").addArray();
+            Arrays.stream(batch.numbers()).forEach(fields::add);
+            fields.add(batch.type().json());
+        }
         long process = out.newProcess();
         out.event(process, EventType.INVOKE, "replica-read", request);
         out.event(process, EventType.OK, "replica-read", read);
+        index.note("replica " + replica + " of " + dumps.name() + " is " + dumps.file(replica) + ", from offset "
+                + log.startOffset() + " to the end offset " + log.endOffset());
+    }
+
+    /** Without record data, a dump does not show which records of a transaction the log cleaner has left. */
+    private boolean showsTransactions() {
+        return !index.isCompacted(dumps.name())
+                || dumps.replicas().values().stream().noneMatch(DumpedReplica::hasChecksums);
     }
 
     private void consumers() {

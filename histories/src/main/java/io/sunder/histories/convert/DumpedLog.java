@@ -3,6 +3,7 @@ package io.sunder.histories.convert;
 import io.sunder.histories.convert.DumpedReplica.Content;
 import io.sunder.histories.convert.DumpedReplica.DumpedRecord;
 import io.sunder.histories.convert.DumpedReplica.Epoch;
+import io.sunder.histories.history.LogBatch;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.TransactionEntry;
 import io.sunder.histories.history.ValueIds;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,19 +27,26 @@ final class DumpedLog extends ClientLog {
             Pattern.compile("Dumping (.*[/\\\\])?(.+-\\d+)(?:\\.[^/\\\\]*)?[/\\\\]\\d+\\.log");
     private static final Pattern OTHER_FILE =
             Pattern.compile("Dumping .*(?:\\d{20}\\.(?!log$)[\\w.]+|checkpoint|metadata)");
+    private static final Pattern ABANDONED_DIRECTORY =
+            Pattern.compile("Dumping .*-\\d+\\.\\w+-(?:delete|stray)[/\\\\][^/\\\\]*");
     private static final Pattern START = Pattern.compile("(?:Log s|S)tarting offset: (\\d+)");
     private static final Pattern BATCH = Pattern.compile("baseOffset: (?<first>\\d+) lastOffset: (?<last>\\d+)"
-            + " count: (?<count>\\d+) .*?producerId: (?<producer>-?\\d+) .*?partitionLeaderEpoch: (?<epoch>-?\\d+)"
-            + " .*?isTransactional: (?<transactional>true|false) .*?isControl: (?<control>true|false)"
+            + " count: (?<count>\\d+) baseSequence: (?<sequence>-?\\d+) .*?producerId: (?<producer>-?\\d+)"
+            + " producerEpoch: (?<producerEpoch>-?\\d+) partitionLeaderEpoch: (?<epoch>-?\\d+)"
+            + " isTransactional: (?<transactional>true|false) isControl: (?<control>true|false)"
+            + "(?<horizon> deleteHorizonMs: OptionalLong\\[)?.*? (?:CreateTime|LogAppendTime|NoTimestampType): (?<time>-?\\d+)"
             + " .*?crc: (?<crc>\\d+) isvalid: (?<valid>true|false).*");
     private static final Pattern RECORD = Pattern.compile(
-            "\\| offset: (?<offset>\\d+) .*?value[sS]ize: (?<size>-?\\d+) .*?headerKeys: \\[.*?]"
+            "\\| offset: (?<offset>\\d+) .*?key[sS]ize: (?<keySize>-?\\d+) value[sS]ize: (?<size>-?\\d+) .*?headerKeys: \\[.*?]"
                     + "(?: endTxnMarker: (?<marker>COMMIT|ABORT).*"
                     + "|(?: key: (?<key>.*?))?(?: payload: ?(?<payload>.*))?| .*)",
             Pattern.DOTALL);
-    private static final Pattern REMARK = Pattern.compile("Non-consecutive offsets in .*|\\d+ is followed by \\d+"
+    private static final Pattern REMARK = Pattern.compile("Non-consecutive offsets in .*|-?\\d+ is followed by \\d+"
             + "|Found \\d+ invalid bytes .*|Ignoring unknown file .*");
-    private static final char UNDECODABLE = '\uFFFD';
+
+    /** The tool prints a replacement for bytes that are not UTF-8; in an ASCII locale, that is a question mark. */
+    private static final Pattern UNDECODABLE = Pattern.compile("\\x{FFFD}|\\x00[^\\x00?]*\\?");
+
     private static final int MAX_RECORDS = 5_000_000;
 
     DumpedLog() {
@@ -74,7 +83,14 @@ final class DumpedLog extends ClientLog {
         public Optional<Entry> read(String line) {
             String text = line.stripLeading();
             if (text.startsWith(DUMPING)) {
-                segment = startSection(text.strip());
+                // Such a directory is no replica, and may belong to an earlier topic of the same name.
+                boolean abandoned = ABANDONED_DIRECTORY.matcher(text.strip()).matches();
+                segment = abandoned ? Optional.empty() : startSection(text.strip());
+                if (abandoned) {
+                    return Entry.of(
+                            Entry.UNTIMED,
+                            sink -> sink.note("a segment in a directory that ends in -delete or -stray was skipped"));
+                }
                 segment.ifPresent(segments::add);
             } else if (segment.isEmpty() || !segment.get().read(text)) {
                 if (segment.isPresent() && !isRemark(text) && !ToolNotices.matches(line)) {
@@ -105,20 +121,6 @@ final class DumpedLog extends ClientLog {
         }
     }
 
-    /** The line of a batch. */
-    private record Batch(
-            long firstOffset,
-            long lastOffset,
-            long count,
-            long producerId,
-            boolean transactional,
-            boolean control,
-            String crc) {
-        String checksum(long offset) {
-            return "crc " + crc + "/" + (offset - firstOffset);
-        }
-    }
-
     /** Parses the section of one segment file. */
     private static final class Segment {
         private final String logDirectory;
@@ -129,13 +131,17 @@ final class DumpedLog extends ClientLog {
         private final List<String> corruptBatches = new ArrayList<>();
         private OptionalLong startOffset = OptionalLong.empty();
         private long endOffset;
-        private Optional<Batch> batch = Optional.empty();
+        private final List<LogBatch> batches = new ArrayList<>();
+        private Optional<LogBatch> batch = Optional.empty();
         private long printedInBatch;
-        /** Whether the last payload may contain a newline, which the tool prints unescaped. */
+        /** Whether the last key or payload may contain a newline, which the tool prints unescaped. */
         private boolean payloadMayContinue;
 
         /** The offset after the last record that has a line of its own, or 0 if there is none. */
         private long printedEndOffset;
+
+        /** The end offset before the current batch. If the offsets go back, only the first record at each is kept. */
+        private long keptFromOffset;
 
         Segment(String logDirectory, String partition) {
             this.logDirectory = logDirectory;
@@ -165,8 +171,12 @@ final class DumpedLog extends ClientLog {
         }
 
         private void continuePayload(String text) {
-            DumpedRecord last = records.remove(records.size() - 1);
-            records.add(new DumpedRecord(last.offset(), last.value() + "\n" + text, last.content(), last.recordKey()));
+            if (printedEndOffset > keptFromOffset
+                    && records.get(records.size() - 1).content() == Content.BINARY) {
+                DumpedRecord last = records.remove(records.size() - 1);
+                records.add(
+                        new DumpedRecord(last.offset(), last.value() + "\n" + text, last.content(), last.recordKey()));
+            }
         }
 
         private void batch(Matcher line) {
@@ -174,96 +184,137 @@ final class DumpedLog extends ClientLog {
             if (startOffset.isEmpty()) {
                 throw new MalformedEventException("comes before a line 'Log starting offset: ...'");
             }
-            Batch next = new Batch(
-                    Long.parseLong(line.group("first")),
-                    Long.parseLong(line.group("last")),
-                    Long.parseLong(line.group("count")),
-                    Long.parseLong(line.group("producer")),
-                    line.group("transactional").equals("true"),
-                    line.group("control").equals("true"),
-                    line.group("crc"));
-            if (next.firstOffset < endOffset) {
-                throw new MalformedEventException(
-                        "offset " + next.firstOffset + " follows offset " + (endOffset - 1) + " of the same segment");
-            }
+            LogBatch next = header(line);
             endBatch();
-            long epoch = Long.parseLong(line.group("epoch"));
-            if (epoch >= 0) {
-                DumpedReplica.addIfNew(epochs, new Epoch(epoch, next.firstOffset));
+            if (next.leaderEpoch() >= 0 && next.lastOffset() >= endOffset) {
+                DumpedReplica.addIfNew(epochs, new Epoch(next.leaderEpoch(), Math.max(endOffset, next.firstOffset())));
             }
             if (line.group("valid").equals("false")) {
-                corruptBatches.add("the batch at offset " + next.firstOffset + " of " + partition + " has 'crc: "
-                        + next.crc + " isvalid: false'");
+                corruptBatches.add("the batch at offset " + next.firstOffset() + " of " + partition + " has 'crc: "
+                        + line.group("crc") + " isvalid: false'");
             }
-            endOffset = next.lastOffset + 1;
+            keptFromOffset = endOffset;
+            endOffset = Math.max(endOffset, next.lastOffset() + 1);
+            batches.add(next);
             batch = Optional.of(next);
             printedInBatch = 0;
         }
 
-        private void record(String text, Batch in) {
+        private static LogBatch header(Matcher line) {
+            ToLongFunction<String> number = group -> Long.parseLong(line.group(group));
+            long offsets = number.applyAsLong("last") - number.applyAsLong("first") + 1;
+            if (offsets < 1 || offsets > Integer.MAX_VALUE) {
+                throw new MalformedEventException(
+                        "a batch cannot span the offsets " + line.group("first") + " to " + line.group("last"));
+            }
+            boolean rewritten = line.group("horizon") != null || number.applyAsLong("count") < offsets;
+            LogBatch.Type ofRecords =
+                    line.group("transactional").equals("true") ? LogBatch.Type.TRANSACTIONAL : LogBatch.Type.DATA;
+            return new LogBatch(
+                    number.applyAsLong("first"),
+                    number.applyAsLong("last"),
+                    number.applyAsLong("epoch"),
+                    number.applyAsLong("count"),
+                    number.applyAsLong("producer"),
+                    number.applyAsLong("producerEpoch"),
+                    number.applyAsLong("sequence"),
+                    number.applyAsLong("time"),
+                    rewritten ? LogBatch.REWRITTEN : number.applyAsLong("crc"),
+                    line.group("control").equals("true") ? LogBatch.Type.CONTROL : ofRecords);
+        }
+
+        private void record(String text, LogBatch in) {
             Matcher line = RECORD.matcher(text);
             if (!line.matches()) {
                 throw new MalformedEventException("is not a kafka-dump-log record: expected its offset, valueSize and"
                         + " headerKeys; dump it without --skip-record-metadata");
             }
             long offset = Long.parseLong(line.group("offset"));
-            if (offset < Math.max(in.firstOffset, printedEndOffset) || offset > in.lastOffset) {
+            if (offset < (printedInBatch == 0 ? in.firstOffset() : printedEndOffset) || offset > in.lastOffset()) {
                 throw new MalformedEventException("offset " + offset + " is out of order in the batch from offset "
-                        + in.firstOffset + " to " + in.lastOffset);
+                        + in.firstOffset() + " to " + in.lastOffset());
             }
             printedInBatch++;
             payloadMayContinue = false;
             printedEndOffset = offset + 1;
-            String payload = line.group("payload");
-            String recordKey = Objects.requireNonNullElse(line.group("key"), "");
-            if (in.control) {
-                Optional.ofNullable(line.group("marker"))
-                        .map(TransactionEntry.Type::valueOf)
-                        .ifPresent(type -> transactions.add(new TransactionEntry(offset, in.producerId, type)));
-            } else if (line.group("size").equals("-1")) {
-                add(new DumpedRecord(offset, ValueIds.tombstone(offset), Content.PAYLOAD, recordKey), in);
-            } else if (payload == null) {
-                add(new DumpedRecord(offset, in.checksum(offset), Content.CHECKSUM, recordKey), in);
-            } else {
-                payloadMayContinue = payload.indexOf(UNDECODABLE) >= 0
-                        || payload.getBytes(StandardCharsets.UTF_8).length < Long.parseLong(line.group("size"));
-                Content content = payloadMayContinue ? Content.BINARY : Content.PAYLOAD;
-                add(new DumpedRecord(offset, payload, content, recordKey), in);
+            if (in.type() != LogBatch.Type.CONTROL) {
+                add(content(line, offset, in), in);
+            } else if (line.group("marker") != null && offset >= keptFromOffset) {
+                transactions.add(new TransactionEntry(
+                        offset, in.producerId(), TransactionEntry.Type.valueOf(line.group("marker"))));
             }
+        }
+
+        /** A key that is not printed exactly counts as unknown, because different keys may look the same. */
+        private DumpedRecord content(Matcher line, long offset, LogBatch in) {
+            String key = line.group("key");
+            String payload = line.group("payload");
+            boolean tombstone = line.group("size").equals("-1");
+            boolean keyMayContinue =
+                    key != null && payload == null && (!tombstone || isInexact(key, line.group("keySize")));
+            String recordKey =
+                    key == null || keyMayContinue || UNDECODABLE.matcher(key).find() ? "" : key;
+            payloadMayContinue = keyMayContinue || (payload != null && isInexact(payload, line.group("size")));
+            if (tombstone) {
+                return new DumpedRecord(offset, ValueIds.tombstone(offset), Content.PAYLOAD, recordKey);
+            }
+            if (payload == null && !keyMayContinue) {
+                return new DumpedRecord(offset, checksum(in, offset), Content.CHECKSUM, recordKey);
+            }
+            return new DumpedRecord(
+                    offset,
+                    Objects.requireNonNullElse(payload, key),
+                    payloadMayContinue ? Content.BINARY : Content.PAYLOAD,
+                    recordKey);
+        }
+
+        private static boolean isInexact(String printed, String size) {
+            return UNDECODABLE.matcher(printed).find()
+                    || printed.getBytes(StandardCharsets.UTF_8).length < Long.parseLong(size);
+        }
+
+        private static String checksum(LogBatch batch, long offset) {
+            return "crc " + batch.checksum() + "/" + (offset - batch.firstOffset());
         }
 
         /** The dump does not show which records of a compacted batch remain, so only its last offset is used. */
         private void endBatch() {
-            batch.filter(last -> printedInBatch == 0 && last.count > 0).ifPresent(last -> {
-                boolean all = last.lastOffset - last.firstOffset + 1 == last.count;
-                Content content = last.control ? Content.MARKER_CHECKSUM : Content.CHECKSUM;
-                for (long offset = all ? last.firstOffset : last.lastOffset; offset <= last.lastOffset; offset++) {
-                    add(new DumpedRecord(offset, last.checksum(offset), content, ""), last);
+            batch.filter(last -> printedInBatch == 0 && last.records() > 0).ifPresent(last -> {
+                long first = last.offsets() == last.records() ? last.firstOffset() : last.lastOffset();
+                Content content = last.type() == LogBatch.Type.CONTROL ? Content.MARKER_CHECKSUM : Content.CHECKSUM;
+                for (long offset = Math.max(first, keptFromOffset); offset <= last.lastOffset(); offset++) {
+                    add(new DumpedRecord(offset, checksum(last, offset), content, ""), last);
                 }
             });
             batch = Optional.empty();
         }
 
-        private void add(DumpedRecord record, Batch in) {
+        private void add(DumpedRecord record, LogBatch in) {
+            if (record.offset() < keptFromOffset) {
+                return;
+            }
             if (records.size() == MAX_RECORDS) {
                 throw new MalformedEventException("the segment has more than " + MAX_RECORDS + " records");
             }
             records.add(record);
-            if (in.transactional) {
-                transactions.add(new TransactionEntry(record.offset(), in.producerId, TransactionEntry.Type.RECORD));
+            if (in.type() != LogBatch.Type.DATA && in.producerId() >= 0) {
+                transactions.add(new TransactionEntry(record.offset(), in.producerId(), TransactionEntry.Type.RECORD));
             }
         }
 
         void report(ImportListener sink) {
-            if (printedEndOffset > 0 && batch.isPresent() && printedInBatch < batch.get().count) {
-                endOffset = Math.max(printedEndOffset, batch.get().firstOffset);
+            if (printedEndOffset > 0
+                    && batch.isPresent()
+                    && printedInBatch < batch.get().records()) {
+                endOffset = Math.max(
+                        keptFromOffset, printedInBatch == 0 ? batch.get().firstOffset() : printedEndOffset);
                 batch = Optional.empty();
                 sink.note(partition + ": a dump ends within a batch, at offset " + endOffset);
             }
             endBatch();
             corruptBatches.forEach(sink::alarm);
-            startOffset.ifPresent(start -> sink.segment(
-                    new DumpedReplica(logDirectory, partition, start, endOffset, records, epochs, transactions)));
+            startOffset.ifPresent(start -> sink.segment(new DumpedReplica(
+                    logDirectory, partition, start, endOffset, records, epochs, transactions, batches)));
         }
     }
 }

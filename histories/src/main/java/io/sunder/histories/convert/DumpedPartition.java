@@ -18,15 +18,17 @@ import java.util.stream.Stream;
 final class DumpedPartition {
     private final String name;
     private final SortedMap<Integer, DumpedReplica> replicas;
+    private final Map<Integer, String> files;
     /** The replicas, starting with the most recent log: the highest last epoch, then the highest end offset. */
     private final List<DumpedReplica> mostRecentFirst;
 
     private final Set<Polled> aborted = new HashSet<>();
     private final Set<Polled> undecided = new HashSet<>();
 
-    /** Creates the partition from its replicas, by node id. */
-    DumpedPartition(String name, SortedMap<Integer, DumpedReplica> replicas) {
+    /** Creates the partition from its replicas, and the name of the file in which each starts, by replica number. */
+    DumpedPartition(String name, SortedMap<Integer, DumpedReplica> replicas, Map<Integer, String> files) {
         this.name = name;
+        this.files = files;
         this.replicas = replicas;
         this.mostRecentFirst = replicas.values().stream()
                 .sorted(Comparator.comparingLong(DumpedReplica::lastEpoch)
@@ -62,6 +64,11 @@ final class DumpedPartition {
     /** Returns the replicas by node id. */
     SortedMap<Integer, DumpedReplica> replicas() {
         return replicas;
+    }
+
+    /** Returns the name of the file with the first segment of a replica. */
+    String file(int replica) {
+        return files.getOrDefault(replica, "");
     }
 
     /** Returns the records of all replicas. A record that several replicas have is repeated. */
@@ -109,12 +116,6 @@ final class DumpedPartition {
 
     /** Consecutive committed records. If {@code fromBeginning} is true, no committed record precedes them. */
     record Run(boolean fromBeginning, List<DumpedRecord> records) {}
-
-    /** Returns whether two replicas have a range of offsets in common, so that they can be compared. */
-    boolean hasOverlap() {
-        return IntStream.range(0, mostRecentFirst.size())
-                .anyMatch(i -> mostRecentFirst.subList(0, i).stream().anyMatch(mostRecentFirst.get(i)::overlaps));
-    }
 
     /** Returns whether any replica has an abort marker for the record. */
     boolean isAborted(DumpedRecord record) {

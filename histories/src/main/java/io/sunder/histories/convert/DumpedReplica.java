@@ -1,11 +1,13 @@
 package io.sunder.histories.convert;
 
+import io.sunder.histories.history.LogBatch;
 import io.sunder.histories.history.TransactionEntry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /**
  * The dumped part of one replica's log: a segment, or several that were joined.
@@ -14,6 +16,7 @@ import java.util.Optional;
  * @param endOffset the exclusive end of the dumped range
  * @param records the records in offset order, without markers
  * @param transactions the transactional records and the markers, in offset order
+ * @param batches in the order of the files
  */
 record DumpedReplica(
         String logDirectory,
@@ -22,11 +25,13 @@ record DumpedReplica(
         long endOffset,
         List<DumpedRecord> records,
         List<Epoch> epochs,
-        List<TransactionEntry> transactions) {
+        List<TransactionEntry> transactions,
+        List<LogBatch> batches) {
     DumpedReplica {
         records = List.copyOf(records);
         epochs = List.copyOf(epochs);
         transactions = List.copyOf(transactions);
+        batches = List.copyOf(batches);
     }
 
     /** What a dump shows of a record's value. */
@@ -42,7 +47,11 @@ record DumpedReplica(
     }
 
     /** A record of the log. {@code recordKey} is empty if the record has no key, or the dump omits it. */
-    record DumpedRecord(long offset, String value, Content content, String recordKey) {}
+    record DumpedRecord(long offset, String value, Content content, String recordKey) {
+        boolean isChecksum() {
+            return content == Content.CHECKSUM || content == Content.MARKER_CHECKSUM;
+        }
+    }
 
     /** A leader epoch and its start offset. */
     record Epoch(long epoch, long startOffset) {}
@@ -51,8 +60,20 @@ record DumpedReplica(
         return startOffset <= offset && offset < endOffset;
     }
 
-    boolean overlaps(DumpedReplica other) {
-        return Math.max(startOffset, other.startOffset) < Math.min(endOffset, other.endOffset);
+    /** Returns whether the dump lacks the record data. */
+    boolean hasChecksums() {
+        return records.stream().anyMatch(DumpedRecord::isChecksum);
+    }
+
+    /** Returns a copy in which the records at some offsets are not identified by their checksums. */
+    DumpedReplica withoutChecksums(LongPredicate offsets) {
+        List<DumpedRecord> unidentified = records.stream()
+                .map(record -> record.isChecksum() && offsets.test(record.offset)
+                        ? new DumpedRecord(record.offset, "cleaned " + record.offset, record.content, record.recordKey)
+                        : record)
+                .toList();
+        return new DumpedReplica(
+                logDirectory, partition, startOffset, endOffset, unidentified, epochs, transactions, batches);
     }
 
     /** Returns the leader epoch of the last batch, or -1 if there is none. */
@@ -81,7 +102,14 @@ record DumpedReplica(
         DumpedReplica first = segments.get(0);
         long endOffset = segments.get(segments.size() - 1).endOffset;
         return new DumpedReplica(
-                first.logDirectory, first.partition, first.startOffset, endOffset, records, epochs, transactions);
+                first.logDirectory,
+                first.partition,
+                first.startOffset,
+                endOffset,
+                records,
+                epochs,
+                transactions,
+                segments.stream().flatMap(segment -> segment.batches.stream()).toList());
     }
 
     /** Appends the epoch of a batch, unless it continues the last one. */

@@ -1,25 +1,29 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.convert.DumpedReplica.Content;
+import io.sunder.histories.history.LogBatch;
 import io.sunder.histories.history.MalformedEventException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /** Assembles the dumped segments of all files into the logs of replicas. */
 final class DumpedReplicas {
     private final Map<String, List<Segment>> segments = new TreeMap<>();
-    private int files;
+    private final List<String> files = new ArrayList<>();
 
     /** A segment and the number of the dump that contains it, counted from 1. */
     private record Segment(int file, DumpedReplica log) {}
 
     /** Starts the next file. */
-    void startFile() {
-        files++;
+    void startFile(String name) {
+        files.add(name);
     }
 
     /** Adds a segment of the current file. */
@@ -28,39 +32,48 @@ final class DumpedReplicas {
         boolean mixed = others.stream()
                 .anyMatch(other -> !other.log.records().isEmpty()
                         && !segment.records().isEmpty()
-                        && hasChecksums(other.log) != hasChecksums(segment));
+                        && other.log.hasChecksums() != segment.hasChecksums());
         if (mixed) {
             throw new MalformedEventException("one segment of " + segment.partition()
                     + " was dumped with --print-data-log and another without it");
         }
-        others.add(new Segment(files, segment));
-    }
-
-    private static boolean hasChecksums(DumpedReplica log) {
-        return log.records().stream()
-                .anyMatch(
-                        record -> record.content() == Content.CHECKSUM || record.content() == Content.MARKER_CHECKSUM);
+        others.add(new Segment(files.size(), segment));
     }
 
     /**
      * Returns the dumps of each partition. A replica has the number of the file with its first segment.
      *
-     * @param compacted whether offsets may be missing between consecutive segments
+     * @param compacted tests whether offsets may be missing between consecutive segments of a partition
      */
-    List<DumpedPartition> assemble(boolean compacted) {
+    List<DumpedPartition> assemble(Predicate<String> compacted) {
         List<DumpedPartition> partitions = new ArrayList<>();
         segments.forEach((partition, all) -> {
             SortedMap<Integer, DumpedReplica> replicas = new TreeMap<>();
-            int spareNumber = files;
-            for (List<Segment> log : group(all, compacted)) {
+            Map<Integer, String> names = new HashMap<>();
+            int spareNumber = files.size();
+            LongPredicate rewritten = rewrittenOffsets(all);
+            for (List<Segment> log : group(all, compacted.test(partition))) {
                 int file = log.get(0).file;
+                int replica = replicas.containsKey(file) ? ++spareNumber : file;
+                names.put(replica, files.get(file - 1));
                 replicas.put(
-                        replicas.containsKey(file) ? ++spareNumber : file,
-                        DumpedReplica.join(log.stream().map(Segment::log).toList()));
+                        replica,
+                        DumpedReplica.join(log.stream().map(Segment::log).toList())
+                                .withoutChecksums(rewritten));
             }
-            partitions.add(new DumpedPartition(partition, replicas));
+            partitions.add(new DumpedPartition(partition, replicas, names));
         });
         return partitions;
+    }
+
+    /** The log cleaner changes the checksum of a batch, on each replica at another time. */
+    private static LongPredicate rewrittenOffsets(List<Segment> all) {
+        NavigableMap<Long, Long> lastByFirst = new TreeMap<>(Map.of(-1L, -1L));
+        all.stream()
+                .flatMap(segment -> segment.log.batches().stream())
+                .filter(batch -> batch.checksum() == LogBatch.REWRITTEN)
+                .forEach(batch -> lastByFirst.put(batch.firstOffset(), batch.lastOffset()));
+        return offset -> offset <= lastByFirst.floorEntry(offset).getValue();
     }
 
     /** Appends each segment to the log that it most likely continues, or starts another log with it. */
@@ -68,6 +81,8 @@ final class DumpedReplicas {
         List<List<Segment>> logs = new ArrayList<>();
         List<Segment> inOrder = new ArrayList<>(all);
         inOrder.sort(Comparator.comparingLong(segment -> segment.log.startOffset()));
+        Map<Integer, Segment> lastOfFile = new HashMap<>();
+        inOrder.forEach(segment -> lastOfFile.put(segment.file, segment));
         for (Segment next : inOrder) {
             Comparator<Segment> likeliestFirst = Comparator.<Segment, Boolean>comparing(last -> last.file != next.file)
                     .thenComparing(last -> last.log.endOffset() != next.log.startOffset())
@@ -75,6 +90,13 @@ final class DumpedReplicas {
                     .thenComparingInt(last -> Math.abs(next.file - last.file));
             logs.stream()
                     .filter(log -> mayContinue(last(log), next, compacted))
+                    // A file that has a later segment continues its own log.
+                    .filter(log -> last(log).file == next.file
+                            || last(log).log.startOffset()
+                                    == lastOfFile
+                                            .getOrDefault(last(log).file, next)
+                                            .log
+                                            .startOffset())
                     .min(Comparator.comparing(DumpedReplicas::last, likeliestFirst))
                     .ifPresentOrElse(log -> log.add(next), () -> logs.add(new ArrayList<>(List.of(next))));
         }

@@ -3,13 +3,17 @@ package io.sunder.histories.convert;
 import io.sunder.histories.convert.MergedLogs.Log;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistorySource;
+import io.sunder.histories.history.MalformedEventException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -93,6 +97,19 @@ public final class HistoryImport {
         }
     }
 
+    /** Returns the wall-clock time at time 0 of an imported history, or empty if its logs had no such times. */
+    public static Optional<Instant> started(HistorySource history) {
+        try {
+            return ImportFormats.firstLines(history).stream()
+                    .findFirst()
+                    .flatMap(JsonLine::of)
+                    .map(header ->
+                            Instant.parse(header.node().at("/imported/started").asString("")));
+        } catch (DateTimeParseException | MalformedEventException | HistoryException e) {
+            return Optional.empty(); // another tool's history may start with anything, even with a very long line
+        }
+    }
+
     private Result run(Sources sources) throws IOException {
         List<Log> logs = new ArrayList<>();
         for (HistorySource file : sources.files()) {
@@ -133,10 +150,11 @@ public final class HistoryImport {
 
     private static Log list(HistorySource source, ValueList format) {
         List<String> firstLines = ImportFormats.firstLines(source);
-        ImportFormats.detect(firstLines).ifPresent(known -> {
+        boolean empty = firstLines.stream().allMatch(ToolNotices::matches);
+        ImportFormats.detect(firstLines).filter(known -> !empty).ifPresent(known -> {
             throw source.error(1, "is not a plain list, but " + known.description());
         });
-        if (format == ValueList.ACKNOWLEDGED && firstLines.stream().allMatch(ToolNotices::matches)) {
+        if (format == ValueList.ACKNOWLEDGED && empty) {
             throw source.error(
                     0, "contains no acknowledged value, so there is nothing to check; expected one value per line");
         }

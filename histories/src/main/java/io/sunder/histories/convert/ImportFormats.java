@@ -41,7 +41,10 @@ public final class ImportFormats {
             throw source.error(0, "is empty; expected " + expected());
         }
         String problem = "is not in a supported import format: it starts with '" + excerpt(firstLines.get(0)) + "'";
-        return detect(firstLines).orElseThrow(() -> source.error(1, problem + "; expected " + expected()));
+        String hint = ToolNotices.matches(firstLines.get(0))
+                ? "; a broker's log belongs to 'sunder report HISTORY LOG...'"
+                : "";
+        return detect(firstLines).orElseThrow(() -> source.error(1, problem + hint + "; expected " + expected()));
     }
 
     static Optional<ImportFormat> detect(List<String> firstLines) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -26,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ImportIndex implements ImportListener {
     private static final long MAX_POLL_RECORDS = 1_000_000;
 
-    private final boolean compacted;
+    private final Predicate<String> compacted;
     private final String topic;
     private final boolean keepsOffsets;
     private final LoggedSends sends = new LoggedSends();
@@ -54,12 +55,12 @@ final class ImportIndex implements ImportListener {
 
     private Optional<String> listedTwice = Optional.empty();
 
-    /** Creates an empty index for the first pass. Record keys are kept only if the topic is compacted. */
-    ImportIndex(boolean compacted) {
+    /** Creates an empty index for the first pass. Record keys are kept only for the compacted topics. */
+    ImportIndex(Predicate<String> compacted) {
         this(compacted, "topic", false);
     }
 
-    private ImportIndex(boolean compacted, String topic, boolean keepsOffsets) {
+    private ImportIndex(Predicate<String> compacted, String topic, boolean keepsOffsets) {
         this.compacted = compacted;
         this.topic = topic;
         this.keepsOffsets = keepsOffsets;
@@ -71,7 +72,7 @@ final class ImportIndex implements ImportListener {
         logName = name;
         logsPayloads &= format.logsPayloads();
         if (format instanceof DumpedLog) {
-            segments.startFile();
+            segments.startFile(name);
         }
     }
 
@@ -86,7 +87,7 @@ final class ImportIndex implements ImportListener {
             throw new MalformedEventException(
                     "a log does not name its topic, and the other logs name several: " + String.join(", ", topics));
         }
-        segments.assemble(compacted).forEach(this::addDumps);
+        segments.assemble(this::isCompacted).forEach(this::addDumps);
         if (listedTwice.isPresent() && !observed.isEmpty()) {
             throw new MalformedEventException("value " + listedTwice.get() + " is listed as acknowledged twice; values"
                     + " must be unique to be matched with records that have offsets");
@@ -155,7 +156,9 @@ final class ImportIndex implements ImportListener {
                 || hasLoggedSend(partition, value)) {
             return value;
         }
-        warnNotUnique(value);
+        if (hasClientRecords) {
+            warnNotUnique(value);
+        }
         return value + "@" + offset;
     }
 
@@ -226,6 +229,10 @@ final class ImportIndex implements ImportListener {
         return partitions().stream()
                 .filter(partition -> hasLoggedSend(partition, value))
                 .toList();
+    }
+
+    boolean isCompacted(String partition) {
+        return compacted.test(PartitionName.topicOf(resolveTopic(partition)));
     }
 
     boolean isForeign(String partition, String value) {
@@ -365,7 +372,7 @@ final class ImportIndex implements ImportListener {
 
     @Override
     public void recordKey(String partition, long offset, String recordKey) {
-        if (compacted && !recordKey.isEmpty()) {
+        if (!recordKey.isEmpty() && isCompacted(partition)) {
             observed.addRecordKey(resolveTopic(partition), offset, recordKey);
         }
     }

@@ -64,6 +64,9 @@ interface ImportListener {
     /** Reports that a poll returned {@code count} unidentified records, from offset {@code first} to {@code last}. */
     default void read(String consumer, String partition, long first, long last, long count) {}
 
+    /** Reports that a consumer has reached the end offset of a partition. */
+    default void endOffset(String partition, long endOffset) {}
+
     /** Reports the end of a poll, which contains all records read since the previous poll. */
     default void polled(String consumer) {}
 

@@ -5,12 +5,18 @@ import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.PartitionName;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,6 +28,12 @@ import tools.jackson.databind.node.ObjectNode;
 final class MergedLogs {
     /** The group name for imported consumers, because logs do not record it. */
     private static final String GROUP = "imported";
+
+    /** The internal topics that Kafka creates with {@code cleanup.policy=compact}. */
+    private static final Set<String> COMPACTED_TOPICS = Set.of("__consumer_offsets", "__transaction_state");
+
+    /** September 2001. Some tools count from another origin, and so have smaller times. */
+    private static final long EARLIEST_WALL_CLOCK_NANOS = 1_000_000_000_000_000_000L;
 
     private final List<Log> logs;
     private final RowWriter writer;
@@ -68,7 +80,7 @@ final class MergedLogs {
         }
     }
 
-    private MergedLogs(List<Log> logs, boolean compacted, RowWriter writer) {
+    private MergedLogs(List<Log> logs, Predicate<String> compacted, RowWriter writer) {
         this.index = new ImportIndex(compacted);
         this.logs = logs;
         this.writer = writer;
@@ -78,8 +90,19 @@ final class MergedLogs {
     /** Writes the history. {@code contractOverrides} takes precedence over contract fields derived from the logs. */
     static HistoryImport.Result run(List<Log> logs, ObjectNode contractOverrides, RowWriter out) throws IOException {
         Contract contract = ContractJson.read(contractOverrides, Contract.strictest());
-        return new MergedLogs(logs, contract.cleanupPolicy() != Contract.CleanupPolicy.DELETE, out)
+        Map<String, Boolean> compacted = new HashMap<>();
+        COMPACTED_TOPICS.forEach(topic -> compacted.put(topic, true));
+        contractOverrides
+                .path(ContractJson.TOPICS)
+                .properties()
+                .forEach(topic -> compacted.merge(
+                        topic.getKey(), compacts(ContractJson.read(topic.getValue(), contract)), Boolean::logicalOr));
+        return new MergedLogs(logs, topic -> compacted.getOrDefault(topic, compacts(contract)), out)
                 .run(contractOverrides);
+    }
+
+    private static boolean compacts(Contract contract) {
+        return contract.cleanupPolicy() == Contract.CleanupPolicy.COMPACT;
     }
 
     private HistoryImport.Result run(ObjectNode contractOverrides) throws IOException {
@@ -94,6 +117,7 @@ final class MergedLogs {
         writer.row(header(contractOverrides));
         List<Long> firstSends = invokeUnloggedSends();
         merge(firstSends);
+        endOffsets();
         index.dumps().forEach(dumps -> DumpEvents.write(dumps, index, out));
         readBack();
         if (!index.dumps().isEmpty()) {
@@ -114,9 +138,19 @@ final class MergedLogs {
         String formats =
                 logs.stream().map(log -> log.format().name()).distinct().collect(Collectors.joining(", "));
         ObjectNode contract = index.contractFields().deepCopy();
-        contract.setAll(contractOverrides);
+        contract.setAll(contractOverrides.deepCopy());
+        index.partitions().stream()
+                .map(PartitionName::topicOf)
+                .filter(COMPACTED_TOPICS::contains)
+                .forEach(topic -> contract.withObjectProperty(ContractJson.TOPICS)
+                        .withObjectProperty(topic)
+                        .put("cleanup-policy", Contract.CleanupPolicy.COMPACT.json()));
         ObjectNode header =
                 ImportedEvents.header(formats, logs.stream().map(Log::source).toList(), contract);
+        if (firstNanos != Long.MAX_VALUE && firstNanos > EARLIEST_WALL_CLOCK_NANOS) {
+            header.withObject("imported")
+                    .put("started", Instant.EPOCH.plusNanos(firstNanos).toString());
+        }
         if (index.sends().isEmpty()) {
             header.withObject("expect").put("sends", false);
         }
@@ -202,6 +236,15 @@ final class MergedLogs {
         } finally {
             for (OpenLog log : open) {
                 log.close();
+            }
+        }
+    }
+
+    private void endOffsets() throws IOException {
+        if (logs.stream().anyMatch(log -> log.format() instanceof KcatJson)) {
+            FallingEndOffsets endOffsets = new FallingEndOffsets(index, out);
+            for (Log log : logs.stream().filter(Log::isMerged).toList()) {
+                log.report(endOffsets);
             }
         }
     }

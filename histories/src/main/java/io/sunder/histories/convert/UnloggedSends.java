@@ -143,7 +143,7 @@ final class UnloggedSends implements ImportListener {
                 invoke(partition, value, recordKeys.getOrDefault(new Match(partition, value), ""));
             }
         });
-        if (out.count() > before) {
+        if (out.count() > before && index.hasClientRecords()) {
             index.note((out.count() - before)
                     + " value(s) were read without a logged send: assumed to be sent, outcome unknown");
         }

@@ -281,6 +281,13 @@ public final class HistoryPacker implements Rows.Handler {
                 outline.put(entry.producerId());
                 outline.put(entry.type().ordinal());
             }
+            outline.put(logs.batches(log).size());
+            for (LogBatch batch : logs.batches(log)) {
+                for (long number : batch.numbers()) {
+                    outline.put(number);
+                }
+                outline.put(batch.type().ordinal());
+            }
             outline.put(logs.start(log));
             outline.put(logs.end(log));
             outline.put(logs.hasEnd(log) ? 1 : 0);

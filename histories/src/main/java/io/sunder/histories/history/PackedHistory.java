@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +31,7 @@ public final class PackedHistory {
     private static final EventType[] TYPES = EventType.values();
     private static final Acks[] ACKS = Acks.values();
     private static final TransactionEntry.Type[] ENTRY_TYPES = TransactionEntry.Type.values();
+    private static final LogBatch.Type[] BATCH_TYPES = LogBatch.Type.values();
 
     /** The storage of packed pieces. */
     public interface PackedBytes {
@@ -236,6 +238,13 @@ public final class PackedHistory {
                 entries.add(new TransactionEntry(outline.number(), outline.number(), ENTRY_TYPES[outline.integer()]));
             }
             logs.setTransactions(chosen.test(partitions.name(id)) ? entries : List.of());
+            List<LogBatch> batches = new ArrayList<>();
+            for (int left = outline.integer(); left > 0; left--) {
+                long[] numbers = new long[LogBatch.NUMBERS];
+                Arrays.setAll(numbers, i -> outline.number());
+                batches.add(LogBatch.of(numbers, BATCH_TYPES[outline.integer()]));
+            }
+            logs.setBatches(chosen.test(partitions.name(id)) ? batches : List.of());
             logs.endLog(
                     id, outline.number(), outline.number(), outline.number() != 0, outline.number(), event.records());
         }

@@ -3,6 +3,7 @@ package io.sunder.histories.history;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
@@ -26,6 +27,8 @@ public final class ReplicaLogs {
     private long[] epochStarts = {};
     private final List<List<TransactionEntry>> transactions = new ArrayList<>(0);
     private List<TransactionEntry> pendingTransactions = List.of();
+    private final List<List<LogBatch>> batches = new ArrayList<>(0);
+    private List<LogBatch> pendingBatches = List.of();
 
     void clear() {
         replica = -1;
@@ -33,6 +36,8 @@ public final class ReplicaLogs {
         epochs = 0;
         transactions.clear();
         pendingTransactions = List.of();
+        batches.clear();
+        pendingBatches = List.of();
     }
 
     void replica(int id) {
@@ -53,7 +58,12 @@ public final class ReplicaLogs {
         pendingTransactions = List.copyOf(entries);
     }
 
-    /** Ends a log with the records, epochs and transactional entries added since the previous log. */
+    /** Sets the batches of the log that {@link #endLog} ends next. */
+    void setBatches(List<LogBatch> headers) {
+        pendingBatches = List.copyOf(headers);
+    }
+
+    /** Ends a log with the records, epochs, transactional entries and batches added since the previous log. */
     void endLog(int partition, long start, long end, boolean hasEnd, long highWatermark, int records) {
         if (logs == partitions.length) {
             int capacity = 2 * logs + 4;
@@ -74,6 +84,8 @@ public final class ReplicaLogs {
         epochEnds[logs++] = epochs;
         transactions.add(pendingTransactions);
         pendingTransactions = List.of();
+        batches.add(pendingBatches);
+        pendingBatches = List.of();
     }
 
     /** Returns the id of the node that holds the logs, or -1 if it was not recorded. */
@@ -143,12 +155,18 @@ public final class ReplicaLogs {
         return transactions.get(log);
     }
 
+    /** Returns the batches of a dumped log, in the order of its files. The list is immutable. */
+    public List<LogBatch> batches(int log) {
+        return batches.get(log);
+    }
+
     /**
      * Parses the value of a {@code replica-read}: {@code {"replica":2,"keys":["orders-0"]}} in the invocation, and
      * {@code {"replica":2,"orders-0":{"start":0,"hw":1010,"records":[[1009,317]]}}} in the completion. A log may also
      * have {@code "epochs":[[4,0],[5,1009]]} (leader epoch and start offset) and {@code "end":1012} (the log end
      * offset). Without {@code end}, the read ends at the high watermark or after the last record. Offsets must increase
-     * within a log. {@code "transactions":[[1009,7,"record"],[1010,7,"commit"]]} lists the {@link TransactionEntry}s.
+     * within a log. {@code "transactions":[[1009,7,"record"],[1010,7,"commit"]]} lists the {@link TransactionEntry}s,
+     * and {@code batches} the {@link LogBatch}es, each as a list of its components.
      */
     static final class ReplicaReads {
         private final PartitionIds partitions;
@@ -206,6 +224,7 @@ public final class ReplicaLogs {
                     case "records" -> records(parser, event, first);
                     case "epochs" -> epochs(parser, event);
                     case "transactions" -> event.logs.setTransactions(transactions(parser));
+                    case "batches" -> event.logs.setBatches(batches(parser));
                     default -> parser.skipChildren();
                 }
             }
@@ -249,21 +268,47 @@ public final class ReplicaLogs {
                 parser.nextToken();
                 long producerId = Tokens.integer(parser, "a producer id");
                 parser.nextToken();
-                entries.add(new TransactionEntry(offset, producerId, entryType(parser)));
+                entries.add(new TransactionEntry(
+                        offset,
+                        producerId,
+                        type(parser, "an entry", TransactionEntry.Type.values(), TransactionEntry.Type::json)));
                 Tokens.end(parser, "an entry [offset,producer,type]");
             }
             return entries;
         }
 
-        private static TransactionEntry.Type entryType(JsonParser parser) {
-            Tokens.requireString(parser, "the type of an entry");
-            for (TransactionEntry.Type type : TransactionEntry.Type.values()) {
-                if (Tokens.isString(parser, type.json())) {
+        private static List<LogBatch> batches(JsonParser parser) {
+            List<LogBatch> batches = new ArrayList<>();
+            Tokens.expect(parser, JsonToken.START_ARRAY, "a list of batches");
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                Tokens.expect(parser, JsonToken.START_ARRAY, "a batch");
+                long[] numbers = new long[LogBatch.NUMBERS];
+                for (int i = 0; i < numbers.length; i++) {
+                    parser.nextToken();
+                    numbers[i] = Tokens.integer(parser, "a field of a batch");
+                }
+                parser.nextToken();
+                LogBatch batch =
+                        LogBatch.of(numbers, type(parser, "a batch", LogBatch.Type.values(), LogBatch.Type::json));
+                if (batch.firstOffset() < 0 || batch.offsets() < 1 || batch.offsets() > Integer.MAX_VALUE) {
+                    throw new MalformedEventException(
+                            "a batch cannot span the offsets " + batch.firstOffset() + " to " + batch.lastOffset());
+                }
+                batches.add(batch);
+                Tokens.end(parser, "a batch");
+            }
+            return batches;
+        }
+
+        private static <T> T type(JsonParser parser, String of, T[] types, Function<T, String> json) {
+            Tokens.requireString(parser, "the type");
+            for (T type : types) {
+                if (Tokens.isString(parser, json.apply(type))) {
                     return type;
                 }
             }
-            throw new MalformedEventException(
-                    "the type of an entry must be record, commit or abort, found " + Tokens.quoted(parser));
+            throw new MalformedEventException("the type of " + of + " must be " + json.apply(types[0]) + ", "
+                    + json.apply(types[1]) + " or " + json.apply(types[2]) + ", found " + Tokens.quoted(parser));
         }
 
         private static void epochs(JsonParser parser, Event event) {

@@ -119,7 +119,7 @@ public enum AnomalyKind implements AnomalySelector {
             "reordered-result",
             "the results of one input key are not in the order of their inputs"),
     COMMIT_AHEAD(PROCESSING, "commit-ahead", "a group committed an offset beyond the records that it had received"),
-    NONMONOTONIC_SEND(ORDER, "nonmonotonic-send", "the acknowledged offsets of one client decrease"),
+    NONMONOTONIC_SEND(ORDER, "nonmonotonic-send", "the offsets or sequence numbers of one producer are out of order"),
     INT_NONMONOTONIC_SEND(
             ORDER, "int-nonmonotonic-send", "offsets decrease within one operation that sent several records"),
     INT_SEND_SKIP(ORDER, "int-send-skip", "another client's record lies between two records of one transaction"),

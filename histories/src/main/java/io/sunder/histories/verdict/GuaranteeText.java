@@ -97,13 +97,15 @@ public final class GuaranteeText {
      *
      * @param breaches the findings that break a guarantee, in report order
      * @param application whether the run tests an application, whose user asks about results first
+     * @param dumps a last clause that says what dumped logs cover, if there are any
      */
     public static Guarantees answer(
             Outcome outcome,
             List<GuaranteeResult> results,
             RecordCounts records,
             List<Findings> breaches,
-            boolean application) {
+            boolean application,
+            Optional<String> dumps) {
         List<String> clauses = new ArrayList<>();
         results.stream()
                 .filter(result -> result.status() == Status.VIOLATED)
@@ -130,6 +132,7 @@ public final class GuaranteeText {
         } else if (clauses.isEmpty()) {
             clauses.add("no guarantee was violated");
         }
+        dumps.ifPresent(clauses::add);
         List<String> all =
                 permissions(Stream.concat(losses.stream(), duplicates.stream()).toList());
         return new Guarantees(String.join("; ", clauses), all, records, results);

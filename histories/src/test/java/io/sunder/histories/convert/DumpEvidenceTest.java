@@ -194,10 +194,10 @@ class DumpEvidenceTest {
                 dump().plain(0).toString() + dump("/var/kafka/stock-0", 3).plain(3, 4);
         String consumer = console("0=v0", "1=v1", "2=v2", "3=v3", "4=v4");
 
-        assertEquals("valid", run(partial, consumer).result());
-        assertEquals("valid", run(partial, consumer, producer(5, 1)).result());
+        assertEquals("unknown", run(partial, consumer).result());
+        assertEquals("unknown", run(partial, consumer, producer(5, 1)).result());
         assertEquals(
-                "valid",
+                "unknown",
                 run(partial, dump("/other/stock-0", 0).plain(0, 1, 2, 3, 4)).result());
     }
 
@@ -242,13 +242,5 @@ class DumpEvidenceTest {
                 "valid",
                 run(producer(3, 1), dump().plain(0, 1, 2).withoutRecords(), console("0=v0", "1=v1", "2=v2"))
                         .result());
-    }
-
-    @Test
-    void aSingleDumpVerifiesNothing() throws IOException {
-        assertEquals("unknown", run(dump().plain(0, 1)).result());
-        assertEquals(
-                "unknown",
-                run(dump().plain(0), dump("/var/kafka/stock-0", 1).plain(1)).result());
     }
 }

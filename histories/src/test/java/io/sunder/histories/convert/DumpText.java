@@ -1,12 +1,18 @@
 package io.sunder.histories.convert;
 
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.OptionalLong;
 
 /** Builds the output of {@code kafka-dump-log --print-data-log} for one segment, with one record per batch. */
 final class DumpText {
     private static final long PLAIN_PRODUCER = 900;
 
     private final StringBuilder text = new StringBuilder();
+    private long timestampMs = 17;
+    private int leaderEpoch = 1;
+    private int producerEpoch;
+    private OptionalLong sequence = OptionalLong.empty();
 
     private DumpText(String partitionPath, long startOffset) {
         text.append(
@@ -26,6 +32,33 @@ final class DumpText {
     DumpText plain(long... offsets) {
         Arrays.stream(offsets).forEach(offset -> record(offset, "v" + offset));
         return this;
+    }
+
+    /** Moves the timestamps of the next batches. */
+    DumpText after(Duration time) {
+        timestampMs += time.toMillis();
+        return this;
+    }
+
+    DumpText leaderEpoch(int epoch) {
+        leaderEpoch = epoch;
+        return this;
+    }
+
+    DumpText producerEpoch(int epoch) {
+        producerEpoch = epoch;
+        return this;
+    }
+
+    /** Sets the sequence number of the next batch, which otherwise has none. */
+    DumpText sequence(long number) {
+        sequence = OptionalLong.of(number);
+        return this;
+    }
+
+    /** Adds a record of the idempotent producer. Its checksum depends on the sequence number alone. */
+    DumpText idempotent(long offset, long number) {
+        return sequence(number).keyed(offset, "k" + number, "s" + number);
     }
 
     DumpText record(long offset, String value) {
@@ -57,13 +90,15 @@ final class DumpText {
     }
 
     private DumpText batch(long offset, long producerId, boolean control, int valueSize, String content) {
-        text.append("baseOffset: " + offset + " lastOffset: " + offset + " count: 1 baseSequence: 0 lastSequence: 0"
-                + " producerId: " + producerId + " producerEpoch: 0 partitionLeaderEpoch: 1 isTransactional: "
+        text.append("baseOffset: " + offset + " lastOffset: " + offset + " count: 1 baseSequence: "
+                + sequence.orElse(-1) + " lastSequence: " + sequence.orElse(-1) + " producerId: " + producerId
+                + " producerEpoch: " + producerEpoch + " partitionLeaderEpoch: " + leaderEpoch + " isTransactional: "
                 + (producerId != PLAIN_PRODUCER) + " isControl: " + control + " deleteHorizonMs: OptionalLong.empty"
-                + " position: 0 CreateTime: 17 size: 80 magic: 2 compresscodec: none crc: "
+                + " position: 0 CreateTime: " + timestampMs + " size: 80 magic: 2 compresscodec: none crc: "
                 + Integer.toUnsignedString(content.hashCode()) + " isvalid: true\n");
         text.append("| offset: " + offset + " CreateTime: 17 keySize: 1 valueSize: " + valueSize
                 + " sequence: 0 headerKeys: []" + content + "\n");
+        sequence = OptionalLong.empty();
         return this;
     }
 

@@ -22,7 +22,8 @@ class DumpedLogTest {
 
     /** Returns a batch line of kafka-dump-log 4.4.0. The checksum is 100 plus the first offset. */
     static String batch(long first, long last, long count, int epoch, boolean control) {
-        return "baseOffset: " + first + " lastOffset: " + last + " count: " + count + " baseSequence: 0 lastSequence: 1"
+        return "baseOffset: " + first + " lastOffset: " + last + " count: " + count
+                + " baseSequence: -1 lastSequence: -1"
                 + " producerId: 57 producerEpoch: 0 partitionLeaderEpoch: " + epoch + " isTransactional: " + control
                 + " isControl: " + control
                 + " deleteHorizonMs: OptionalLong.empty position: 0 CreateTime: 1700000000001"
@@ -55,7 +56,9 @@ class DumpedLogTest {
                         "0 invoke replica-read {\"replica\":1,\"keys\":[\"orders-0\"]}",
                         "0 ok replica-read {\"replica\":1,\"orders-0\":{\"start\":0,\"hw\":8,\"end\":8,\"records\":"
                                 + "[[0,2704],[1,\"27 05\"],[2,\"null@2\"],[7,\"\"]],\"epochs\":[[3,0],[4,2],[5,7]],"
-                                + "\"transactions\":[[3,57,\"abort\"]]}}"),
+                                + "\"transactions\":[[3,57,\"abort\"]],\"batches\":[[0,1,3,2,57,0,-1,1700000000001,100,\"data\"],"
+                                + "[2,2,4,1,57,0,-1,1700000000001,102,\"data\"],[3,3,4,1,57,0,-1,1700000000001,103,\"control\"],"
+                                + "[7,7,5,1,57,0,-1,1700000000001,107,\"data\"]]}}"),
                 found.events());
     }
 
@@ -103,5 +106,43 @@ class DumpedLogTest {
 
         assertEquals("[]", findings("1.txt", one, "2.txt", one));
         assertEquals("[replica-divergence]", findings("1.txt", one, "2.txt", one.replace("| b", "| x")));
+    }
+
+    @Test
+    void aBinaryKeyMaySpanSeveralLines() throws IOException {
+        String one =
+                HEAD + batch(0, 1, 2, 0, false) + record(0, 1, " key: \nk payload: a") + record(1, -1, " key: \nk");
+        assertEquals("[]", findings("1.txt", one, "2.txt", one));
+        assertEquals("[replica-divergence]", findings("1.txt", one, "2.txt", one.replace("payload: a", "payload: b")));
+    }
+
+    @Test
+    void aBatchThatOneReplicaHasCleanedHasAnotherChecksum() throws IOException {
+        String head = HEAD.replace("orders", "__consumer_offsets");
+        String whole = head + batch(0, 1, 2, 0, false) + batch(2, 2, 1, 0, true);
+        String cleaned = head
+                + batch(0, 1, 1, 0, false).replace("crc: 100", "crc: 7")
+                + batch(2, 2, 1, 0, true).replace("crc: 102", "crc: 8").replace(".empty", "[1700000099000]");
+        assertEquals("[]", findings("1.txt", whole, "2.txt", cleaned));
+        assertEquals("[replica-divergence]", findings("1.txt", whole, "2.txt", whole.replace("crc: 102", "crc: 8")));
+        assertEquals(
+                "[replica-divergence]",
+                findings("1.txt", whole, "2.txt", cleaned.replace("LeaderEpoch: 0", "LeaderEpoch: 1")));
+    }
+
+    @Test
+    void remarksAfterABinaryPayloadAreNotAPartOfIt() throws IOException {
+        String one = HEAD + batch(0, 0, 1, 0, false) + record(0, 9, " payload: a");
+        assertEquals(
+                "[]",
+                findings("1.txt", one, "2.txt", one + "Non-consecutive offsets in /d/0.log\n  -1 is followed by 7\n"));
+    }
+
+    @Test
+    void aDeletedDirectoryIsNoReplica() throws IOException {
+        String current = HEAD + batch(0, 0, 1, 0, false);
+        String deleted = current.replace("orders-0", "orders-0.5f1c-delete").replace("crc: 100", "crc: 7");
+        assertEquals("[]", findings("1.txt", deleted + current));
+        assertEquals("[replica-divergence]", findings("1.txt", deleted.replace("-delete", "-future") + current));
     }
 }

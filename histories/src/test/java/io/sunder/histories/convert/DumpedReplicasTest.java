@@ -66,8 +66,8 @@ class DumpedReplicasTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"delete", "compact"})
-    void aReplicaMayLag(String policy) throws IOException {
-        assertEquals("valid", compare(policy, transaction().abort(1, 4), transaction()));
+    void aReplicaThatEndsEarlyMayLag(String policy) throws IOException {
+        assertEquals("unknown", compare(policy, transaction().abort(1, 4), transaction()));
     }
 
     @Test
@@ -134,9 +134,9 @@ class DumpedReplicasTest {
         DumpText lagging = dump().keyed(0, "k", "old").keyed(1, "j", "x");
 
         assertEquals(
-                "valid", compare("compact", lagging, dump().keyed(1, "j", "x").keyed(3, "i", "y")));
+                "unknown", compare("compact", lagging, dump().keyed(1, "j", "x").keyed(3, "i", "y")));
         assertEquals(
-                "valid", compare("compact", lagging, dump().keyed(1, "j", "x").keyed(2, "k", "new")));
+                "unknown", compare("compact", lagging, dump().keyed(1, "j", "x").keyed(2, "k", "new")));
         assertEquals(
                 DIVERGENCE,
                 compare("compact", lagging, dump().keyed(1, "j", "x").keyed(2, "i", "y")));

@@ -11,11 +11,14 @@ import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.FaultEffects.Effect;
+import io.sunder.histories.history.LogBatch;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -23,8 +26,8 @@ import java.util.Set;
 /**
  * Detects {@code replica-divergence}, where two replicas differ at an offset below both high watermarks, or a replica
  * differs from what clients saw committed; and {@code epoch-fork}, where two replicas report different start offsets for
- * one leader epoch. Replicas are compared with each other only in reads that started after the last heal. A replica that
- * agrees with another is not compared with the rest, so one divergent replica produces one finding.
+ * one leader epoch. Replicas are compared with each other only in reads that started after the last heal. Replicas that
+ * all agree form a group, and each further group produces one finding.
  */
 public final class ReplicaAgreement {
     private final PartitionCheck partition;
@@ -44,14 +47,14 @@ public final class ReplicaAgreement {
         PartitionFindings found = new PartitionFindings(partition, report);
         long healedEvent = lastHealEvent(partition);
         ReplicaAgreement agreement = new ReplicaAgreement(found);
-        List<ObservedLog> distinctLogs = new ArrayList<>();
+        List<List<ObservedLog>> groups = new ArrayList<>();
         List<ObservedLog> healedLogs = partition.index().replicas().logs().stream()
                 .filter(log -> log.invoked() > healedEvent)
                 .toList();
         healedLogs.stream()
                 .sorted(Comparator.comparingLong(ObservedLog::highWatermark).reversed())
-                .forEach(log -> agreement.compare(log, distinctLogs));
-        if (distinctLogs.size() == 1) {
+                .forEach(log -> agreement.compare(log, groups));
+        if (groups.size() == 1) {
             CommittedContent.firstDifference(partition, healedLogs).ifPresent(one -> agreement.report(one, healedLogs));
         }
         partition.index().replicas().logs().stream()
@@ -70,16 +73,20 @@ public final class ReplicaAgreement {
                 .orElse(EventIndex.NONE);
     }
 
-    private void compare(ObservedLog log, List<ObservedLog> distinctLogs) {
+    /** Two logs that agree with a third may still differ below its log start offset. */
+    private void compare(ObservedLog log, List<List<ObservedLog>> groups) {
         List<Difference> differences = new ArrayList<>();
-        for (ObservedLog distinctLog : distinctLogs) {
-            Optional<Difference> difference = firstDifference(distinctLog, log);
+        for (List<ObservedLog> group : groups) {
+            Optional<Difference> difference = group.stream()
+                    .flatMap(member -> firstDifference(member, log).stream())
+                    .findFirst();
             if (difference.isEmpty()) {
+                group.add(log);
                 return;
             }
             differences.add(difference.get());
         }
-        distinctLogs.add(log);
+        groups.add(new ArrayList<>(List.of(log)));
         if (!differences.isEmpty() && truncated(differences.get(0))) {
             hasViolation = true;
         } else if (!differences.isEmpty()) {
@@ -97,7 +104,24 @@ public final class ReplicaAgreement {
         return fork(a, b)
                 .filter(fork ->
                         divergence.filter(lower -> lower.offset < fork.offset).isEmpty())
-                .or(() -> divergence);
+                .or(() -> divergence)
+                .or(() -> otherLeaderEpoch(a, b));
+    }
+
+    /** Equal records are still different writes if different leaders appended them. */
+    private Optional<Difference> otherLeaderEpoch(ObservedLog a, ObservedLog b) {
+        Map<Long, Long> epochs = new HashMap<>();
+        a.batches().forEach(batch -> epochs.putIfAbsent(batch.firstOffset(), batch.leaderEpoch()));
+        for (LogBatch batch : b.batches()) {
+            Long epoch = epochs.remove(batch.firstOffset());
+            if (epoch != null && epoch != batch.leaderEpoch()) {
+                String text = "offset " + batch.firstOffset() + " of " + partition.name() + " has leader epoch " + epoch
+                        + " on replica " + a.replica() + " and " + batch.leaderEpoch() + " on replica " + b.replica();
+                return Optional.of(new Difference(
+                        AnomalyKind.REPLICA_DIVERGENCE, a, b, batch.firstOffset(), OptionalLong.empty(), text));
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<Difference> divergence(ObservedLog a, ObservedLog b) {

@@ -47,6 +47,7 @@ public record CheckResult(
      * @param availability present if sends were attempted
      * @param cleanedRecords the number of records that compaction or retention removed, if they can have
      * @param lacksOffsets whether a record was read without an offset
+     * @param dumps present if the history has dumps of the partition's replicas
      */
     public record PartitionSummary(
             String name,
@@ -55,7 +56,8 @@ public record CheckResult(
             List<StalledService> stalls,
             Optional<Availability> availability,
             Optional<Long> cleanedRecords,
-            boolean lacksOffsets) {}
+            boolean lacksOffsets,
+            Optional<DumpCoverage> dumps) {}
 
     /** Merges the results of different checkers, partitions or passes. Examples keep the order of the parts. */
     public static CheckResult merge(Collection<CheckResult> parts) {

@@ -1,6 +1,7 @@
 package io.sunder.histories.check.index;
 
 import io.sunder.histories.history.Event;
+import io.sunder.histories.history.LogBatch;
 import io.sunder.histories.history.ReplicaLogs;
 import io.sunder.histories.history.TransactionEntry;
 import it.unimi.dsi.fastutil.ints.Int2ObjectRBTreeMap;
@@ -201,6 +202,11 @@ public final class ReplicaIndex {
         return all.subList(first, all.size());
     }
 
+    /** Returns the replicas' logs if they are dumps, which list their batches, and otherwise none. */
+    public List<ObservedLog> dumpedLogs() {
+        return logs.values().stream().allMatch(log -> log.batches.isEmpty()) ? List.of() : logs();
+    }
+
     /** Returns the rising high watermarks of all replicas. */
     public RisingOffsets highWatermarks() {
         return highWatermarks;
@@ -258,6 +264,7 @@ public final class ReplicaIndex {
         private long[] observedAt = {};
         private int size;
         private List<TransactionEntry> transactions = List.of();
+        private List<LogBatch> batches = List.of();
         private long[] epochs = {};
         private long[] epochStarts = {};
         private long start;
@@ -294,6 +301,7 @@ public final class ReplicaIndex {
             size = count + kept;
             replaceEpochs(logs, log);
             transactions = logs.transactions(log);
+            batches = logs.batches(log);
             start = logs.start(log);
             highWatermark = logs.highWatermark(log);
             committed = Math.max(committed, highWatermark);
@@ -343,6 +351,11 @@ public final class ReplicaIndex {
         /** Returns the transactional records and the markers of the latest read, in offset order. */
         public List<TransactionEntry> transactions() {
             return transactions;
+        }
+
+        /** Returns the batches of the latest read, if that was a dump. */
+        public List<LogBatch> batches() {
+            return batches;
         }
 
         /** Returns the number of leader epochs in the latest read. */

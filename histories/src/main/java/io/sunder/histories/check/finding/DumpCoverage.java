@@ -1,0 +1,77 @@
+package io.sunder.histories.check.finding;
+
+import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
+import io.sunder.histories.history.LogBatch;
+import io.sunder.histories.verdict.Extent.OffsetRange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/**
+ * What the dumps of a partition's replicas contain.
+ *
+ * @param compared the offsets that several dumps cover, ascending
+ * @param alone the offsets that only one dump covers, ascending
+ * @param producerBatches the number of batches of idempotent producers, without the copies on other replicas
+ * @param markers the number of transaction markers, likewise
+ */
+public record DumpCoverage(
+        String partition, List<OffsetRange> compared, List<OffsetRange> alone, long producerBatches, long markers) {
+
+    /** Returns the coverage of dumped logs, or empty if there are none. */
+    public static Optional<DumpCoverage> of(String partition, List<ObservedLog> logs) {
+        return logs.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new DumpCoverage(
+                        partition,
+                        ranges(logs, copies -> copies > 1),
+                        ranges(logs, copies -> copies == 1),
+                        batches(logs, false),
+                        batches(logs, true)));
+    }
+
+    private static List<OffsetRange> ranges(List<ObservedLog> logs, LongPredicate copies) {
+        long[] bounds = logs.stream()
+                .flatMapToLong(log -> LongStream.of(log.start(), log.highWatermark()))
+                .sorted()
+                .distinct()
+                .toArray();
+        List<OffsetRange> ranges = new ArrayList<>();
+        for (int i = 1; i < bounds.length; i++) {
+            OffsetRange range = new OffsetRange(bounds[i - 1], bounds[i] - 1);
+            if (copies.test(logs.stream()
+                    .filter(log -> log.start() <= range.first() && range.last() < log.highWatermark())
+                    .count())) {
+                boolean adjacent =
+                        !ranges.isEmpty() && ranges.get(ranges.size() - 1).last() + 1 == range.first();
+                ranges.add(adjacent ? ranges.remove(ranges.size() - 1).span(range) : range);
+            }
+        }
+        return ranges;
+    }
+
+    private static long batches(List<ObservedLog> logs, boolean control) {
+        return logs.stream()
+                .flatMap(log -> log.batches().stream())
+                .filter(batch -> batch.producerId() >= 0 && (batch.type() == LogBatch.Type.CONTROL) == control)
+                .mapToLong(LogBatch::firstOffset)
+                .distinct()
+                .count();
+    }
+
+    /** Returns a text such as {@code offsets 0-9, 20-24}. */
+    public static String describe(List<OffsetRange> ranges) {
+        return (size(ranges) == 1 ? "offset " : "offsets ")
+                + ranges.stream().map(OffsetRange::toString).collect(Collectors.joining(", "));
+    }
+
+    /** Returns the number of offsets in some ranges. */
+    public static long size(List<OffsetRange> ranges) {
+        return ranges.stream()
+                .mapToLong(range -> range.last() - range.first() + 1)
+                .sum();
+    }
+}
