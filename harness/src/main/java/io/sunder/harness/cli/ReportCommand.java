@@ -2,6 +2,8 @@ package io.sunder.harness.cli;
 
 import io.sunder.harness.run.ReportFile;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,12 +20,24 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  sunder report latest",
             "  sunder report history.edn -o report.html",
+            "  sunder report incident.jsonl broker-1.log broker-2.log",
             "",
-            "Prints the report's path. Exit code: 0 for any verdict; 254 if the history is unreadable."
+            "Prints the report's path. Exit code: 0 for any verdict; 254 if the history is unreadable, or a log has no known line."
         })
 final class ReportCommand implements Runnable {
-    @Parameters(arity = "0..1", paramLabel = "HISTORY", description = "A history file, or a run (default: latest).")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "HISTORY",
+            description = "A history file, or a run (default: latest).")
     private String name = "latest";
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "LOG",
+            description =
+                    "Log files of Kafka's brokers, whose elections, ISR changes and truncations are added to the timeline. They do not change the verdict.")
+    private List<Path> logs = new ArrayList<>();
 
     @Mixin
     private StoreOption store = new StoreOption();
@@ -43,6 +57,6 @@ final class ReportCommand implements Runnable {
         Path history = store.history(name);
         // The report of a run stays that of its own verdict.
         Path usual = claim.claim().isEmpty() ? ReportFile.of(history) : Path.of(history + ".claim.html");
-        System.out.println(ReportFile.write(history, claim.claim(), output.orElse(usual)));
+        System.out.println(ReportFile.write(history, claim.claim(), logs, output.orElse(usual)));
     }
 }

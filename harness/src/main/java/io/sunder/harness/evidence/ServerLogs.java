@@ -4,7 +4,6 @@ import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.target.LogPatterns;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.StateFile;
-import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.history.LoggedChange;
 import io.sunder.histories.history.PartitionName;
 import java.io.File;
@@ -19,16 +18,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import tools.jackson.databind.json.JsonMapper;
@@ -41,10 +34,7 @@ public final class ServerLogs {
     /** The file in the run directory. Each line is a {@link LogLine} in JSON. */
     public static final String FILE = "log-lines.jsonl";
 
-    private static final int MAX_LINE_CHARS = 400;
     private static final int MAX_READ_BYTES = 4 << 20;
-    private static final int MAX_WARNINGS = 5_000;
-    private static final int WARNING_PREFIX_CHARS = 100;
 
     /**
      * One line of a server log.
@@ -77,15 +67,8 @@ public final class ServerLogs {
     private final LogPatterns patterns;
     private final Instant start;
     private final boolean skewed;
-    private final BiConsumer<PartitionName, LoggedChange> events;
+    private final LogParser parser;
     private final LogPositions logs;
-    private final Set<String> seenWarnings = new HashSet<>();
-
-    /** The partition epoch of the last AlterPartition response that a leader has applied, by node and partition. */
-    private final Map<String, String> alteredEpochs = new HashMap<>();
-
-    /** The replicas that have begun to reload their producer snapshots, by node and partition. */
-    private final Set<String> reloading = new HashSet<>();
 
     private long lastPollMs = Long.MIN_VALUE;
 
@@ -109,7 +92,7 @@ public final class ServerLogs {
         this.patterns = patterns;
         this.start = start;
         this.skewed = skewed;
-        this.events = events;
+        this.parser = new LogParser(patterns, events);
         this.logs = logs;
     }
 
@@ -176,142 +159,14 @@ public final class ServerLogs {
     }
 
     private Optional<LogLine> parse(Node node, String rawLine, long nowMs) {
-        String line = head(rawLine.replace(logs.directory + "/", ""), MAX_LINE_CHARS);
+        String line = rawLine.replace(logs.directory + "/", "");
         Matcher stamp = patterns.timestamp().matcher(line);
         if (!stamp.find()) {
             return Optional.empty();
         }
         long loggedMs = Duration.between(start, Instant.parse(stamp.group(1))).toMillis();
         long ms = skewed && (loggedMs < lastPollMs || loggedMs > nowMs) ? nowMs : loggedMs;
-        String text = line.substring(stamp.end());
-        long nanos = TimeUnit.MILLISECONDS.toNanos(ms);
-        boolean kept = reportReplicaEvent(node, line, nanos)
-                || reportReplacement(node, rawLine, nanos)
-                || reportReappliedState(node, rawLine, nanos)
-                || reportFailedFlush(node, rawLine, nanos)
-                || reportFutureStart(node, rawLine, nanos)
-                || patterns.important().stream()
-                        .anyMatch(pattern -> pattern.matcher(line).find())
-                || (seenWarnings.size() < MAX_WARNINGS
-                        && patterns.warning().matcher(line).find()
-                        && seenWarnings.add(
-                                node.id() + " " + ms / 1000 + head(text.replaceAll("\\d+", ""), WARNING_PREFIX_CHARS)));
-        return kept ? Optional.of(new LogLine(ms, node.name(), SecretSettings.maskedText(text))) : Optional.empty();
-    }
-
-    private static String head(String text, int maxChars) {
-        return text.length() <= maxChars ? text : text.substring(0, maxChars) + "...";
-    }
-
-    /** Reports the election, truncation or resignation that a line describes, and returns whether there was one. */
-    private boolean reportReplicaEvent(Node node, String line, long nanos) {
-        Matcher role = patterns.role().matcher(line);
-        if (role.find()) {
-            return report(
-                    role,
-                    new LoggedChange.RoleChange(
-                            node.id(),
-                            nanos,
-                            LoggedChange.Role.valueOf(role.group("role").toUpperCase(Locale.ROOT)),
-                            number(role, "epoch"),
-                            number(role, "leo"),
-                            number(role, "hw")));
-        }
-        Matcher truncation = patterns.truncation().matcher(line);
-        if (truncation.find()) {
-            OptionalLong from = truncation.group("from") == null
-                    ? OptionalLong.empty()
-                    : OptionalLong.of(number(truncation, "from"));
-            return report(
-                    truncation,
-                    new LoggedChange.Truncated(node.id(), nanos, number(truncation, "to"), from, false, false));
-        }
-        Matcher unloaded = LogPatterns.UNLOADED_COORDINATOR.matcher(line);
-        if (unloaded.find()) {
-            return report(unloaded, new LoggedChange.Resignation(node.id(), nanos, number(unloaded, "epoch")));
-        }
-        return false;
-    }
-
-    /** Reports a line in which Kafka replaces a log or deletes its segments. The offsets end a long line. */
-    private boolean reportReplacement(Node node, String rawLine, long nanos) {
-        Matcher blocked = LogPatterns.BLOCKED_PROMOTION.matcher(rawLine);
-        if (blocked.find()) {
-            return report(blocked, new LoggedChange.BlockedPromotion(node.id(), nanos));
-        }
-        Matcher promotion = LogPatterns.PROMOTION.matcher(rawLine);
-        if (promotion.find()) {
-            long to = number(promotion, "to");
-            long from = number(promotion, "from");
-            return to >= from
-                    || report(
-                            promotion,
-                            new LoggedChange.Truncated(node.id(), nanos, to, OptionalLong.of(from), true, false));
-        }
-        Matcher begun = LogPatterns.BEGUN_MOVE.matcher(rawLine);
-        if (begun.find()) {
-            return report(begun, new LoggedChange.BegunMove(node.id(), nanos));
-        }
-        Matcher move = LogPatterns.COMPLETED_MOVE.matcher(rawLine);
-        if (move.find()) {
-            return report(move, new LoggedChange.CompletedMove(node.id(), nanos, number(move, "leo")));
-        }
-        Matcher recovery = LogPatterns.FAILED_RECOVERY.matcher(rawLine);
-        if (recovery.find()) {
-            return report(
-                    recovery,
-                    new LoggedChange.Truncated(
-                            node.id(), nanos, number(recovery, "to"), OptionalLong.empty(), false, true));
-        }
-        return false;
-    }
-
-    /** Reports a line in which a leader applies a state that it already has from an AlterPartition response. */
-    private boolean reportReappliedState(Node node, String rawLine, long nanos) {
-        Matcher altered = LogPatterns.ALTERED_ISR.matcher(rawLine);
-        if (altered.find()) {
-            alteredEpochs.put(node.id() + " " + altered.group("partition"), altered.group("epoch"));
-            return false;
-        }
-        Matcher update = LogPatterns.LEADER_UPDATE.matcher(rawLine);
-        if (!update.find()
-                || !alteredEpochs.remove(node.id() + " " + update.group("partition"), update.group("epoch"))) {
-            return false;
-        }
-        return report(
-                update,
-                new LoggedChange.ReappliedState(node.id(), nanos, number(update, "epoch"), number(update, "hw")));
-    }
-
-    /** Reports a line in which a future log deletes the producer snapshot with which it starts from the remote tier. */
-    private boolean reportFutureStart(Node node, String rawLine, long nanos) {
-        Matcher reloaded = LogPatterns.RELOADED_SNAPSHOTS.matcher(rawLine);
-        if (reloaded.find()) {
-            reloading.add(node.id() + " " + reloaded.group("partition"));
-            return false;
-        }
-        Matcher deleted = LogPatterns.DELETED_SNAPSHOT.matcher(rawLine);
-        if (!deleted.find()
-                || !reloading.remove(node.id() + " " + deleted.group("partition"))
-                || deleted.group("future") == null) {
-            return false;
-        }
-        return report(deleted, new LoggedChange.FutureStart(node.id(), nanos, number(deleted, "offset")));
-    }
-
-    private boolean reportFailedFlush(Node node, String rawLine, long nanos) {
-        Matcher flush = LogPatterns.FAILED_FLUSH.matcher(rawLine);
-        return flush.find() && report(flush, new LoggedChange.FailedFlush(node.id(), nanos, number(flush, "offset")));
-    }
-
-    /** Reports a change of the partition that a line names, and returns true. */
-    private boolean report(Matcher line, LoggedChange change) {
-        events.accept(new PartitionName(line.group("partition")), change);
-        return true;
-    }
-
-    private static long number(Matcher line, String group) {
-        return Long.parseLong(line.group(group));
+        return parser.parse(node.id(), ms, line, stamp.end()).map(text -> new LogLine(ms, node.name(), text));
     }
 
     /** Returns the saved lines in time order, or none if the file is absent. Skips an incomplete last line. */

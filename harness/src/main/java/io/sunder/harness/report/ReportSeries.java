@@ -1,7 +1,9 @@
 package io.sunder.harness.report;
 
+import io.sunder.harness.evidence.BrokerLogs;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
@@ -17,10 +19,12 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +49,8 @@ final class ReportSeries implements HistoryVisitor {
 
     private final HistoryIndex index;
     private final ReportRecords records;
+    private final BrokerLogs logs;
+    private final ReplicaTimeline replicas;
     private final long from;
     private final long to;
     private final long step;
@@ -57,15 +63,22 @@ final class ReportSeries implements HistoryVisitor {
     private int bucket;
 
     /** Creates empty series. {@code drawn} are the partitions that are drawn individually. */
-    ReportSeries(HistoryIndex index, List<String> drawn, ReportRecords records) {
+    ReportSeries(HistoryIndex index, List<String> drawn, ReportRecords records, BrokerLogs logs) {
         this.index = index;
+        this.logs = logs;
+        this.replicas = index.cluster().replicas().with(drawn, logs::changes);
         this.records = records;
         finalReads = IntStream.range(0, index.partitionCount())
                 .mapToObj(index::finalRead)
                 .toList();
         long first = index.times().time(0);
-        to = Math.max(index.times().lastTime(), first + 1_000_000);
-        from = first < to / 2 ? 0 : first;
+        long last = Math.max(index.times().lastTime(), first + 1_000_000);
+        LongSummaryStatistics logged = logs.lines().stream()
+                .mapToLong(line -> TimeUnit.MILLISECONDS.toNanos(line.ms()))
+                .summaryStatistics();
+        from = Math.min(first < last / 2 ? 0 : first, logged.getMin());
+        // The margin leaves room for the state after the last line.
+        to = logged.getCount() == 0 ? last : Math.max(last, logged.getMax() + (logged.getMax() - from) / 20);
         step = Math.max((to - from) / MAX_BUCKETS + 1, Math.min(MIN_BUCKET_NANOS, (to - from) / 20));
         buckets = (int) ((to - from) / step) + 1;
         slowest = new long[buckets];
@@ -178,7 +191,7 @@ final class ReportSeries implements HistoryVisitor {
 
     /**
      * Returns the observed states of a partition, or an empty list if it is not drawn. The brokers' metadata lags behind
-     * the controller and skips states, so it is used only for epochs after the controller's last known one.
+     * the controller and skips states, so it is used only for epochs after the controller's last known one. Without either, the added logs are used.
      */
     List<LeaderState> states(String name) {
         PartitionSeries partition = partitions.get(name);
@@ -190,7 +203,17 @@ final class ReportSeries implements HistoryVisitor {
         partition.ofBrokers.stream()
                 .filter(state -> last.isEmpty() || (state.epoch > last.get().epoch && state.time >= last.get().time))
                 .forEach(states::add);
-        return states;
+        return states.isEmpty()
+                ? logs.states(name).stream()
+                        .map(state -> new LeaderState(
+                                TimeUnit.MILLISECONDS.toNanos(state.ms()), state.leader(), state.epoch(), state.isr()))
+                        .toList()
+                : states;
+    }
+
+    /** Returns the reports of the drawn partitions' replicas, including those of the added logs. */
+    ReplicaTimeline replicas() {
+        return replicas;
     }
 
     /** Returns the data for run.js, with all times in milliseconds. */
@@ -198,6 +221,7 @@ final class ReportSeries implements HistoryVisitor {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("from", ms(from));
         json.put("to", ms(to));
+        json.put("onlyLogsHaveTimes", !index.times().advances() && !logs.lines().isEmpty());
         json.put("step", step / 1e6);
         json.put("counts", counts);
         json.put("slowest", Arrays.stream(slowest).mapToDouble(ReportSeries::ms).toArray());
@@ -213,7 +237,7 @@ final class ReportSeries implements HistoryVisitor {
                 .map(state -> List.of(ms(state.time), state.leader, state.epoch, state.isr))
                 .toList();
         List<List<Object>> cuts = new ArrayList<>();
-        for (var truncation : index.cluster().replicas().truncations(partition)) {
+        for (var truncation : replicas.truncations(partition)) {
             var cause = truncation.cause();
             cuts.add(List.of(ms(cause.timeNanos()), truncation.from(), truncation.to(), cause.text(), cause.broker()));
         }
@@ -228,6 +252,10 @@ final class ReportSeries implements HistoryVisitor {
                 offsets(partition),
                 "cuts",
                 cuts,
+                "requests",
+                logs.requests(partition).stream()
+                        .map(request -> List.of((double) request.ms(), request.leader(), request.isr()))
+                        .toList(),
                 "leaders",
                 leaders(partition));
     }
@@ -241,7 +269,7 @@ final class ReportSeries implements HistoryVisitor {
         List<List<Number>> rows = new ArrayList<>();
         Map<Integer, ReplicaReport> leading = new TreeMap<>();
         Map<Integer, Long> lastSeen = new HashMap<>();
-        for (ReplicaReport report : index.cluster().replicas().of(name)) {
+        for (ReplicaReport report : replicas.of(name)) {
             ReplicaReport start = leading.get(report.broker());
             if (start != null && (!report.role().isEmpty() || report.epoch() > start.epoch())) {
                 rows.add(List.of(start.broker(), start.epoch(), ms(start.time()), ms(report.time())));
@@ -268,7 +296,7 @@ final class ReportSeries implements HistoryVisitor {
     private List<List<Number>> offsets(String name) {
         List<List<Number>> rows = new ArrayList<>();
         Map<Integer, Long> due = new HashMap<>();
-        for (ReplicaReport report : index.cluster().replicas().of(name)) {
+        for (ReplicaReport report : replicas.of(name)) {
             boolean truncation = report.truncatedTo() >= 0;
             boolean decisive =
                     truncation || report.logEnd() < 0 || !report.role().isEmpty();

@@ -2,9 +2,8 @@ package io.sunder.harness.report;
 
 import static io.sunder.harness.report.ReportSeries.ms;
 
+import io.sunder.harness.evidence.BrokerLogs;
 import io.sunder.harness.evidence.ReplicaDump;
-import io.sunder.harness.evidence.ServerLogs;
-import io.sunder.harness.evidence.ServerLogs.LogLine;
 import io.sunder.harness.report.HtmlTemplates.FileLink;
 import io.sunder.harness.signature.Signatures;
 import io.sunder.harness.signature.ViolationGroup;
@@ -33,7 +32,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -56,7 +54,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class RunReport {
     private static final int MAX_PARTITIONS = 24;
-    private static final int MAX_LOG_LINES = 20_000;
 
     /** In order of execution: page.js defines what the others use, and run.js starts them. */
     private static final List<String> SCRIPTS = List.of(
@@ -79,6 +76,7 @@ public final class RunReport {
     private final HistoryIndex index;
     private final TraceFile traceFile;
     private final Optional<Path> run;
+    private final BrokerLogs logs;
     /** Sorted by decreasing severity. */
     private final List<Findings> findings;
 
@@ -91,7 +89,13 @@ public final class RunReport {
     private final Optional<SimulationSummary> simulation;
     private final List<String> omissions = new ArrayList<>();
 
-    private RunReport(CheckedHistory checked, List<ViolationGroup> signatures, Path history, Optional<Path> run) {
+    private RunReport(
+            CheckedHistory checked,
+            List<ViolationGroup> signatures,
+            Path history,
+            Optional<Path> run,
+            BrokerLogs logs) {
+        this.logs = logs;
         this.verdict = checked.verdict();
         this.index = checked.history();
         this.traceFile = checked.trace();
@@ -117,9 +121,10 @@ public final class RunReport {
                 .forEach(all::add);
         all.addAll(index.cluster().partitionsOf("__consumer_offsets"));
         all.addAll(index.cluster().partitionsOf("__transaction_state"));
+        all.addAll(logs.partitions());
         partitions = all.stream().limit(MAX_PARTITIONS).toList();
         records = new ReportRecords(checked, findings);
-        series = new ReportSeries(index, partitions, records);
+        series = new ReportSeries(index, partitions, records, logs);
         HistoryReader.read(history, index.partitionIds(), index.values(), series);
         trace = ReportTrace.of(verdict, partitions, index.times().lastTime());
         omissions.addAll(records.omissions());
@@ -134,19 +139,22 @@ public final class RunReport {
      *
      * @param checked the result of checking the history
      * @param run the run directory with its evidence, or empty for a standalone history
+     * @param logs further server logs to show
      * @param directory the directory that will contain the report, for relative links
      * @throws IOException if the evidence cannot be read
      */
-    public static String of(CheckedHistory checked, Path history, Optional<Path> run, Path directory)
+    public static String of(CheckedHistory checked, Path history, Optional<Path> run, BrokerLogs logs, Path directory)
             throws IOException {
-        return of(checked, Signatures.of(checked, run), history, run, directory);
+        return new RunReport(checked, Signatures.of(checked, run), history, run, logs)
+                .render(history, directory.toRealPath());
     }
 
-    /** Like {@link #of(CheckedHistory, Path, Optional, Path)}, for a caller that has derived the signatures. */
+    /** Renders the report without further logs, for a caller that has derived the signatures. */
     public static String of(
             CheckedHistory checked, List<ViolationGroup> signatures, Path history, Optional<Path> run, Path directory)
             throws IOException {
-        return new RunReport(checked, signatures, history, run).render(history, directory.toRealPath());
+        return new RunReport(checked, signatures, history, run, BrokerLogs.NONE)
+                .render(history, directory.toRealPath());
     }
 
     private String render(Path history, Path directory) throws IOException {
@@ -305,7 +313,7 @@ public final class RunReport {
             Optional<AnomalyExample> example = violationExamples()
                     .filter(candidate -> candidate.partition().equals(partition))
                     .min(Comparator.comparing(candidate -> candidate.value().isEmpty())); // prefers one with a record
-            ReplicaTable.of(partition, index.cluster().replicas(), series.states(partition), disks, causes, example)
+            ReplicaTable.of(partition, series.replicas(), series.states(partition), disks, causes, example)
                     .ifPresent(tables::add);
         }
         return tables;
@@ -378,29 +386,13 @@ public final class RunReport {
         }
     }
 
-    /** Returns the log lines. If there are too many, returns those closest in time to the findings. */
-    private List<LogLine> logLines() throws IOException {
-        List<LogLine> lines = run.isPresent() ? ServerLogs.kept(run.get()) : List.of();
-        if (lines.size() <= MAX_LOG_LINES) {
-            return lines;
-        }
-        omissions.add(HtmlTemplates.grouped(MAX_LOG_LINES) + " of " + HtmlTemplates.grouped(lines.size())
-                + " log lines are shown, those nearest to the anomalies; " + ServerLogs.FILE + " has all of them.");
-        double[] moments = allExtents().limit(100).mapToDouble(ExtentView::at).toArray();
-        return lines.stream()
-                .sorted(Comparator.comparingDouble(line -> Arrays.stream(moments)
-                        .map(at -> Math.abs(at - line.ms()))
-                        .min()
-                        .orElse(0)))
-                .limit(MAX_LOG_LINES)
-                .sorted(Comparator.comparingLong(LogLine::ms))
-                .toList();
-    }
-
     /** Returns the data as gzipped JSON in Base64, which is a fifth of the size and cannot close its script element. */
     private String data(List<Outage> outages) throws IOException {
         Map<String, Object> data = series.json();
-        index.header().flatMap(HistoryHeader::started).ifPresent(start -> data.put("started", start.toEpochMilli()));
+        index.header()
+                .flatMap(HistoryHeader::started)
+                .or(logs::start)
+                .ifPresent(start -> data.put("started", start.toEpochMilli()));
         data.put("faults", faults);
         data.putAll(trace.json());
         data.put("outages", outages);
@@ -409,7 +401,8 @@ public final class RunReport {
                 .ifPresent(step -> data.put("cause", ms(step.timeNanos())));
         data.put("findings", findings.stream().map(FindingsView::new).toList());
         data.put("records", records.json());
-        data.put("lines", logLines());
+        double[] moments = allExtents().limit(100).mapToDouble(ExtentView::at).toArray();
+        data.put("lines", ReportLogs.lines(run, logs, moments, omissions::add));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(bytes)) {
             JsonMapper.shared().writeValue(out, data);

@@ -23,6 +23,7 @@ class Charts {
     const partition = partitions.find(each => each.key === report.selection.partition);
     byId('near').parentNode.hidden = true;
     if (partition?.offsets.length) this.offsets(partition);
+    if (report.data.onlyLogsHaveTimes) return this.zoom();
     this.latencies(times);
     const rates = [['ok', 'acknowledged', 'good'], ['read', 'read', 'b1'], ['info', 'outcome unknown', 'warn'], ['fail', 'failed', 'faint']];
     this.chart('Records per second', 110, [times, ...rates.map(([name]) => counts[name].map(count => count * 1000 / step))],

@@ -12,8 +12,10 @@ class Lanes {
   draw() {
     const {partitions} = report.data;
     const selected = partitions.find(({key}) => key === report.selection.partition);
-    this.findings('Violations', 'bad', finding => finding.grade === 'violation');
-    this.findings('Anomalies', 'warn', finding => finding.grade !== 'violation');
+    if (!report.data.onlyLogsHaveTimes) {
+      this.findings('Violations', 'bad', finding => finding.grade === 'violation');
+      this.findings('Anomalies', 'warn', finding => finding.grade !== 'violation');
+    }
     this.faults();
     if (selected) this.partition(selected);
     this.nodes(selected);
@@ -79,7 +81,7 @@ class Lanes {
     return changes.map((state, i) => ({state, from: state[0], to: changes[i + 1]?.[0] ?? report.data.to}));
   }
 
-  partition({key, states}) {
+  partition({key, states, requests}) {
     const outages = report.data.outages.filter(outage => outage.key === key);
     if (states.length) {
       const leaders = this.timeline.lane('Leader', 'first');
@@ -93,11 +95,15 @@ class Lanes {
     const largest = states.reduce((max, state) => Math.max(max, state[3].length), 0);
     const members = state => [...state[3]].sort((a, b) => a - b);
     const lane = largest && this.timeline.lane('ISR');
-    for (const period of largest ? this.periods(states, members) : []) {
+    // A log may name a leader without its ISR.
+    const known = ({state: [, leader, , isr]}) => leader < 0 || isr.length;
+    for (const period of largest ? this.periods(states, members).filter(known) : []) {
       const isr = members(period.state).join() || 'empty';
       const shrunk = period.state[3].length < largest;
       this.timeline.bar(lane, period, ['ISR ' + isr, isr], `${key} from ${seconds(period.from)}: ISR ${isr}`, shrunk ? 'warn' : 'faint', 'tinted isr');
     }
+    this.pack('ISR requests', requests.map(([from, broker, isr]) => ({from, broker, short: 'ISR ' + isr})), 2, (requestLane, item) =>
+      this.timeline.bar(requestLane, item, [item.short], `broker-${item.broker} requests ${item.short} for ${key} at ${seconds(item.from)}`, brokerColour(item.broker)));
     const outageLane = outages.length && this.timeline.lane('Outages');
     outages.forEach(outage => this.timeline.bar(outageLane, outage, [`no writes for ${outage.length}`, outage.length],
       `${key}: outage of ${outage.length}; ${outage.why}`, 'faint', 'absent outage'));

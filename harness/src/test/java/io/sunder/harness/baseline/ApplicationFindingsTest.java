@@ -3,6 +3,7 @@ package io.sunder.harness.baseline;
 import static io.sunder.histories.check.application.ApplicationRun.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.evidence.BrokerLogs;
 import io.sunder.harness.report.RunReport;
 import io.sunder.harness.signature.Signatures;
 import io.sunder.harness.signature.ViolationGroup;
@@ -65,7 +66,8 @@ class ApplicationFindingsTest {
                 .instance(1, InstanceState.KILLED)
                 .write(directory, ApplicationRun.output(10, 99));
 
-        String html = RunReport.of(HistoryCheck.examine(history), history, Optional.empty(), directory);
+        String html =
+                RunReport.of(HistoryCheck.examine(history), history, Optional.empty(), BrokerLogs.NONE, directory);
 
         assertThat(html)
                 .contains(

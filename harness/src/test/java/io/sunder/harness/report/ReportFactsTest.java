@@ -2,6 +2,7 @@ package io.sunder.harness.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.evidence.BrokerLogs;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.index.HistoryIndex;
 import java.io.ByteArrayInputStream;
@@ -31,7 +32,7 @@ class ReportFactsTest {
     void render() throws IOException {
         var checked = HistoryCheck.examine(HISTORY);
         index = checked.history();
-        page = RunReport.of(checked, HISTORY, Optional.empty(), Path.of("."));
+        page = RunReport.of(checked, HISTORY, Optional.empty(), BrokerLogs.NONE, Path.of("."));
         data = JsonMapper.shared()
                 .readTree(new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder()
                         .decode(page.split("id=\"data\" type=\"application/gzip\">", -1)[1]

@@ -2,6 +2,7 @@ package io.sunder.harness.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.evidence.BrokerLogs;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.EventType;
@@ -31,7 +32,7 @@ class RunReportTest {
     private Path folder;
 
     private String page(Path history) throws IOException {
-        return RunReport.of(HistoryCheck.examine(history), history, Optional.empty(), folder);
+        return RunReport.of(HistoryCheck.examine(history), history, Optional.empty(), BrokerLogs.NONE, folder);
     }
 
     @Test

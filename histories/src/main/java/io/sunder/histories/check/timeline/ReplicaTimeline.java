@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,13 +92,31 @@ public final class ReplicaTimeline {
     private final Map<String, List<Logged<?>>> otherChanges = new TreeMap<>();
 
     void add(String partition, PartitionReport report, Event event, Precision precision) {
-        long index = event.index();
-        long asOf = precision == Precision.EXACT ? index : EventIndex.NONE;
+        add(
+                partition,
+                report,
+                event.index(),
+                event.time(),
+                precision == Precision.EXACT ? event.index() : EventIndex.NONE);
+    }
+
+    /** Returns the reports of some partitions with further changes, which belong to no event of the history. */
+    public ReplicaTimeline with(List<String> partitions, Function<String, List<LoggedChange>> changes) {
+        ReplicaTimeline both = new ReplicaTimeline();
+        for (String partition : partitions) {
+            both.reports.put(partition, new ArrayList<>(inEventOrder(partition)));
+            changes.apply(partition)
+                    .forEach(change -> both.add(partition, change, EventIndex.NONE, change.time(), EventIndex.NONE));
+        }
+        return both;
+    }
+
+    private void add(String partition, PartitionReport report, long index, long time, long asOf) {
         List<ReplicaReport> all = reports.computeIfAbsent(partition, name -> new ArrayList<>());
         if (report instanceof PartitionReport.Polled polled) {
             all.add(new ReplicaReport(
                     index,
-                    event.time(),
+                    time,
                     polled.broker(),
                     Optional.empty(),
                     polled.epoch().orElse(ABSENT),

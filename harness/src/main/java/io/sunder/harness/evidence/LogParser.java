@@ -1,0 +1,178 @@
+package io.sunder.harness.evidence;
+
+import io.sunder.harness.target.LogPatterns;
+import io.sunder.harness.yaml.SecretSettings;
+import io.sunder.histories.history.LoggedChange;
+import io.sunder.histories.history.PartitionName;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+
+/** Finds the changes of replicas and the important lines in server logs. Not thread-safe. */
+final class LogParser {
+    private static final int MAX_LINE_CHARS = 400;
+    private static final int MAX_WARNINGS = 5_000;
+    private static final int WARNING_PREFIX_CHARS = 100;
+
+    private final LogPatterns patterns;
+    private final BiConsumer<PartitionName, LoggedChange> events;
+    private final Set<String> seenWarnings = new HashSet<>();
+
+    /** The partition epoch of the last AlterPartition response that a leader has applied, by node and partition. */
+    private final Map<String, String> alteredEpochs = new HashMap<>();
+
+    /** The replicas that have begun to reload their producer snapshots, by node and partition. */
+    private final Set<String> reloading = new HashSet<>();
+
+    LogParser(LogPatterns patterns, BiConsumer<PartitionName, LoggedChange> events) {
+        this.patterns = patterns;
+        this.events = events;
+    }
+
+    /**
+     * Parses the next line of a node.
+     *
+     * @param ms the time of the line, in milliseconds since the start of the run
+     * @param textStart the position after the line's timestamp
+     * @return the shortened text without secrets, if the line is worth keeping
+     */
+    Optional<String> parse(int node, long ms, String rawLine, int textStart) {
+        String line = head(rawLine, MAX_LINE_CHARS);
+        String text = line.substring(Math.min(textStart, line.length()));
+        long nanos = TimeUnit.MILLISECONDS.toNanos(ms);
+        boolean kept = reportReplicaEvent(node, line, nanos)
+                || reportReplacement(node, rawLine, nanos)
+                || reportReappliedState(node, rawLine, nanos)
+                || reportFailedFlush(node, rawLine, nanos)
+                || reportFutureStart(node, rawLine, nanos)
+                || isImportant(line)
+                || (seenWarnings.size() < MAX_WARNINGS
+                        && patterns.warning().matcher(line).find()
+                        && seenWarnings.add(
+                                node + " " + ms / 1000 + head(text.replaceAll("\\d+", ""), WARNING_PREFIX_CHARS)));
+        return kept ? Optional.of(SecretSettings.maskedText(text)) : Optional.empty();
+    }
+
+    /** Returns whether a line is one of the target's messages that are always kept. */
+    boolean isImportant(String line) {
+        return patterns.important().stream()
+                .anyMatch(pattern -> pattern.matcher(line).find());
+    }
+
+    private static String head(String text, int maxChars) {
+        return text.length() <= maxChars ? text : text.substring(0, maxChars) + "...";
+    }
+
+    /** Reports the election, truncation or resignation that a line describes, and returns whether there was one. */
+    private boolean reportReplicaEvent(int node, String line, long nanos) {
+        Matcher role = patterns.role().matcher(line);
+        if (role.find()) {
+            return report(
+                    role,
+                    new LoggedChange.RoleChange(
+                            node,
+                            nanos,
+                            LoggedChange.Role.valueOf(role.group("role").toUpperCase(Locale.ROOT)),
+                            number(role, "epoch"),
+                            number(role, "leo"),
+                            number(role, "hw")));
+        }
+        Matcher truncation = patterns.truncation().matcher(line);
+        if (truncation.find()) {
+            OptionalLong from = truncation.group("from") == null
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(number(truncation, "from"));
+            return report(
+                    truncation, new LoggedChange.Truncated(node, nanos, number(truncation, "to"), from, false, false));
+        }
+        Matcher unloaded = LogPatterns.UNLOADED_COORDINATOR.matcher(line);
+        if (unloaded.find()) {
+            return report(unloaded, new LoggedChange.Resignation(node, nanos, number(unloaded, "epoch")));
+        }
+        return false;
+    }
+
+    /** Reports a line in which Kafka replaces a log or deletes its segments. The offsets end a long line. */
+    private boolean reportReplacement(int node, String rawLine, long nanos) {
+        Matcher blocked = LogPatterns.BLOCKED_PROMOTION.matcher(rawLine);
+        if (blocked.find()) {
+            return report(blocked, new LoggedChange.BlockedPromotion(node, nanos));
+        }
+        Matcher promotion = LogPatterns.PROMOTION.matcher(rawLine);
+        if (promotion.find()) {
+            long to = number(promotion, "to");
+            long from = number(promotion, "from");
+            return to >= from
+                    || report(
+                            promotion, new LoggedChange.Truncated(node, nanos, to, OptionalLong.of(from), true, false));
+        }
+        Matcher begun = LogPatterns.BEGUN_MOVE.matcher(rawLine);
+        if (begun.find()) {
+            return report(begun, new LoggedChange.BegunMove(node, nanos));
+        }
+        Matcher move = LogPatterns.COMPLETED_MOVE.matcher(rawLine);
+        if (move.find()) {
+            return report(move, new LoggedChange.CompletedMove(node, nanos, number(move, "leo")));
+        }
+        Matcher recovery = LogPatterns.FAILED_RECOVERY.matcher(rawLine);
+        if (recovery.find()) {
+            return report(
+                    recovery,
+                    new LoggedChange.Truncated(node, nanos, number(recovery, "to"), OptionalLong.empty(), false, true));
+        }
+        return false;
+    }
+
+    /** Reports a line in which a leader applies a state that it already has from an AlterPartition response. */
+    private boolean reportReappliedState(int node, String rawLine, long nanos) {
+        Matcher altered = LogPatterns.ALTERED_ISR.matcher(rawLine);
+        if (altered.find()) {
+            alteredEpochs.put(node + " " + altered.group("partition"), altered.group("epoch"));
+            return false;
+        }
+        Matcher update = LogPatterns.LEADER_UPDATE.matcher(rawLine);
+        if (!update.find() || !alteredEpochs.remove(node + " " + update.group("partition"), update.group("epoch"))) {
+            return false;
+        }
+        return report(
+                update, new LoggedChange.ReappliedState(node, nanos, number(update, "epoch"), number(update, "hw")));
+    }
+
+    /** Reports a line in which a future log deletes the producer snapshot with which it starts from the remote tier. */
+    private boolean reportFutureStart(int node, String rawLine, long nanos) {
+        Matcher reloaded = LogPatterns.RELOADED_SNAPSHOTS.matcher(rawLine);
+        if (reloaded.find()) {
+            reloading.add(node + " " + reloaded.group("partition"));
+            return false;
+        }
+        Matcher deleted = LogPatterns.DELETED_SNAPSHOT.matcher(rawLine);
+        if (!deleted.find()
+                || !reloading.remove(node + " " + deleted.group("partition"))
+                || deleted.group("future") == null) {
+            return false;
+        }
+        return report(deleted, new LoggedChange.FutureStart(node, nanos, number(deleted, "offset")));
+    }
+
+    private boolean reportFailedFlush(int node, String rawLine, long nanos) {
+        Matcher flush = LogPatterns.FAILED_FLUSH.matcher(rawLine);
+        return flush.find() && report(flush, new LoggedChange.FailedFlush(node, nanos, number(flush, "offset")));
+    }
+
+    /** Reports a change of the partition that a line names, and returns true. */
+    private boolean report(Matcher line, LoggedChange change) {
+        events.accept(new PartitionName(line.group("partition")), change);
+        return true;
+    }
+
+    private static long number(Matcher line, String group) {
+        return Long.parseLong(line.group(group));
+    }
+}
