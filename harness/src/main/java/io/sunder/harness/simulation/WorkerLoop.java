@@ -53,6 +53,7 @@ public final class WorkerLoop {
     private final PrintStream replies =
             new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
     private final Map<List<String>, ClassLoader> loaders = new HashMap<>();
+    private final WorkerProbe probes = new WorkerProbe();
 
     /** The main program of a simulation. */
     @FunctionalInterface
@@ -62,7 +63,7 @@ public final class WorkerLoop {
                 throws InterruptedException;
     }
 
-    private WorkerLoop(Driver driver) {
+    private WorkerLoop(Driver driver) throws IOException {
         this.driver = driver;
     }
 
@@ -112,6 +113,7 @@ public final class WorkerLoop {
             CoverageProbes.reset();
             Simulation simulation = new Simulation(request.seed(), trace);
             simulation.service(WorkerContext.class, unused -> context);
+            probes.create(directory).ifPresent(simulation::attach);
             Duration latency = SimulatedNetwork.of(simulation).latency();
             PrintStream console = new PrintStream(new LineSender(), true, StandardCharsets.UTF_8);
             Watchdog watchdog = new Watchdog(simulation, hasDebugger() ? Duration.ofDays(365) : STEP_TIMEOUT, stuck -> {
@@ -123,6 +125,10 @@ public final class WorkerLoop {
                         ProcessSpec.local("harness", console),
                         Duration.ofMillis(request.timeLimitMillis()),
                         () -> driver.run(request, console, this::send));
+            } finally {
+                if (simulation.probe().isPresent()) {
+                    simulation.probe().get().close();
+                }
             }
             if (request.coverage()) {
                 CoverageProbes.write(directory);

@@ -116,6 +116,11 @@ public final class SimulatedDisk implements MountedFiles {
         state(file, true);
     }
 
+    /** Tells the simulation's probe that the current step may change a file, or the files below a directory. */
+    public void changing(Path path) {
+        simulation.probe().ifPresent(probe -> probe.changing(path));
+    }
+
     /** Returns the state of a file. A directory has none, and gets a temporary one. */
     private FileState state(Path file, boolean isNew) throws IOException {
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
@@ -204,6 +209,7 @@ public final class SimulatedDisk implements MountedFiles {
         try {
             return change.apply();
         } finally {
+            changing(root);
             files.clear();
             for (Map.Entry<String, Path> entry : list().entrySet()) {
                 FileState state = state(entry.getValue(), true);
@@ -217,6 +223,9 @@ public final class SimulatedDisk implements MountedFiles {
     public void opening(String path, boolean mayCreate) {
         if (contains(path)) {
             creating = mayCreate && !new File(path).exists();
+            if (mayCreate) {
+                changing(Path.of(path));
+            }
         }
     }
 
@@ -272,6 +281,12 @@ public final class SimulatedDisk implements MountedFiles {
             return nanos;
         }
 
+        private void announce() throws IOException {
+            if (simulation.probe().isPresent()) {
+                changing(root.resolve(currentPath()));
+            }
+        }
+
         private static void delay(long nanos) {
             if (nanos > 0) {
                 SimulatedThread.current().delay(nanos);
@@ -289,6 +304,7 @@ public final class SimulatedDisk implements MountedFiles {
             }
             // During a delay, another thread may have moved the position or closed the file.
             if (descriptor.isOpen()) {
+                announce();
                 state.write(resolve(position), length, this::read);
                 state.setModifiedMillis(nowMillis());
             }
@@ -300,6 +316,7 @@ public final class SimulatedDisk implements MountedFiles {
                 // A file grows sparsely, which needs no space.
                 delay(delayNanos(Operation.RESIZE, false));
             }
+            announce();
             state.resize(length);
             state.setModifiedMillis(nowMillis());
         }

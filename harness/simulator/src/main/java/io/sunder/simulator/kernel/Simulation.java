@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ public final class Simulation {
     private final List<SimulatedProcess> processes = new ArrayList<>();
     private final Map<Class<?>, Object> services = new HashMap<>();
     private final long siteSalt;
+    private Optional<SimulationProbe> probe = Optional.empty();
     private int threadCount;
     private boolean finished;
     private @Nullable SimulationFailure failure;
@@ -65,6 +67,9 @@ public final class Simulation {
                 } else if (nowNanos() > limitNanos) {
                     fail("the simulation did not finish in " + timeLimit.toSeconds() + " s of virtual time", null);
                 }
+                if (probe.isPresent()) {
+                    probe.get().stepEnded(nowNanos());
+                }
             }
         } finally {
             List.copyOf(processes).forEach(SimulatedProcess::kill);
@@ -101,6 +106,15 @@ public final class Simulation {
     /** Runs an action after a delay, outside any thread. The action must not block. */
     public void schedule(long delayNanos, Runnable action) {
         events.schedule(new EventQueue.Entry(action), delayNanos);
+    }
+
+    /** Sets the probe, before {@link #run}. The caller closes it. */
+    public void attach(SimulationProbe attached) {
+        probe = Optional.of(attached);
+    }
+
+    public Optional<SimulationProbe> probe() {
+        return probe;
     }
 
     public RandomStreams streams() {

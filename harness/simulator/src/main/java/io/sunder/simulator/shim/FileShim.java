@@ -15,6 +15,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -60,6 +61,14 @@ public final class FileShim {
             Arrays.sort(entries);
         }
         return entries;
+    }
+
+    @Hook(
+            "java/nio/file/Files.move(Ljava/nio/file/Path;Ljava/nio/file/Path;[Ljava/nio/file/CopyOption;)Ljava/nio/file/Path;")
+    public static Path move(Path source, Path target, CopyOption... options) throws IOException {
+        SimulatedDisk.containing(source)
+                .ifPresent(disk -> List.of(source, target).forEach(disk::changing));
+        return Files.move(source, target, options);
     }
 
     @Hook("java/io/File.lastModified()J")
