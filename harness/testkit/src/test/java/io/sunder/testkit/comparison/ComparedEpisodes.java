@@ -1,0 +1,105 @@
+package io.sunder.testkit.comparison;
+
+import io.sunder.harness.baseline.Baseline;
+import io.sunder.harness.docker.ImageSettings;
+import io.sunder.harness.run.LinkEngine;
+import io.sunder.harness.run.OngoingRuns;
+import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.run.ScenarioRun;
+import io.sunder.harness.run.SimulationOptions;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.simulation.WorkerProbe;
+import io.sunder.harness.trial.DefectCatalogue;
+import io.sunder.harness.trial.Trial;
+import io.sunder.harness.trial.TrialResult;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.testkit.mutant.Mutant;
+import io.sunder.testkit.oracle.SegmentJournal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Simulates scenarios with the oracle's probe, and compares the checker with the oracle. Thread-safe. */
+final class ComparedEpisodes {
+    /**
+     * A compared run.
+     *
+     * @param disagreements also in the file {@code disagreements.txt} of the run, if there are any
+     * @param knownBugs the tickets of the violations that match the baseline of Kafka
+     */
+    record Compared(
+            RunDirectory directory,
+            boolean mutated,
+            RunComparison comparison,
+            List<String> disagreements,
+            List<String> knownBugs) {}
+
+    private final OngoingRuns runs = new OngoingRuns();
+    private final Path store;
+
+    ComparedEpisodes(Path store) {
+        this.store = store;
+    }
+
+    static Scenario generated(long seed) {
+        return ScenarioFile.parse("episode.yaml", LossyEpisode.scenario(seed));
+    }
+
+    static Scenario mutated(Mutant mutant) {
+        List<String> defects = List.of(mutant.name());
+        return ScenarioFile.parse(
+                        mutant.name(), mutant.scenarioText(), cluster -> DefectCatalogue.plant(cluster, defects))
+                .withTarget(DefectCatalogue.targetWith(defects));
+    }
+
+    /** Simulates a scenario without the oracle's probe. */
+    RunDirectory simulateUnobserved(Scenario scenario) {
+        RunDirectory directory = RunDirectory.create(store, scenario.name(), Instant.now());
+        runs.simulate(settings(scenario, List.of()), directory);
+        return directory;
+    }
+
+    Compared compare(Scenario scenario) {
+        RunSettings settings = settings(scenario, WorkerProbe.jvmOptions(SegmentJournal.class));
+        RunDirectory directory = RunDirectory.create(store, scenario.name(), Instant.now());
+        CheckedHistory checked = runs.simulate(settings, directory);
+        TrialResult result = TrialResult.of(
+                        Trial.of(settings).key(), scenario.expected(), ScenarioRun.Result.of(directory, checked))
+                .against(Baseline.kafka());
+        boolean mutated = Mutant.named(scenario.name()).isPresent();
+        try {
+            RunComparison comparison = new RunComparison(directory.path());
+            List<String> disagreements = new ArrayList<>(comparison.disagreements());
+            if (!mutated && comparison.pairs().stream().noneMatch(RulingPair::isForbidden)) {
+                result.newFindings()
+                        .forEach(group -> disagreements.add(
+                                "new violation, although the oracle forbids nothing: " + group.describe()));
+            }
+            if (!disagreements.isEmpty()) {
+                Files.write(directory.path().resolve("disagreements.txt"), disagreements);
+            }
+            return new Compared(directory, mutated, comparison, disagreements, result.tickets());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private RunSettings settings(Scenario scenario, List<String> jvmOptions) {
+        return new RunSettings(
+                scenario,
+                ScenarioWriter.text(scenario),
+                store,
+                new LinkEngine.Embedded(),
+                RunSettings.DEFAULT_READY_TIMEOUT,
+                new RunSettings.Containers(RunSettings.RuntimeKind.SIMULATION, ImageSettings.none()),
+                jvmOptions,
+                SimulationOptions.DEFAULT);
+    }
+}

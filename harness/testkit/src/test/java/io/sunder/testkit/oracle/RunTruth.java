@@ -1,0 +1,67 @@
+package io.sunder.testkit.oracle;
+
+import io.sunder.testkit.oracle.SegmentJournal.FileChange;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The oracle's account of a run.
+ *
+ * @param records every value that was acknowledged or read
+ * @param steps every rewind of a consumer, and every skip of such a value
+ * @param hasGroups whether some consumers subscribe. Their steps at a rebalance or between transactions are not judged
+ */
+public record RunTruth(List<RecordFate> records, List<ConsumerStep> steps, boolean hasGroups) {
+    /** The state of a value at the end. If it has several copies, the first state that applies counts. */
+    public enum Survival {
+        /** The final leader has it, and has not aborted it. */
+        KEPT,
+        /** Retention, compaction or a deletion removed it from some replica, and was entitled to. */
+        CLEANED,
+        /** No client can tell the two apart: it was cleaned and truncated, or lost where a cleanup then removed all trace. */
+        CLEANED_OR_LOST,
+        LOST
+    }
+
+    /** What became of a value. {@code removal} is the strictest ruling on it, and is empty if it was never missing. */
+    public record RecordFate(
+            String partition, long value, boolean acknowledged, Survival survival, Optional<Truth> removal) {}
+
+    /**
+     * Two successive records of a consumer.
+     *
+     * @param event the index of the history event that completed the second poll
+     * @param fromOffset -1 after a seek to the beginning
+     * @param toOffset equal to {@code fromOffset} if the poll failed because the log was truncated
+     */
+    public record ConsumerStep(String partition, long event, long fromOffset, long toOffset, Truth truth) {
+        public boolean isRewind() {
+            return toOffset <= fromOffset;
+        }
+    }
+
+    /**
+     * Reads a run that was simulated with a {@link SegmentJournal}. It must have one controller, one log directory on
+     * each broker, no compression, and no reassignment or recreated topic.
+     */
+    public static RunTruth of(Path runDirectory, Path history) throws IOException {
+        Map<String, List<FileChange>> changes = SegmentJournal.read(runDirectory).stream()
+                .collect(Collectors.groupingBy(FileChange::partition, TreeMap::new, Collectors.toList()));
+        ControllerDecisions metadata = new ControllerDecisions(changes.remove(ControllerDecisions.PARTITION));
+        ClientOperations clients = new ClientOperations(history);
+        List<RecordFate> records = new ArrayList<>();
+        List<ConsumerStep> steps = new ArrayList<>();
+        changes.forEach((partition, ofPartition) -> {
+            PartitionTruth truth = new PartitionTruth(partition, new LogTree(ofPartition), metadata, clients);
+            records.addAll(truth.records());
+            steps.addAll(truth.steps());
+        });
+        return new RunTruth(records, steps, clients.hasGroups());
+    }
+}
