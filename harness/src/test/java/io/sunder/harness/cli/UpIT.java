@@ -122,7 +122,7 @@ class UpIT {
 
             assertEquals(0, ended.exitCode(), ended.output());
             String end = ended.output().substring(ended.output().lastIndexOf("VALID"));
-            assertThat(end.lines().count()).as(end).isLessThanOrEqualTo(15);
+            assertThat(end.lines().count()).as("one screen:%n%s", end).isLessThanOrEqualTo(24);
             assertThat(end).contains("check latest --verbose").doesNotContain("sunder>");
         }
     }
