@@ -241,8 +241,8 @@ class GuaranteesTest {
     }
 
     @Test
-void aRecordThatHadExpiredIsNotLostWhenAnElectionReusesItsOffset() {
- String history = UNCLEAN.replace("header", "header retention=limited retention-ms=%d") + """
+    void aRecordThatHadExpiredIsNotLostWhenAnElectionReusesItsOffset() {
+        String history = UNCLEAN.replace("header", "header retention=limited retention-ms=%d") + """
         controller: a 1 epoch=0 isr=1
         1: send a 10 @ 0
         @20s
@@ -254,9 +254,9 @@ void aRecordThatHadExpiredIsNotLostWhenAnElectionReusesItsOffset() {
         3: read a 0=11
         """;
 
- assertThat(check(history.formatted(1_000)).guarantees().records()).isEqualTo(new RecordCounts(2, 0, 0, 0));
- assertThat(check(history.formatted(60_000)).guarantees().records()).isEqualTo(new RecordCounts(2, 1, 0, 0));
-}
+        assertThat(check(history.formatted(1_000)).guarantees().records()).isEqualTo(new RecordCounts(2, 0, 0, 0));
+        assertThat(check(history.formatted(60_000)).guarantees().records()).isEqualTo(new RecordCounts(2, 1, 0, 0));
+    }
 
     @Test
     void anEndOffsetThatFallsIsAlsoStale() {

@@ -103,7 +103,8 @@ final class CleanupTruth {
     private long replacedNanos(Drop drop) {
         return tree.between(drop.entry().offset(), Long.MAX_VALUE).stream()
                 .filter(later -> later.content.key().equals(drop.entry().content.key()))
-                .filter(later -> later.isHeld(drop.node(), Math.max(drop.nanos() - 1, later.firstHeldNanos(drop.node()))))
+                .filter(later ->
+                        later.isHeld(drop.node(), Math.max(drop.nanos() - 1, later.firstHeldNanos(drop.node()))))
                 .mapToLong(later -> Math.max(later.visibleNanos(), later.committedNanos))
                 .min()
                 .orElse(LogEntry.NEVER);

@@ -1,5 +1,4 @@
 package io.sunder.testkit.oracle;
-import java.util.Collection;
 
 import static io.sunder.testkit.oracle.LogEntry.NEVER;
 
@@ -12,6 +11,7 @@ import io.sunder.testkit.oracle.RunTruth.RecordFate;
 import io.sunder.testkit.oracle.RunTruth.Survival;
 import io.sunder.testkit.oracle.Truth.Mechanism;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -123,7 +123,8 @@ final class PartitionTruth {
 
     /** Returns whether an entry that no consumer read was cleaned at an offset which a send may have had. */
     private boolean isObscured(Ack ack) {
-        Collection<LogEntry> rivals = ack.offset() < 0 ? tree.entries() : tree.between(ack.offset() - 1, ack.offset() + 1);
+        Collection<LogEntry> rivals =
+                ack.offset() < 0 ? tree.entries() : tree.between(ack.offset() - 1, ack.offset() + 1);
         return rivals.stream().anyMatch(rival -> rival.cleanup.isPresent() && !rival.read);
     }
 

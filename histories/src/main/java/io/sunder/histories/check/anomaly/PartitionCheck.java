@@ -298,8 +298,7 @@ public final class PartitionCheck {
     /** Returns whether every record below an offset may have been deleted when a reader missed it. */
     boolean mayBeLogStart(long offset, Absence absence) {
         IntPredicate retained = row -> isConsistent(row)
-                && skip(row, () -> Ruling.FORBIDDEN, offset, absence)
-                        .isForbidden();
+                && skip(row, () -> Ruling.FORBIDDEN, offset, absence).isForbidden();
         return records().firstBetween(0, offset, retained) == Records.NONE;
     }
 

@@ -129,7 +129,6 @@ final class Inputs {
                 .ofOffset(Event.UNKNOWN_OFFSET, EventIndex.NEVER - 1, EventIndex.NEVER)
                 .isForbidden();
         boolean continues = partition.index().knownEndOffset() > read.targetOffset()
-                || !rules.endOffsets().heldBack(read).isForbidden()
                 || partition.history().cluster().application().catchUp().stream()
                         .anyMatch(end -> end.value()
                                         .offsets()
@@ -137,6 +136,7 @@ final class Inputs {
                                 > read.targetOffset());
         return row -> truncated
                 || continues
+                || !rules.endOffsets().heldBack(row, read).isForbidden()
                 || partition.records().completed(row) == Records.NONE
                 || partition.records().completed(row) > read.requestEvent()
                 || rules.cleanup().mayHideCopy(row, read);

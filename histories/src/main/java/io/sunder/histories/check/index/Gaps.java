@@ -2,7 +2,6 @@ package io.sunder.histories.check.index;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * The offset ranges that readers of one partition skipped: within a poll, between two polls, or before their first
@@ -54,7 +53,6 @@ public final class Gaps {
             }
         }
     }
-
 
     public int size() {
         return kind.size();

@@ -34,11 +34,6 @@ public final class ObservedGroup {
         changedAt = event;
     }
 
-    /** Returns whether the history lacks commits that the client library made by itself. */
-    public boolean autoCommits() {
-        return autoCommits;
-    }
-
     /** Returns the name, which is empty if the history does not record it. */
     public String name() {
         return name;
