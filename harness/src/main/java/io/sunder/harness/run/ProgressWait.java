@@ -1,4 +1,5 @@
 package io.sunder.harness.run;
+import io.sunder.histories.history.NemesisEvent.PendingClient;
 
 import io.sunder.workloads.client.ClientProgress;
 import io.sunder.workloads.client.Clock;
@@ -33,12 +34,12 @@ final class ProgressWait {
         this.stopRequested = stopRequested;
     }
 
-    /** Waits, and describes the clients that have not advanced. */
-    List<String> await(ClientProgress progress) throws InterruptedException {
+    /** Waits, and returns the clients that have not advanced. */
+    List<PendingClient> await(ClientProgress progress) throws InterruptedException {
         int completed = 0;
         long lastAdvanceNanos = clock.nanoTime();
         while (true) {
-            List<String> pending = progress.pending();
+            List<PendingClient> pending = progress.pending();
             if (progress.completed() > completed) {
                 completed = progress.completed();
                 lastAdvanceNanos = clock.nanoTime();

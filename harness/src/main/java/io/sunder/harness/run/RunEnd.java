@@ -1,4 +1,6 @@
 package io.sunder.harness.run;
+import io.sunder.histories.history.NemesisEvent.ClientsAwaited;
+import io.sunder.histories.history.NemesisEvent.PendingClient;
 
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
@@ -190,10 +192,10 @@ final class RunEnd {
     private void awaitProgress() throws InterruptedException {
         journal.note(NoteKind.RECOVERED, List.of());
         console.progress("recovered; waiting for every client to advance");
-        List<String> pending = progress.await(workload.trackProgress());
+        List<PendingClient> pending = progress.await(workload.trackProgress());
         if (!stop.isRequested()) {
-            pending.forEach(client -> console.note("no progress after recovery: " + client));
-            journal.note(NoteKind.PROGRESS, pending);
+            pending.forEach(client -> console.note("no progress after recovery: " + client.describe()));
+            journal.recorder().record(new ClientsAwaited(pending));
         }
     }
 

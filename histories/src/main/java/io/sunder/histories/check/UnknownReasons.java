@@ -1,4 +1,5 @@
 package io.sunder.histories.check;
+import io.sunder.histories.history.NemesisEvent.PendingClient;
 
 import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.finding.Report;
@@ -29,8 +30,6 @@ import java.util.regex.Pattern;
 final class UnknownReasons {
     private static final int MAX_LISTED = 5;
 
-    /** A reader in the run's progress note, with the partitions from which it received nothing. */
-    private static final Pattern PENDING_READER = Pattern.compile("(?:consumer|group) .* \\((.+)\\)");
 
     private final HistoryIndex history;
     private final List<UnknownReason> reasons = new ArrayList<>();
@@ -136,19 +135,18 @@ final class UnknownReasons {
             history.progress().pendingClients().stream()
                     .filter(client -> !waitsBehindAllowedTransactions(client, checked.findings()))
                     .limit(MAX_LISTED)
-                    .forEach(client -> add(Kind.STALLED, "no progress after the cluster had recovered: " + client));
+                    .forEach(client -> add(Kind.STALLED, "no progress after the cluster had recovered: " + client.describe()));
         }
     }
 
     /** Returns whether the client is a reader, and each partition that it awaits has an allowed hanging transaction. */
-    private static boolean waitsBehindAllowedTransactions(String client, List<Findings> findings) {
+    private static boolean waitsBehindAllowedTransactions(PendingClient client, List<Findings> findings) {
         List<String> blocked = findings.stream()
                 .filter(found ->
                         found.kind() == AnomalyKind.HANGING_TRANSACTION && found.anomalyClass() == AnomalyClass.ALLOWED)
                 .flatMap(found -> found.byPartition().keySet().stream())
                 .toList();
-        Matcher reader = PENDING_READER.matcher(client);
-        return reader.matches() && blocked.containsAll(List.of(reader.group(1).split(", ")));
+        return client.reads() && blocked.containsAll(client.steps());
     }
 
     /** Requires an acknowledgement before the end of the last fault that took effect. */

@@ -1,4 +1,8 @@
 package io.sunder.histories.history;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import io.sunder.histories.history.NemesisEvent.PendingClient;
+import io.sunder.histories.history.NemesisEvent.ClientsAwaited;
 
 import io.sunder.histories.history.NemesisEvent.HarnessPause;
 import io.sunder.histories.history.NemesisEvent.Note;
@@ -28,7 +32,10 @@ final class EventJson {
 
     /** Other tools may have faults of these names, so an event is such a note only if it lists problems. */
     private static final Set<NoteKind> AMBIGUOUS_NOTES =
-            EnumSet.of(NoteKind.CLIENT, NoteKind.ALARM, NoteKind.WARNING, NoteKind.PROGRESS);
+            EnumSet.of(NoteKind.CLIENT, NoteKind.ALARM, NoteKind.WARNING);
+
+/** A pending client, as older recorders described it. */
+private static final Pattern CLIENT_TEXT = Pattern.compile("((consumer |group )?.*) \\((.+)\\)");
 
     private EventJson() {}
 
@@ -42,7 +49,7 @@ final class EventJson {
             return json;
         }
         ObjectNode fields = RecordJson.write(event).without("f");
-        if (event instanceof Note || event instanceof HarnessPause || event instanceof TraceCompleted) {
+        if (event instanceof Note || event instanceof ClientsAwaited || event instanceof HarnessPause || event instanceof TraceCompleted) {
             json.put("id", event.f()).put("phase", "note").putArray("targets");
             fields.remove("kind");
         } else if (fields.has("kind")) {
@@ -98,6 +105,10 @@ final class EventJson {
                     HarnessPause.class, NODES.objectNode().put("to", timeNanos).setAll(fields));
         } else if (f.equals(TraceCompleted.F) && value.has("checksum")) {
             return RecordJson.read(TraceCompleted.class, value);
+        } else if (f.equals(ClientsAwaited.F) && value.has("pending")) {
+            return RecordJson.read(ClientsAwaited.class, value);
+        } else if (f.equals(ClientsAwaited.F) && value.has("problems")) {
+            return Optional.of(new ClientsAwaited(strings(value.path("problems")).stream().map(EventJson::pendingClient).toList()));
         }
         Optional<NoteKind> note =
                 named(NoteKind.values(), f).filter(kind -> value.has("problems") || !AMBIGUOUS_NOTES.contains(kind));
@@ -109,6 +120,13 @@ final class EventJson {
         Optional<FaultEvent> fault =
                 value.hasNonNull("id") ? RecordJson.read(FaultEvent.class, completed(f, fields)) : Optional.empty();
         return fault.isPresent() ? fault : Optional.of(new NemesisEvent.Unpaired(f));
+    }
+
+    private static PendingClient pendingClient(String text) {
+        Matcher client = CLIENT_TEXT.matcher(text);
+        return client.matches()
+                ? new PendingClient(client.group(1), client.group(2) != null, List.of(client.group(3).split(", ")))
+                : new PendingClient(text, false, List.of());
     }
 
     /** Returns the fields of a fault's event as Sunder writes them. A blank text counts as missing. */

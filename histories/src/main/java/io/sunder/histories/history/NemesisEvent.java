@@ -9,7 +9,7 @@ import java.util.List;
 public sealed interface NemesisEvent extends RunEvent
         permits FaultEvent,
                 NemesisEvent.Note,
-                NemesisEvent.HarnessPause,
+                NemesisEvent.ClientsAwaited, NemesisEvent.HarnessPause,
                 NemesisEvent.TraceCompleted,
                 NemesisEvent.Unpaired {
     /** The subject of a {@link Note}. */
@@ -18,8 +18,7 @@ public sealed interface NemesisEvent extends RunEvent
         RECOVERY,
         /** The cluster has recovered, so stalls are measured from here. */
         RECOVERED,
-        /** The run has stopped waiting for the listed clients. */
-        PROGRESS,
+        
         /** The run was stopped early, perhaps before some faults were injected. */
         STOPPED,
         /** The run did not reach something that its scenario was meant to test. */
@@ -43,6 +42,37 @@ public sealed interface NemesisEvent extends RunEvent
         @Override
         public String f() {
             return jsonName(kind);
+        }
+    }
+
+    /** The run has stopped waiting for its clients. The listed ones had not advanced since the cluster recovered. */
+    record ClientsAwaited(List<PendingClient> pending) implements NemesisEvent {
+        static final String F = "progress";
+
+        public ClientsAwaited {
+            pending = List.copyOf(pending);
+        }
+
+        @Override
+        public String f() {
+            return F;
+        }
+    }
+
+    /**
+     * A client that has not advanced.
+     *
+     * @param reads whether it is a consumer or a group
+     * @param steps the partitions in which it has not advanced, or the transactional id under which it has not committed
+     */
+    record PendingClient(String name, boolean reads, List<String> steps) {
+        public PendingClient {
+            steps = List.copyOf(steps);
+        }
+
+        /** Returns a text such as {@code consumer 2 (orders-1)}. */
+        public String describe() {
+            return steps.isEmpty() ? name : name + " (" + String.join(", ", steps) + ")";
         }
     }
 

@@ -57,6 +57,7 @@ class EventJsonTest {
             Witnessed cut {'id':'f','targets':['2>1'],'phase':'witness','witness':'x','at-start':true}
             Ended cut {'id':'f','targets':[],'phase':'end','witness':'w','note':'n','error':'e','error-source':'cluster','heal-invoked':4}
             Note never-ready {'id':'never-ready','phase':'note','targets':[],'problems':['x']}
+            ClientsAwaited progress {'id':'progress','phase':'note','targets':[],'pending':[{'name':'x','reads':true,'steps':['a-0']}]}
             HarnessPause harness {'id':'harness','phase':'note','targets':[],'from':1,'to':5,'by':'x'}
             TraceCompleted trace {'id':'trace','phase':'note','targets':[],'checksum':'crc32c:0a1b2c3d'}
             """;
@@ -86,6 +87,7 @@ class EventJsonTest {
             kill     | {'id':1,'phase':'begin','targets':'n2','error':' '} | {'id':'1','targets':['n2'],'phase':'begin','effects':{'crash':[2]}}
             cut      | {'id':'f','phase':'witness','bytes':5}             | {'id':'f','targets':[],'phase':'witness','witness':'bytes 5'}
             client   | {'id':'f','phase':'end'}                           | {'id':'f','targets':[],'phase':'end'}
+            progress | {'phase':'note','problems':['group g (a-0, a-1)']} | {'id':'progress','phase':'note','targets':[],'pending':[{'name':'group g','reads':true,'steps':['a-0','a-1']}]}
             harness  | {'from':1}                                         | {'id':'harness','phase':'note','targets':[],'from':1,'to':7,'by':'the harness was paused'}
             """)
     void otherFormsAreCompleted(String f, String value, String completed) {

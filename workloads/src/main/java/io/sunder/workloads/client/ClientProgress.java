@@ -1,4 +1,5 @@
 package io.sunder.workloads.client;
+import io.sunder.histories.history.NemesisEvent.PendingClient;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -109,18 +110,13 @@ public final class ClientProgress {
         return clients.stream().mapToInt(client -> client.done.size()).sum();
     }
 
-    /** Describes each client that has not advanced everywhere, for example {@code consumer 2 (orders-1)}. */
-    public List<String> pending() {
+    /** Returns the clients that have not advanced everywhere. */
+    public List<PendingClient> pending() {
         // Producers come first: they can complete only after their partitions are marked as written.
         return clients.stream()
                 .sorted(Comparator.comparing(client -> client.reads))
-                .flatMap(client -> {
-                    List<String> steps =
-                            client.steps.stream().filter(client::isPending).toList();
-                    return steps.isEmpty()
-                            ? Stream.<String>empty()
-                            : Stream.of(client.name + " (" + String.join(", ", steps) + ")");
-                })
+                .map(client -> new PendingClient(client.name, client.reads, client.steps.stream().filter(client::isPending).toList()))
+                .filter(client -> !client.steps().isEmpty())
                 .toList();
     }
 }

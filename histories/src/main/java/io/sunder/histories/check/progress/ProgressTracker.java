@@ -1,4 +1,5 @@
 package io.sunder.histories.check.progress;
+import io.sunder.histories.history.NemesisEvent.PendingClient;
 
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
@@ -35,13 +36,13 @@ public final class ProgressTracker implements HistoryVisitor {
     private final StableOffsetProgress stableOffsets = new StableOffsetProgress(period);
 
     /** The clients that the run waited for in vain; absent if it did not wait. */
-    private Optional<List<String>> awaited = Optional.empty();
+    private Optional<List<PendingClient>> awaited = Optional.empty();
 
     /** The stalls that lasted until an outage was healed. */
     private final List<StalledService> duringOutage = new ArrayList<>();
 
     /** The clients that the run waited for in vain during an outage. */
-    private final List<String> awaitedDuringOutage = new ArrayList<>();
+    private final List<PendingClient> awaitedDuringOutage = new ArrayList<>();
 
     /** Whether a nemesis event does not say if it injects or heals a fault. */
     private boolean faultsUnknown;
@@ -145,10 +146,7 @@ public final class ProgressTracker implements HistoryVisitor {
     @Override
     public void nemesis(Event event) {
         NemesisEvent value = event.nemesis().orElse(null);
-        if (value instanceof NemesisEvent.Note note) {
-            if (note.kind() == NoteKind.PROGRESS) {
-                awaited = Optional.of(note.problems());
-            } else if (note.kind() == NoteKind.RECOVERED) {
+        if (value instanceof NemesisEvent.ClientsAwaited wait) { awaited = Optional.of(wait.pending()); } else if (value instanceof NemesisEvent.Note note) { if (note.kind() == NoteKind.RECOVERED) {
                 period.restart(event);
             }
         } else if (value != null && !(value instanceof NemesisEvent.TraceCompleted)) {
@@ -196,7 +194,7 @@ public final class ProgressTracker implements HistoryVisitor {
     }
 
     /** Returns the clients that had not advanced when the run stopped waiting for them. */
-    public List<String> pendingClients() {
+    public List<PendingClient> pendingClients() {
         return Stream.concat(awaitedDuringOutage.stream(), awaited.orElse(List.of()).stream())
                 .toList();
     }
