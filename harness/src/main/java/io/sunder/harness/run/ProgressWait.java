@@ -1,6 +1,6 @@
 package io.sunder.harness.run;
-import io.sunder.histories.history.NemesisEvent.PendingClient;
 
+import io.sunder.histories.history.NemesisEvent.PendingClient;
 import io.sunder.workloads.client.ClientProgress;
 import io.sunder.workloads.client.Clock;
 import java.time.Duration;

@@ -1,6 +1,4 @@
 package io.sunder.harness.run;
-import io.sunder.histories.history.NemesisEvent.ClientsAwaited;
-import io.sunder.histories.history.NemesisEvent.PendingClient;
 
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
@@ -11,7 +9,9 @@ import io.sunder.harness.report.Console;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.Node.Role;
+import io.sunder.histories.history.NemesisEvent.ClientsAwaited;
 import io.sunder.histories.history.NemesisEvent.NoteKind;
+import io.sunder.histories.history.NemesisEvent.PendingClient;
 import io.sunder.histories.history.RecoveryReport;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.workload.FinalReader;

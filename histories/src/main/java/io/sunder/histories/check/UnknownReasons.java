@@ -1,5 +1,4 @@
 package io.sunder.histories.check;
-import io.sunder.histories.history.NemesisEvent.PendingClient;
 
 import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.finding.Report;
@@ -9,6 +8,7 @@ import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
+import io.sunder.histories.history.NemesisEvent.PendingClient;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
@@ -18,8 +18,6 @@ import io.sunder.histories.verdict.UnknownReason.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Collects the reasons why a history cannot be valid even without a violation; see {@link UnknownReason.Kind}.
@@ -29,7 +27,6 @@ import java.util.regex.Pattern;
  */
 final class UnknownReasons {
     private static final int MAX_LISTED = 5;
-
 
     private final HistoryIndex history;
     private final List<UnknownReason> reasons = new ArrayList<>();
@@ -135,7 +132,8 @@ final class UnknownReasons {
             history.progress().pendingClients().stream()
                     .filter(client -> !waitsBehindAllowedTransactions(client, checked.findings()))
                     .limit(MAX_LISTED)
-                    .forEach(client -> add(Kind.STALLED, "no progress after the cluster had recovered: " + client.describe()));
+                    .forEach(client ->
+                            add(Kind.STALLED, "no progress after the cluster had recovered: " + client.describe()));
         }
     }
 

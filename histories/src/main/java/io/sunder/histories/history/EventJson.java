@@ -1,12 +1,10 @@
 package io.sunder.histories.history;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import io.sunder.histories.history.NemesisEvent.PendingClient;
-import io.sunder.histories.history.NemesisEvent.ClientsAwaited;
 
+import io.sunder.histories.history.NemesisEvent.ClientsAwaited;
 import io.sunder.histories.history.NemesisEvent.HarnessPause;
 import io.sunder.histories.history.NemesisEvent.Note;
 import io.sunder.histories.history.NemesisEvent.NoteKind;
+import io.sunder.histories.history.NemesisEvent.PendingClient;
 import io.sunder.histories.history.NemesisEvent.TraceCompleted;
 import io.sunder.histories.history.ObserverEvent.LocalStartOffsets;
 import io.sunder.histories.history.ObserverEvent.PartitionReports;
@@ -17,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -31,11 +31,10 @@ final class EventJson {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     /** Other tools may have faults of these names, so an event is such a note only if it lists problems. */
-    private static final Set<NoteKind> AMBIGUOUS_NOTES =
-            EnumSet.of(NoteKind.CLIENT, NoteKind.ALARM, NoteKind.WARNING);
+    private static final Set<NoteKind> AMBIGUOUS_NOTES = EnumSet.of(NoteKind.CLIENT, NoteKind.ALARM, NoteKind.WARNING);
 
-/** A pending client, as older recorders described it. */
-private static final Pattern CLIENT_TEXT = Pattern.compile("((consumer |group )?.*) \\((.+)\\)");
+    /** A pending client, as older recorders described it. */
+    private static final Pattern CLIENT_TEXT = Pattern.compile("((consumer |group )?.*) \\((.+)\\)");
 
     private EventJson() {}
 
@@ -49,7 +48,10 @@ private static final Pattern CLIENT_TEXT = Pattern.compile("((consumer |group )?
             return json;
         }
         ObjectNode fields = RecordJson.write(event).without("f");
-        if (event instanceof Note || event instanceof ClientsAwaited || event instanceof HarnessPause || event instanceof TraceCompleted) {
+        if (event instanceof Note
+                || event instanceof ClientsAwaited
+                || event instanceof HarnessPause
+                || event instanceof TraceCompleted) {
             json.put("id", event.f()).put("phase", "note").putArray("targets");
             fields.remove("kind");
         } else if (fields.has("kind")) {
@@ -108,7 +110,9 @@ private static final Pattern CLIENT_TEXT = Pattern.compile("((consumer |group )?
         } else if (f.equals(ClientsAwaited.F) && value.has("pending")) {
             return RecordJson.read(ClientsAwaited.class, value);
         } else if (f.equals(ClientsAwaited.F) && value.has("problems")) {
-            return Optional.of(new ClientsAwaited(strings(value.path("problems")).stream().map(EventJson::pendingClient).toList()));
+            return Optional.of(new ClientsAwaited(strings(value.path("problems")).stream()
+                    .map(EventJson::pendingClient)
+                    .toList()));
         }
         Optional<NoteKind> note =
                 named(NoteKind.values(), f).filter(kind -> value.has("problems") || !AMBIGUOUS_NOTES.contains(kind));
@@ -125,7 +129,10 @@ private static final Pattern CLIENT_TEXT = Pattern.compile("((consumer |group )?
     private static PendingClient pendingClient(String text) {
         Matcher client = CLIENT_TEXT.matcher(text);
         return client.matches()
-                ? new PendingClient(client.group(1), client.group(2) != null, List.of(client.group(3).split(", ")))
+                ? new PendingClient(
+                        client.group(1),
+                        client.group(2) != null,
+                        List.of(client.group(3).split(", ")))
                 : new PendingClient(text, false, List.of());
     }
 

@@ -9,7 +9,8 @@ import java.util.List;
 public sealed interface NemesisEvent extends RunEvent
         permits FaultEvent,
                 NemesisEvent.Note,
-                NemesisEvent.ClientsAwaited, NemesisEvent.HarnessPause,
+                NemesisEvent.ClientsAwaited,
+                NemesisEvent.HarnessPause,
                 NemesisEvent.TraceCompleted,
                 NemesisEvent.Unpaired {
     /** The subject of a {@link Note}. */
@@ -18,7 +19,7 @@ public sealed interface NemesisEvent extends RunEvent
         RECOVERY,
         /** The cluster has recovered, so stalls are measured from here. */
         RECOVERED,
-        
+
         /** The run was stopped early, perhaps before some faults were injected. */
         STOPPED,
         /** The run did not reach something that its scenario was meant to test. */

@@ -1,6 +1,6 @@
 package io.sunder.workloads.client;
-import io.sunder.histories.history.NemesisEvent.PendingClient;
 
+import io.sunder.histories.history.NemesisEvent.PendingClient;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 
 /**
  * Tracks which clients of a workload have advanced since the cluster recovered, so that the run can end as soon as all
@@ -115,7 +114,10 @@ public final class ClientProgress {
         // Producers come first: they can complete only after their partitions are marked as written.
         return clients.stream()
                 .sorted(Comparator.comparing(client -> client.reads))
-                .map(client -> new PendingClient(client.name, client.reads, client.steps.stream().filter(client::isPending).toList()))
+                .map(client -> new PendingClient(
+                        client.name,
+                        client.reads,
+                        client.steps.stream().filter(client::isPending).toList()))
                 .filter(client -> !client.steps().isEmpty())
                 .toList();
     }

@@ -1,11 +1,11 @@
 package io.sunder.workloads.workload;
-import io.sunder.histories.history.NemesisEvent.PendingClient;
 
 import static io.sunder.workloads.client.ScriptedConsumer.ends;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.histories.history.NemesisEvent.PendingClient;
 import io.sunder.workloads.client.CapturingProducer;
 import io.sunder.workloads.client.ClientProgress;
 import io.sunder.workloads.client.Clock;
@@ -101,13 +101,19 @@ class RunningWorkloadTest {
                 .with(GroupWorkload.STAY, Duration.ZERO))) {
             workload.start();
             ClientProgress progress = workload.trackProgress();
-            await().until(() -> progress.pending().stream().map(PendingClient::describe).toList().equals(List.of("group dummy.group.id (orders-0, orders-1)")));
+            await().until(() -> progress.pending().stream()
+                    .map(PendingClient::describe)
+                    .toList()
+                    .equals(List.of("group dummy.group.id (orders-0, orders-1)")));
             member.schedulePollTask(() -> {
                 member.updateBeginningOffsets(ends(0, 0));
                 member.rebalance(RECORDS.partitions());
                 member.addRecord(new ConsumerRecord<>("orders", 0, 0, new byte[0], RECORDS.encode(1)));
             });
-            await().until(() -> progress.pending().stream().map(PendingClient::describe).toList().equals(List.of("group dummy.group.id (orders-1)")));
+            await().until(() -> progress.pending().stream()
+                    .map(PendingClient::describe)
+                    .toList()
+                    .equals(List.of("group dummy.group.id (orders-1)")));
             member.schedulePollTask(
                     () -> member.addRecord(new ConsumerRecord<>("orders", 1, 0, new byte[0], RECORDS.encode(2))));
             await().until(() -> progress.pending().isEmpty());

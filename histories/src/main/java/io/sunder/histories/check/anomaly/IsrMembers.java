@@ -53,7 +53,7 @@ public final class IsrMembers {
                 && !timeline.mayBeRecovering(log.replica(), log.requestEvent(), log.event())
                 && partition
                         .rules()
-                        .losses()
+                        .replicaLosses()
                         .ofElectedReplica(log.replica(), commitment.event(), log.requestEvent())
                         .isForbidden();
     }

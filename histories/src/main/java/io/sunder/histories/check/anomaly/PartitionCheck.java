@@ -16,6 +16,7 @@ import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.Losses;
 import io.sunder.histories.check.rule.PartitionEvidence;
 import io.sunder.histories.check.rule.PartitionRules;
+import io.sunder.histories.check.rule.ReplicaLosses;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.PartitionTimeline;
@@ -143,6 +144,10 @@ public final class PartitionCheck {
 
     PartitionRules rules() {
         return rules;
+    }
+
+    ReplicaLosses replicaLosses() {
+        return rules.replicaLosses();
     }
 
     Losses losses() {

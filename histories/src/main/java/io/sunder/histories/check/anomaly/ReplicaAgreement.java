@@ -243,7 +243,7 @@ public final class ReplicaAgreement {
     }
 
     private Ruling outdated(ObservedLog log, long offset, long detectedEvent) {
-        return partition.losses().ofOutdatedReplica(log.replica(), offset, log.invoked(), detectedEvent);
+        return partition.replicaLosses().ofOutdatedReplica(log.replica(), offset, log.invoked(), detectedEvent);
     }
 
     /** Reports the first committed record of the clients that a replica lacks below its high watermark, if that is forbidden. */

@@ -6,7 +6,7 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.EpochDrop;
 import io.sunder.histories.check.index.ReplicaIndex.HighWatermarkDrop;
 import io.sunder.histories.check.index.ReplicaIndex.LostRecords;
-import io.sunder.histories.check.rule.Losses;
+import io.sunder.histories.check.rule.ReplicaLosses;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EpochFork;
 import io.sunder.histories.history.Contract.CleanupPolicy;
@@ -41,7 +41,7 @@ public final class ReplicaRegressions {
     }
 
     private static void reportDrop(PartitionFindings found, HighWatermarkDrop drop) {
-        Losses losses = found.partition().losses();
+        ReplicaLosses losses = found.partition().replicaLosses();
         Ruling truncated = losses.ofOutdatedReplica(
                 drop.replica(), drop.previous() - 1, drop.previousRequestEvent(), drop.event());
         Ruling lag = losses.ofLaggingHighWatermark(drop.replica(), drop.previous(), drop.previousEvent(), drop.event());
@@ -123,7 +123,7 @@ public final class ReplicaRegressions {
                         partition.records().value(candidate) == lost.values().getLong(first))
                 .findFirst();
         Ruling truncated = row.isPresent()
-                ? partition.losses().ofReplicaRecord(row.getAsInt(), lost.observedAt(), lost.event())
+                ? partition.replicaLosses().ofReplicaRecord(row.getAsInt(), lost.observedAt(), lost.event())
                 : partition.losses().ofOffset(offset, lost.observedAt(), lost.event());
         return truncated.or(() -> partition
                 .evidence()

@@ -1,5 +1,4 @@
 package io.sunder.histories.check.progress;
-import io.sunder.histories.history.NemesisEvent.PendingClient;
 
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.EventType;
@@ -8,6 +7,7 @@ import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.NemesisEvent;
 import io.sunder.histories.history.NemesisEvent.NoteKind;
+import io.sunder.histories.history.NemesisEvent.PendingClient;
 import io.sunder.histories.history.OpenOperation;
 import io.sunder.histories.history.PartitionIds;
 import java.util.ArrayList;
@@ -146,7 +146,10 @@ public final class ProgressTracker implements HistoryVisitor {
     @Override
     public void nemesis(Event event) {
         NemesisEvent value = event.nemesis().orElse(null);
-        if (value instanceof NemesisEvent.ClientsAwaited wait) { awaited = Optional.of(wait.pending()); } else if (value instanceof NemesisEvent.Note note) { if (note.kind() == NoteKind.RECOVERED) {
+        if (value instanceof NemesisEvent.ClientsAwaited wait) {
+            awaited = Optional.of(wait.pending());
+        } else if (value instanceof NemesisEvent.Note note) {
+            if (note.kind() == NoteKind.RECOVERED) {
                 period.restart(event);
             }
         } else if (value != null && !(value instanceof NemesisEvent.TraceCompleted)) {

@@ -3,6 +3,7 @@ package io.sunder.histories.check.rule;
 /** The rules for one partition. They share one committed prefix and one list of truncations. Not thread-safe. */
 public record PartitionRules(
         Losses losses,
+        ReplicaLosses replicaLosses,
         Rewinds rewinds,
         EndOffsetBounds endOffsets,
         Cleanup cleanup,
@@ -20,6 +21,7 @@ public record PartitionRules(
         Cleanup cleanup = new Cleanup(partition, deposed, truncations);
         return new PartitionRules(
                 losses,
+                new ReplicaLosses(partition, truncations, losses),
                 new Rewinds(partition, truncations, losses),
                 new EndOffsetBounds(partition, prefix, deposed, losses, cleanup),
                 cleanup,
