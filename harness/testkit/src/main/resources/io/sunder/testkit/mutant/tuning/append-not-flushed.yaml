@@ -3,7 +3,7 @@ about: >
   The only replica loses power, while the topic is flushed after every append. An early snapshot of the metadata lets
   the broker start again.
 topics:
-  - {name: orders, replicas: [[1]], config: {flush.messages: 1}}
+  - {name: orders, replication-factor: 1, replicas: [[1]], config: {flush.messages: 1}}
 properties: {metadata.log.max.snapshot.interval.ms: 1000}
 workload: {name: log, producers: 2, consumers: 1, rate: 50}
 time-limit: 7s
