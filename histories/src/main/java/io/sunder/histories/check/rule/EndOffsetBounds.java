@@ -133,18 +133,18 @@ public final class EndOffsetBounds {
     /** Returns whether the last leader's log may have had a record beyond the end offset of the final read. */
     public boolean mayBeBeyondEndOffset(int row, PartitionFinalRead read) {
         if (logEndedEvent.isEmpty()) {
-            logEndedEvent = OptionalLong.of(lastEndedAt(read.targetOffset()));
+            logEndedEvent = OptionalLong.of(lastEndedAt(read));
         }
         long seenEvent = partition.records().firstSeen(row);
         return seenEvent == Records.NONE || seenEvent >= logEndedEvent.getAsLong();
     }
 
-    /** Returns the latest event after which the last leader's log had nothing from an offset on, or {@link EventIndex#NONE}. */
-    private long lastEndedAt(long offset) {
+    /** Returns the latest event after which the leader that served a final read had nothing more, or {@link EventIndex#NONE}. */
+    private long lastEndedAt(PartitionFinalRead read) {
         PartitionTimeline timeline = partition.timeline();
         Optional<Election> last = timeline.elections().stream().reduce((earlier, later) -> later);
         if (timeline.phases().isEmpty()
-                || last.filter(election -> !election.wasObserved()).isPresent()) {
+                || last.filter(election -> !election.wasObserved() || election.observedEvent() > read.responseEvent()).isPresent()) {
             return EventIndex.NONE;
         }
         int leader = timeline.phases().get(timeline.phases().size() - 1).state().leader();
@@ -154,7 +154,7 @@ public final class EndOffsetBounds {
         return timeline.replicaReports().stream()
                 .filter(report -> report.isPolled()
                         && report.broker() == leader
-                        && report.logEnd() <= offset
+                        && report.logEnd() <= read.targetOffset()
                         && report.asOfEvent() >= ledEvent)
                 .mapToLong(report -> report.asOfEvent())
                 .max()
