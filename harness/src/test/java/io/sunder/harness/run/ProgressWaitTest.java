@@ -1,4 +1,5 @@
 package io.sunder.harness.run;
+import io.sunder.histories.history.NemesisEvent.PendingClient;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -14,7 +15,7 @@ class ProgressWaitTest {
 
     private final ClientProgress progress = new ClientProgress();
     private final ClientProgress.Client producer = progress.writer("producer 1", List.of("t-0", "t-1", "t-2"));
-    private List<String> pending = List.of();
+    private List<PendingClient> pending = List.of();
 
     /** Returns the seconds waited if the producer advances in the given partitions at the given seconds. */
     private long await(int stallLimitSeconds, Map<Long, String> advances) throws InterruptedException {
