@@ -240,23 +240,6 @@ class GuaranteesTest {
         assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(3, 1, 0, 0));
     }
 
-    @Test
-    void aRecordThatHadExpiredIsNotLostWhenAnElectionReusesItsOffset() {
-        String history = UNCLEAN.replace("header", "header retention=limited retention-ms=%d") + """
-        controller: a 1 epoch=0 isr=1
-        1: send a 10 @ 0
-        @20s
-        controller: a 1 epoch=0 isr=1
-        controller: a 2 epoch=1 isr=2
-        1: send a 11 @ 0
-        3: end a=1
-        3: assign-beginning a
-        3: read a 0=11
-        """;
-
-        assertThat(check(history.formatted(1_000)).guarantees().records()).isEqualTo(new RecordCounts(2, 0, 0, 0));
-        assertThat(check(history.formatted(60_000)).guarantees().records()).isEqualTo(new RecordCounts(2, 1, 0, 0));
-    }
 
     @Test
     void anEndOffsetThatFallsIsAlsoStale() {

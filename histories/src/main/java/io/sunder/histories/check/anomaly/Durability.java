@@ -111,9 +111,6 @@ public final class Durability {
 
     /** Decides on a record that was acknowledged before the final read, and that the final reader did not receive. */
     private Fate fateOfAbsent(PartitionFinalRead read, int row) {
-        if (wasDeletableBeforeTruncation(row)) {
-            return Fate.DELETED;
-        }
         long offset = records.offset(row);
         boolean readLater = records.lastRead(row) > read.requestEvent() && !isLost(row);
         if (offset >= read.targetOffset()) {
@@ -143,15 +140,6 @@ public final class Durability {
         };
     }
 
-    /** An election that reuses the offset of an expired record has not lost it. */
-    private boolean wasDeletableBeforeTruncation(int row) {
-        long event = isLost(row) && !partition.hasViolation(row)
-                ? partition.losses().untruncatedUntil(row)
-                : EventIndex.NEVER;
-        return records.completed(row) < event
-                && event != EventIndex.NEVER
-                && partition.rules().cleanup().deletion(row, Absence.by(event)).isPermitted();
-    }
 
     /** Returns whether another record that is not known to be lost was read at the same offset after an event. */
     private boolean isContested(int row, long event) {

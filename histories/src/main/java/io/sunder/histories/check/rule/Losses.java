@@ -52,14 +52,6 @@ public final class Losses {
                         : Ruling.FORBIDDEN);
     }
 
-    /** Returns an event before which no truncation removed a record, or {@link EventIndex#NEVER} if none can have. */
-    public long untruncatedUntil(int row) {
-        return truncations.all().stream()
-                .filter(truncation -> mayRemove(truncation, row, EventIndex.NEVER))
-                .mapToLong(truncation -> truncation.election().earliestEvent())
-                .min()
-                .orElse(EventIndex.NEVER);
-    }
 
     /** Returns whether the log that a truncation cut can have had a record, and the new log can have lacked it. */
     boolean mayRemove(Truncation truncation, int row, long detectedEvent) {
