@@ -101,6 +101,13 @@ final class LogTree {
                     .filter(other -> other.content.producer() == content.producer())
                     .takeWhile(other -> other.content.kind() == Kind.TRANSACTIONAL)
                     .forEach(other -> other.markers.add(entry));
+            // A cleanup may have removed records of the transaction while it was open.
+            drops.stream()
+                    .filter(drop -> drop.node() == node && !drop.fromTail())
+                    .map(Drop::entry)
+                    .filter(other -> other.content.producer() == content.producer()
+                            && other.content.kind() == Kind.TRANSACTIONAL && other.markers.isEmpty())
+                    .forEach(other -> other.markers.add(entry));
         }
         return entry;
     }
