@@ -1,4 +1,5 @@
 package io.sunder.histories.check;
+import io.sunder.histories.verdict.Verdict.Outcome;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -244,6 +245,29 @@ class RefutedCleanupTest extends HistoryCases {
 
         assertEquals(0, lost(history.formatted(2)));
         assertEquals(1, lost(history.formatted(1)));
+    }
+
+    @Test
+    void aSkipOfExpiredRecordsIsNoSkipOfThoseThatTakeTheirOffsetsLater() {
+        String history = """
+                header assignment=subscribe unclean-leader-election=true min-insync-replicas=1 retention-ms=1000
+                controller: a 1 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                controller: a 1 epoch=0 isr=1
+                1: send a 11 @ 1
+                2: subscribe t
+                2: read a 0=10
+                @%s
+                1: send a 12 @ 2
+                2: read a 2=12
+                controller: a 1 epoch=0 isr=1
+                controller: a 2 epoch=1 isr=2
+                1: send a 21 @ 1
+                @9s
+                1: send a 22 @ 2
+                """ + finalRead("2=22");
+        expectOutcome(Outcome.VALID, history.formatted("2s"));
+        expectOutcome(Outcome.INVALID, history.formatted("0.5s"));
     }
 
     private long lost(String history) {

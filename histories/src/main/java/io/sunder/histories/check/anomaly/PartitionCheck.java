@@ -283,7 +283,7 @@ public final class PartitionCheck {
                 .deletion(row, absence)
                 // A consumer resets its position only between polls.
                 .or(() -> absence.hole() ? Ruling.FORBIDDEN : lostPosition.get())
-                .or(() -> skipInAnotherLog(row, toOffset, absence.toEvent()));
+                .or(() -> skipInAnotherLog(row, toOffset, absence));
     }
 
     /**
@@ -309,15 +309,15 @@ public final class PartitionCheck {
 
     /**
      * Rules on a skip by a reader of another log than the record's. A truncation must have removed the record or the one
-     * that the reader received, and the reader's log must have had a marker or a compacted record at the skipped offset.
+     * that the reader received, and the reader's log must have had a marker or a cleaned record at the skipped offset.
      */
-    private Ruling skipInAnotherLog(int row, long toOffset, long detectedEvent) {
-        Ruling removal = losses().ofVisibleRecord(row, detectedEvent).or(() -> losses().ofRecordAt(toOffset));
+    private Ruling skipInAnotherLog(int row, long toOffset, Absence absence) { long detectedEvent = absence.toEvent(); Ruling removal = losses().ofVisibleRecord(row, detectedEvent).or(() -> losses().ofRecordAt(toOffset));
         if (removal.isForbidden() || evidence.mayHaveInvisibleOffsets()) {
             return removal;
         }
-        Ruling compaction = rules.cleanup().compactionOfAnother(row, detectedEvent);
-        return compaction.isStricterThan(removal) ? compaction : removal;
+        Ruling cleanup = rules.cleanup().compactionOfAnother(row, detectedEvent)
+    .or(() -> absence.hole() ? Ruling.FORBIDDEN : rules.cleanup().retention(records().offset(row), detectedEvent));
+ return cleanup.isStricterThan(removal) ? cleanup : removal;
     }
 
     /**
