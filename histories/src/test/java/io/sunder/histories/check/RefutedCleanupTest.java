@@ -270,6 +270,14 @@ class RefutedCleanupTest extends HistoryCases {
         expectOutcome(Outcome.INVALID, history.formatted("0.5s"));
     }
 
+    @Test
+    void everyReplicaMustBeEntitledToEmptyItsLog() {
+        String history = "header retention-ms=%d\n" + SENDS + "@2s\n" + finalRead(ALL) + replica(3, 3, "");
+        expect("valid", history.formatted(1000));
+        expect("invalid committed-truncation/violation*1", history.formatted(9000));
+        expect("valid", history.formatted(9000).replace("start=3 hw=3", "start=2 hw=3 2=12"));
+    }
+
     private long lost(String history) {
         return verdict(history).guarantees().records().lost();
     }

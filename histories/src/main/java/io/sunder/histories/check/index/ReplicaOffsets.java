@@ -10,6 +10,7 @@ public final class ReplicaOffsets {
     private final long requestEvent;
     private final long event;
     private final long start;
+private final long highWatermark;
     /** The first offset and the exclusive end of each range, ascending. */
     private final long[] bounds;
 
@@ -17,7 +18,7 @@ public final class ReplicaOffsets {
         ReplicaLogs read = response.replicaLogs();
         this.requestEvent = requestEvent;
         this.event = response.index();
-        this.start = read.start(log);
+        this.start = read.start(log); this.highWatermark = read.highWatermark(log);
         LongArrayList found = new LongArrayList(2);
         int end = read.recordEnd(log);
         int first = read.recordStart(log);
@@ -31,7 +32,8 @@ public final class ReplicaOffsets {
         this.bounds = found.toLongArray();
     }
 
-    long requestEvent() {
+    /** Returns the index of the event that invoked the read. */
+public long requestEvent() {
         return requestEvent;
     }
 
@@ -49,5 +51,15 @@ public final class ReplicaOffsets {
     public boolean has(long offset) {
         int found = Arrays.binarySearch(bounds, offset);
         return (found >= 0 ? found + 1 : -found - 1) % 2 == 1;
+    }
+
+    /** Returns the offset after the last record that the read found, or 0. */
+    public long endOffset() {
+        return bounds.length == 0 ? 0 : bounds[bounds.length - 1];
+    }
+
+    /** Returns whether the log started at its high watermark. A read of only the newest records would have begun lower. */
+    public boolean isEmptied() {
+        return bounds.length == 0 && 0 < highWatermark && highWatermark == start;
     }
 }
