@@ -67,6 +67,14 @@ class RewindsTest extends HistoryCases {
     }
 
     @Test
+    void aConsumerSkipsNothingAfterItsRewind() {
+        expectOfBoth(Outcome.VALID, "2: read a 3=23\n2: read a 4=24 5=25");
+        expectOfBoth(Outcome.INVALID, "2: read a 3=23\n2: read a 5=25");
+        expectOfBoth(Outcome.INVALID, "2: read a 3=23\n2: read a 6=26");
+        expectOfBoth(Outcome.INVALID, "2: read a 0=10\n2: read a 4=24");
+    }
+
+    @Test
     void theLogStartMayHaveAdvanced() {
         expectOutcome(
                 Outcome.VALID,

@@ -44,6 +44,10 @@ final class Reader {
         private long last = NO_OFFSET;
         private long highestOffset = NO_OFFSET;
         private long highestInPoll = NO_OFFSET;
+
+        /** The highest offset since the reader last went back between polls. The log beyond it may be another one now. */
+        private long highestSinceRewind = NO_OFFSET;
+
         private long event = Records.NONE;
         private int row = Records.NONE;
 
@@ -220,7 +224,8 @@ final class Reader {
             position.row = row;
             position.last = offset;
             position.highestOffset = Math.max(position.highestOffset, offset);
-            position.highestInPoll = Math.max(position.highestInPoll, offset);
+            position.highestSinceRewind = Math.max(position.highestSinceRewind, offset);
+position.highestInPoll = Math.max(position.highestInPoll, offset);
             position.event = event.index();
         }
         index.sawEndOffset(position.highestInPoll + 1);
@@ -255,7 +260,7 @@ final class Reader {
     private void step(PartitionIndex index, Position at, long offset, int row, Event event, boolean withinPoll) {
         boolean fresh = at.last == Position.NO_OFFSET;
         // a rebalance may have rewound the member
-        long highestOffset = inGroup && withinPoll ? at.highestInPoll : at.highestOffset;
+        long highestOffset = inGroup && withinPoll ? at.highestInPoll : at.highestSinceRewind;
         boolean fromBeginning = at.start == Start.BEGINNING;
         long seekEvent = fromBeginning ? at.startedAt : Records.NONE;
         if (fresh) {
@@ -269,7 +274,7 @@ final class Reader {
                             () -> at.event,
                             () -> at.highestOffset));
         }
-        if (!fresh && offset <= at.last) {
+        if (!fresh && offset <= at.last) { at.highestSinceRewind = withinPoll ? at.highestSinceRewind : offset;
             if ((offset > at.rewindOffset || at.truncated) && !withinPoll) {
                 return;
             }
