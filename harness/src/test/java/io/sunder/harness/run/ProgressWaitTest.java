@@ -1,8 +1,8 @@
 package io.sunder.harness.run;
-import io.sunder.histories.history.NemesisEvent.PendingClient;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.sunder.histories.history.NemesisEvent.PendingClient;
 import io.sunder.workloads.client.ClientProgress;
 import java.time.Duration;
 import java.util.List;

@@ -240,7 +240,6 @@ class GuaranteesTest {
         assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(3, 1, 0, 0));
     }
 
-
     @Test
     void anEndOffsetThatFallsIsAlsoStale() {
         String history = UNCLEAN + "controller: a 1 epoch=0 isr=1\n1: send a 10 @ 0\n5: end a=1\n"

@@ -1,8 +1,8 @@
 package io.sunder.histories.check;
-import io.sunder.histories.verdict.Verdict.Outcome;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;

@@ -106,7 +106,8 @@ final class LogTree {
                     .filter(drop -> drop.node() == node && !drop.fromTail())
                     .map(Drop::entry)
                     .filter(other -> other.content.producer() == content.producer()
-                            && other.content.kind() == Kind.TRANSACTIONAL && other.markers.isEmpty())
+                            && other.content.kind() == Kind.TRANSACTIONAL
+                            && other.markers.isEmpty())
                     .forEach(other -> other.markers.add(entry));
         }
         return entry;

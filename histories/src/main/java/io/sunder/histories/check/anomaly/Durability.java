@@ -5,9 +5,7 @@ import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.Records;
-import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.Ruling;
-import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.verdict.RecordCounts;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -139,7 +137,6 @@ public final class Durability {
             case FORBIDDEN -> readLater ? Fate.UNDECIDED : Fate.LOST;
         };
     }
-
 
     /** Returns whether another record that is not known to be lost was read at the same offset after an event. */
     private boolean isContested(int row, long event) {

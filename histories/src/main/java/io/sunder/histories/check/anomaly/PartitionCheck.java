@@ -311,13 +311,18 @@ public final class PartitionCheck {
      * Rules on a skip by a reader of another log than the record's. A truncation must have removed the record or the one
      * that the reader received, and the reader's log must have had a marker or a cleaned record at the skipped offset.
      */
-    private Ruling skipInAnotherLog(int row, long toOffset, Absence absence) { long detectedEvent = absence.toEvent(); Ruling removal = losses().ofVisibleRecord(row, detectedEvent).or(() -> losses().ofRecordAt(toOffset));
+    private Ruling skipInAnotherLog(int row, long toOffset, Absence absence) {
+        long detectedEvent = absence.toEvent();
+        Ruling removal = losses().ofVisibleRecord(row, detectedEvent).or(() -> losses().ofRecordAt(toOffset));
         if (removal.isForbidden() || evidence.mayHaveInvisibleOffsets()) {
             return removal;
         }
-        Ruling cleanup = rules.cleanup().compactionOfAnother(row, detectedEvent)
-    .or(() -> absence.hole() ? Ruling.FORBIDDEN : rules.cleanup().retention(records().offset(row), detectedEvent));
- return cleanup.isStricterThan(removal) ? cleanup : removal;
+        Ruling cleanup = rules.cleanup()
+                .compactionOfAnother(row, detectedEvent)
+                .or(() -> absence.hole()
+                        ? Ruling.FORBIDDEN
+                        : rules.cleanup().retention(records().offset(row), detectedEvent));
+        return cleanup.isStricterThan(removal) ? cleanup : removal;
     }
 
     /**

@@ -1,9 +1,4 @@
 package io.sunder.histories.check.anomaly;
-import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
-import io.sunder.histories.check.index.ReplicaOffsets;
-import io.sunder.histories.check.timeline.EventIndex;
-import io.sunder.histories.check.rule.Absence;
-import java.util.Optional;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
@@ -11,12 +6,17 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.EpochDrop;
 import io.sunder.histories.check.index.ReplicaIndex.HighWatermarkDrop;
 import io.sunder.histories.check.index.ReplicaIndex.LostRecords;
+import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
+import io.sunder.histories.check.index.ReplicaOffsets;
+import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.ReplicaLosses;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EpochFork;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
@@ -86,31 +86,49 @@ public final class ReplicaRegressions {
                 found.addAnomaly(
                         AnomalyKind.COMMITTED_TRUNCATION,
                         ruling(partition, truncation),
-                        () -> evidence(found, truncation, first)); } }
+                        () -> evidence(found, truncation, first));
+            }
+        }
         for (ObservedLog log : partition.index().replicas().logs()) {
             partition.index().replicas().readsAfter(log.replica(), EventIndex.NONE).stream()
                     .filter(ReplicaOffsets::isEmptied)
                     .flatMap(read -> emptiedTooEarly(found, log.replica(), read).stream())
                     .findFirst()
-                    .ifPresent(evidence -> found.addAnomaly(AnomalyKind.COMMITTED_TRUNCATION, Ruling.FORBIDDEN, () -> evidence));
+                    .ifPresent(evidence ->
+                            found.addAnomaly(AnomalyKind.COMMITTED_TRUNCATION, Ruling.FORBIDDEN, () -> evidence));
         }
     }
 
     /** Each replica deletes by itself, so it must have been entitled to the last record below its log start offset. */
-    private static Optional<AnomalyEvidence> emptiedTooEarly(PartitionFindings found, int replica, ReplicaOffsets read) {
+    private static Optional<AnomalyEvidence> emptiedTooEarly(
+            PartitionFindings found, int replica, ReplicaOffsets read) {
         PartitionCheck partition = found.partition();
         Absence absence = new Absence(OptionalInt.of(replica), read.requestEvent(), read.event(), false);
-        return partition.records().rowsBelow(read.start()).intStream()
-                .filter(row -> partition.records().sent(row) && partition.evidence().committedEvent(row) != EventIndex.NEVER)
-                .filter(row -> !partition.hasViolation(row) && !partition.reportedRecords().lost(row))
+        return partition
+                .records()
+                .rowsBelow(read.start())
+                .intStream()
+                .filter(row ->
+                        partition.records().sent(row) && partition.evidence().committedEvent(row) != EventIndex.NEVER)
+                .filter(row -> !partition.hasViolation(row)
+                        && !partition.reportedRecords().lost(row))
                 .filter(row -> !partition.timeline().mayHaveBeenRecreated(EventIndex.NONE, read.event()))
-                .filter(row -> partition.rules().cleanup().deletion(row, absence)
-                        .or(() -> partition.losses().ofRecordAt(partition.records().offset(row)))
+                .filter(row -> partition
+                        .rules()
+                        .cleanup()
+                        .deletion(row, absence)
+                        .or(() -> partition
+                                .losses()
+                                .ofRecordAt(partition.records().offset(row)))
                         .isForbidden())
-                .mapToObj(row -> found.evidence(partition.records().offset(row), row,
-                        "replica " + replica + " of " + partition.name() + " had deleted its whole log, up to offset " + read.start()
-                                + " (" + partition.at(read.event()) + "), although nothing entitled it to remove value " + partition.value(row),
-                        partition.evidence().committedEvent(row), read.event()))
+                .mapToObj(row -> found.evidence(
+                        partition.records().offset(row),
+                        row,
+                        "replica " + replica + " of " + partition.name() + " had deleted its whole log, up to offset "
+                                + read.start() + " (" + partition.at(read.event())
+                                + "), although nothing entitled it to remove value " + partition.value(row),
+                        partition.evidence().committedEvent(row),
+                        read.event()))
                 .findFirst();
     }
 

@@ -225,7 +225,7 @@ final class Reader {
             position.last = offset;
             position.highestOffset = Math.max(position.highestOffset, offset);
             position.highestSinceRewind = Math.max(position.highestSinceRewind, offset);
-position.highestInPoll = Math.max(position.highestInPoll, offset);
+            position.highestInPoll = Math.max(position.highestInPoll, offset);
             position.event = event.index();
         }
         index.sawEndOffset(position.highestInPoll + 1);
@@ -274,7 +274,8 @@ position.highestInPoll = Math.max(position.highestInPoll, offset);
                             () -> at.event,
                             () -> at.highestOffset));
         }
-        if (!fresh && offset <= at.last) { at.highestSinceRewind = withinPoll ? at.highestSinceRewind : offset;
+        if (!fresh && offset <= at.last) {
+            at.highestSinceRewind = withinPoll ? at.highestSinceRewind : offset;
             if ((offset > at.rewindOffset || at.truncated) && !withinPoll) {
                 return;
             }

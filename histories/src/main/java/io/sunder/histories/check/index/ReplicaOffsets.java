@@ -10,7 +10,7 @@ public final class ReplicaOffsets {
     private final long requestEvent;
     private final long event;
     private final long start;
-private final long highWatermark;
+    private final long highWatermark;
     /** The first offset and the exclusive end of each range, ascending. */
     private final long[] bounds;
 
@@ -18,7 +18,8 @@ private final long highWatermark;
         ReplicaLogs read = response.replicaLogs();
         this.requestEvent = requestEvent;
         this.event = response.index();
-        this.start = read.start(log); this.highWatermark = read.highWatermark(log);
+        this.start = read.start(log);
+        this.highWatermark = read.highWatermark(log);
         LongArrayList found = new LongArrayList(2);
         int end = read.recordEnd(log);
         int first = read.recordStart(log);
@@ -33,7 +34,7 @@ private final long highWatermark;
     }
 
     /** Returns the index of the event that invoked the read. */
-public long requestEvent() {
+    public long requestEvent() {
         return requestEvent;
     }
 

@@ -1,4 +1,5 @@
 package io.sunder.histories.check.rule;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.RisingOffsets;
@@ -10,8 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,11 +37,12 @@ public final class CommittedPrefix {
      *
      * @param sinceEvent only sends from this event on count, or all if it is {@link EventIndex#NONE}
      * @param requestedSinceEvent likewise for end offset requests
+     * @param electedEvent likewise for the reports of leaders
      * @param withSurvivors whether earlier records count if they survived
      */
-    record Scope(Level level, long sinceEvent, long requestedSinceEvent, boolean withSurvivors) {
+    record Scope(Level level, long sinceEvent, long requestedSinceEvent, long electedEvent, boolean withSurvivors) {
         static Scope all(Level level) {
-            return new Scope(level, EventIndex.NONE, EventIndex.NONE, true);
+            return new Scope(level, EventIndex.NONE, EventIndex.NONE, EventIndex.NONE, true);
         }
     }
 
@@ -84,22 +86,37 @@ public final class CommittedPrefix {
             }
         }
         RisingOffsets endOffsets = partition.index().endOffsets().requestedSince(scope.requestedSinceEvent);
+        if (scope.level != Level.REPLICATED) {
+            return List.of(ofRecords, endOffsets);
+        }
         // A follower can keep the high watermark of a truncated log for any length of time.
-        return scope.level == Level.REPLICATED && scope.sinceEvent == EventIndex.NONE
+        return scope.sinceEvent == EventIndex.NONE
                 ? List.of(
                         ofRecords,
                         endOffsets,
                         partition.index().replicas().highWatermarks(),
-                        reportedHighWatermarks(node -> true))
-                : List.of(ofRecords, endOffsets);
+                        reportedHighWatermarks(report -> true))
+                : List.of(
+                        ofRecords,
+                        endOffsets,
+                        reportedHighWatermarks(report -> isOfLeaderSince(report, scope.electedEvent)));
     }
 
-    /** Returns the high watermarks that the observer has from some brokers. A report does not identify a recreated topic. */
-    RisingOffsets reportedHighWatermarks(IntPredicate brokers) {
+    private boolean isOfLeaderSince(ReplicaReport report, long electedEvent) {
+        return report.isPolled()
+                && partition.timeline().phases().stream()
+                        .anyMatch(phase -> electedEvent <= phase.observedEvent()
+                                && phase.observedEvent() <= report.asOfEvent()
+                                && phase.state().leader() == report.broker()
+                                && phase.state().epoch() == report.epoch());
+    }
+
+    /** Returns the high watermarks in some of the observer's reports. A report does not identify a recreated topic. */
+    RisingOffsets reportedHighWatermarks(Predicate<ReplicaReport> selected) {
         RisingOffsets reported = new RisingOffsets();
         if (!partition.timeline().mayHaveBeenRecreated(EventIndex.NONE, EventIndex.NEVER)) {
             partition.timeline().replicaReports().stream()
-                    .filter(report -> report.highWatermark() > 0 && brokers.test(report.broker()))
+                    .filter(report -> report.highWatermark() > 0 && selected.test(report))
                     .forEach(report -> reported.addLater(report.highWatermark(), report.event()));
         }
         return reported;

@@ -144,7 +144,8 @@ public final class EndOffsetBounds {
         PartitionTimeline timeline = partition.timeline();
         Optional<Election> last = timeline.elections().stream().reduce((earlier, later) -> later);
         if (timeline.phases().isEmpty()
-                || last.filter(election -> !election.wasObserved() || election.observedEvent() > read.responseEvent()).isPresent()) {
+                || last.filter(election -> !election.wasObserved() || election.observedEvent() > read.responseEvent())
+                        .isPresent()) {
             return EventIndex.NONE;
         }
         int leader = timeline.phases().get(timeline.phases().size() - 1).state().leader();

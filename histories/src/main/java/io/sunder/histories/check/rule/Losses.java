@@ -52,7 +52,6 @@ public final class Losses {
                         : Ruling.FORBIDDEN);
     }
 
-
     /** Returns whether the log that a truncation cut can have had a record, and the new log can have lacked it. */
     boolean mayRemove(Truncation truncation, int row, long detectedEvent) {
         Election election = truncation.election();
@@ -351,19 +350,20 @@ public final class Losses {
     /** Returns the evidence for an offset that no truncation before an event can have revoked. */
     Scope scope(Level level, long offset, long event) {
         long sinceEvent = EventIndex.NONE;
-        long requestedSinceEvent = EventIndex.NONE;
+        long requestedSinceEvent = EventIndex.NONE; long electedEvent = EventIndex.NONE;
         boolean withSurvivors =
                 level == Level.REPLICATED; // a record can survive without the marker that made it visible
         for (Truncation truncation : truncations.lossy()) {
             if (truncation.covers(offset, EventIndex.NONE, event)) {
                 sinceEvent = Math.max(sinceEvent, truncation.latestEvent());
                 requestedSinceEvent = Math.max(requestedSinceEvent, truncation.servedUntilEvent());
-                withSurvivors &= !truncation.reversible();
+                electedEvent = Math.max(electedEvent, truncation.election().observedEvent());
+withSurvivors &= !truncation.reversible();
             }
         }
         return sinceEvent == EventIndex.NONE
                 ? Scope.all(level)
-                : new Scope(level, sinceEvent, requestedSinceEvent, withSurvivors);
+                : new Scope(level, sinceEvent, requestedSinceEvent, electedEvent, withSurvivors);
     }
 
     /**

@@ -1,4 +1,5 @@
 package io.sunder.histories.check.rule;
+import io.sunder.histories.check.index.ReplicaOffsets;
 
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.rule.LossyElections.Loss;
@@ -163,6 +164,11 @@ final class Truncations {
         Election election = timeline.elections().get(position);
         int node = election.to();
         long followedEvent = followedSince(position);
+        long readEndOffset = partition.index().replicas().readsAfter(node, followedEvent).stream()
+                .filter(read -> read.event() < election.earliestEvent()
+                        && !timeline.mayHaveLostLog(node, read.requestEvent(), election.observedEvent()))
+                .mapToLong(ReplicaOffsets::endOffset)
+                .reduce(0, Math::max);
         return timeline.replicaReports().stream()
                 .filter(report -> report.broker() == node)
                 .filter(report -> report.isPolled()
@@ -170,8 +176,7 @@ final class Truncations {
                                 && report.event() < election.earliestEvent()
                                 && !timeline.mayHaveLostLog(node, report.asOfEvent(), election.observedEvent())
                         : isStartOfEpoch(report, election))
-                .mapToLong(ReplicaReport::logEnd)
-                .reduce(0, Math::max);
+                .mapToLong(ReplicaReport::logEnd).reduce(readEndOffset, Math::max);
     }
 
     /** A restarted leader announces its old epoch again, with the records that it has written since. */
@@ -193,7 +198,7 @@ final class Truncations {
         }
         return Math.max(
                 partition.index().replicas().highWatermarkBefore(election.to(), election.earliestEvent()),
-                prefix.reportedHighWatermarks(node -> node == election.to()).highestBefore(election.earliestEvent()));
+                prefix.reportedHighWatermarks(report -> report.broker() == election.to()).highestBefore(election.earliestEvent()));
     }
 
     /** Returns the end of the records of earlier epochs in the final read, or 0 if it records no epochs. */
