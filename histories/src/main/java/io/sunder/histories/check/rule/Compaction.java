@@ -50,13 +50,16 @@ final class Compaction {
      *
      * @param offset the record's offset, or {@link Event#UNKNOWN_OFFSET} if it was in a log of which nothing is known
      * @param detectedEvent index of the event that shows the record missing
+     * @param heldEvent index of an event that preceded its removal
      * @param removedEvent index of an event by which it was removed
      */
-    Ruling ofRecord(int row, long offset, long detectedEvent, long removedEvent) {
-        Contract contract = partition.contract(records.invoked(row), removedEvent);
-        if (contract.cleanupPolicy() != CleanupPolicy.COMPACT) {
-            return Ruling.FORBIDDEN;
-        }
+    Ruling ofRecord(int row, long offset, long detectedEvent, long heldEvent, long removedEvent) {
+        return Ruling.anyOf(partition.contracts().between(heldEvent, removedEvent)
+                .filter(period -> period.contract().cleanupPolicy() == CleanupPolicy.COMPACT)
+                .map(period -> under(period.contract(), row, offset, detectedEvent, Math.min(removedEvent, period.untilEvent()))));
+    }
+
+    private Ruling under(Contract contract, int row, long offset, long detectedEvent, long removedEvent) {
         if (!partition.history().recordsSends()) {
             return SUPERSEDED; // the record may be a tombstone, or have a successor that the history lacks
         }
@@ -69,7 +72,7 @@ final class Compaction {
         }
 
         boolean superseded = offset == Event.UNKNOWN_OFFSET || successors.mayReplace(row, offset, removedEvent);
-        Ruling removal = superseded ? SUPERSEDED : expiredTombstone(row, offset, detectedEvent, removedEvent);
+        Ruling removal = superseded ? SUPERSEDED : expiredTombstone(contract, row, offset, detectedEvent, removedEvent);
         long lagMs = contract.lifetimes().uncompactedMs();
         Ruling byLag = ages.ofRemoval("min.compaction.lag.ms", lagMs, records.invoked(row), removedEvent);
         return byLag.isStricterThan(removal) ? byLag : removal;
@@ -80,7 +83,7 @@ final class Compaction {
         return Ruling.anyOf(IntStream.range(0, records.size())
                 .filter(other -> other != row && !records.failed(other) && records.invoked(other) < detectedEvent)
                 .filter(other -> records.offset(other) == records.offset(row) || partition.mayBeUnseen(other))
-                .mapToObj(other -> ofRecord(other, records.offset(other), detectedEvent, detectedEvent)));
+                .mapToObj(other -> ofRecord(other, records.offset(other), detectedEvent, records.invoked(other), detectedEvent)));
     }
 
     /** Under read_committed, a read proves the commit of a transaction whose outcome is unknown. */
@@ -92,13 +95,11 @@ final class Compaction {
                         && partition.contract().isolation() == Isolation.READ_COMMITTED);
     }
 
-    private Ruling expiredTombstone(int row, long offset, long detectedEvent, long removedEvent) {
+    private Ruling expiredTombstone(Contract contract, int row, long offset, long detectedEvent, long removedEvent) {
         return partition.isTombstone(row) && !hasOlderValue(row, offset, detectedEvent)
                 ? ages.ofRemoval(
                         "delete.retention.ms",
-                        partition
-                                .contract(records.invoked(row), removedEvent)
-                                .lifetimes()
+                        contract.lifetimes()
                                 .tombstoneMs(),
                         records.invoked(row),
                         removedEvent)

@@ -1,4 +1,5 @@
 package io.sunder.histories.check.rule;
+import io.sunder.histories.check.index.ReplicaOffsets;
 
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.OffsetRanges;
@@ -78,6 +79,30 @@ final class KeptRecords {
         }));
     }
 
+    /**
+     * Returns an event after which an offset left the logs, if all replicas still had it later than its write. One replica
+     * does not suffice, because it may adopt the log start offset of another, or copy that one's log.
+     */
+    long heldUntil(long offset, long sendEvent, Absence absence) {
+        Set<Integer> replicas = replicas();
+        if (!partition.contracts().changes() || replicas.size() < partition.contract().replicationFactor()) {
+            return sendEvent;
+        }
+        return replicas.stream()
+                .mapToLong(replica -> partition.index().replicas().readsAfter(replica, sendEvent).stream()
+                        .filter(read -> read.event() < absence.fromEvent() && read.has(offset))
+                        .mapToLong(ReplicaOffsets::requestEvent)
+                        .reduce(sendEvent, Math::max))
+                .min()
+                .orElse(sendEvent);
+    }
+
+    private Set<Integer> replicas() {
+        Set<Integer> replicas = new TreeSet<>(timeline.replicas());
+        partition.index().replicas().logs().stream().map(ObservedLog::replica).forEach(replicas::add);
+        return replicas;
+    }
+
     private Ruling onReplica(Term term, Claim claim) {
         if (term.node() < 0 ? allReplicasShow(claim) : replicaShows(term.node(), claim)) {
             return Ruling.FORBIDDEN;
@@ -106,9 +131,7 @@ final class KeptRecords {
                 + " does not record who led " + timeline.name());
     }
 
-    private boolean allReplicasShow(Claim claim) {
-        Set<Integer> replicas = new TreeSet<>(timeline.replicas());
-        partition.index().replicas().logs().stream().map(ObservedLog::replica).forEach(replicas::add);
+    private boolean allReplicasShow(Claim claim) { Set<Integer> replicas = replicas();
         return replicas.size() >= partition.contract().replicationFactor()
                 && replicas.stream().allMatch(replica -> replicaShows(replica, claim));
     }

@@ -39,11 +39,12 @@ final class Retention {
      * Rules on the deletion of an offset by an event.
      *
      * @param sendEvent index of an event that preceded its write, or {@link Records#NONE}
+     * @param heldEvent index of an event that preceded its deletion
      */
-    Ruling ofOffset(long offset, long sendEvent, long deadlineEvent) {
+    Ruling ofOffset(long offset, long sendEvent, long heldEvent, long deadlineEvent) {
         return Ruling.anyOf(partition
                 .contracts()
-                .between(sendEvent, deadlineEvent)
+                .between(heldEvent, deadlineEvent)
                 .filter(period -> period.contract().retention() == RecordRetention.LIMITED)
                 .map(period -> during(period, offset, sendEvent, deadlineEvent)));
     }

@@ -121,4 +121,9 @@ public final class ContractTimeline {
                 .max()
                 .orElseThrow();
     }
+
+    /** Returns whether more than one contract may have been in force. */
+    public boolean changes() {
+        return periods.size() > 1;
+    }
 }
