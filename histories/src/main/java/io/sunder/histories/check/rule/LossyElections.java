@@ -282,6 +282,11 @@ public final class LossyElections {
         return contracts.weakest().eligibleLeaderReplicas() ? minIsr(election) : 1;
     }
 
+    /** See {@link PowerFailures#durableEndOffset}. */
+    long durableEndOffset(Election election) {
+        return powerFailures.durableEndOffset(election);
+    }
+
     /** Returns the fault that may have removed records which an elected replica had appended. */
     Optional<RecordedFault> lostAppends(Election election) {
         return lostData(election.to(), election).filter(fault -> !powerFailures.keptAllAppends(election));

@@ -1,4 +1,6 @@
 package io.sunder.histories.check.rule;
+import io.sunder.histories.history.Contract.Acks;
+import java.util.stream.Stream;
 
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.ContractTimeline;
@@ -55,10 +57,7 @@ final class PowerFailures {
      * before it, or {@link EventIndex#NONE}.
      */
     long durableUntil(Election election) {
-        boolean neverFlushes = contracts
-                .between(EventIndex.NONE, election.observedEvent())
-                .allMatch(period -> period.contract().flushMessages() == Contract.NEVER_FLUSHED);
-        if (neverFlushes || election.afterMissedEpochs()) {
+if (!mayFlush(election)) {
             return EventIndex.NONE;
         }
         long inSyncEvent = timeline.inSyncUntil(election.to(), election);
@@ -68,41 +67,71 @@ final class PowerFailures {
                         .orElse(EventIndex.NONE);
     }
 
-    /** Finds the append that has fsynced the most records, among those that the replica certainly completed. */
+    /** Returns an offset below which an elected replica has kept its log, or 0. No earlier election may have cut that log. */
+    long durableEndOffset(Election election) {
+        return mayFlush(election)
+                ? evidence.map(partition -> lastFlush(partition, election, appended(partition, election)).endOffset).orElse(0L)
+                : 0;
+    }
+
+    private boolean mayFlush(Election election) {
+        return election.wasObserved() && !election.afterMissedEpochs()
+                && contracts.between(EventIndex.NONE, election.observedEvent())
+                        .anyMatch(period -> period.contract().flushMessages() != Contract.NEVER_FLUSHED);
+    }
+
+    /** The offsets that the append of a send has left fsynced. */
+    private record Flush(long endOffset, long sendEvent) {}
+
     private long durableUntil(PartitionEvidence partition, Election election, long inSyncEvent) {
         Records records = partition.records();
-        long intactEvent = intactSince(election);
-        int[] appended = IntStream.range(0, records.size())
-                .filter(row -> records.sent(row) && records.offset(row) != Event.UNKNOWN_OFFSET)
-                .filter(row -> records.invoked(row) > intactEvent && partition.committedEvent(row) < inSyncEvent)
-                .toArray();
-        long flushedEndOffset = 0;
-        long flushingSendEvent = EventIndex.NONE;
-        for (int row : appended) {
-            if (flushesEachAppend(records.invoked(row), election)) {
-                return inSyncEvent;
-            }
-            long maxUnflushed = flushMessages(records.invoked(row), appendedBy(partition, row, election)) - 1;
-            if (records.offset(row) + 1 - maxUnflushed > flushedEndOffset) {
-                flushedEndOffset = records.offset(row) + 1 - maxUnflushed;
-                flushingSendEvent = records.invoked(row);
-            }
+        int[] appended = appended(partition, election);
+        if (IntStream.of(appended).anyMatch(row -> flushesEachAppend(records.invoked(row), election))) {
+            return inSyncEvent;
         }
+        Flush flush = lastFlush(partition, election, appended);
         // What was committed before a record was sent has a lower offset.
-        long durableEvent = EventIndex.NONE;
+        return IntStream.of(appended)
+                .filter(row -> records.offset(row) <= flush.endOffset && records.invoked(row) <= flush.sendEvent)
+                .mapToLong(records::invoked)
+                .reduce(EventIndex.NONE, Math::max);
+    }
+
+    /** Finds the append that has fsynced the most records. */
+    private Flush lastFlush(PartitionEvidence partition, Election election, int[] appended) {
+        Records records = partition.records();
+        Flush last = new Flush(0, EventIndex.NONE);
         for (int row : appended) {
-            if (records.offset(row) <= flushedEndOffset && records.invoked(row) <= flushingSendEvent) {
-                durableEvent = Math.max(durableEvent, records.invoked(row));
+            long maxUnflushed = flushMessages(records.invoked(row), appendedBy(partition, row, election)) - 1;
+            if (records.offset(row) + 1 - maxUnflushed > last.endOffset) {
+                last = new Flush(records.offset(row) + 1 - maxUnflushed, records.invoked(row));
             }
         }
-        return durableEvent;
+        return last;
+    }
+
+    /** Returns the records that a replica has certainly appended since it last lost fsynced ones. */
+    private int[] appended(PartitionEvidence partition, Election election) {
+        Records records = partition.records();
+        long inSyncEvent = timeline.inSyncUntil(election.to(), election);
+        long intactEvent = intactSince(election);
+        boolean refetched = destructions(election).allMatch(fault -> !fault.effects().on(election.to(), Effect.CORRUPTION)
+                && timeline.rejoinedAfter(election.to(), fault) <= inSyncEvent);
+        boolean onlyLeader = contracts.weakest().replicationFactor() == 1 && !election.changesLeader();
+        return IntStream.range(0, records.size())
+                .filter(row -> records.sent(row) && records.offset(row) != Event.UNKNOWN_OFFSET)
+                .filter(row -> refetched || records.invoked(row) > intactEvent)
+                .filter(row -> partition.committedEvent(row) < inSyncEvent
+                        || (onlyLeader && records.ackedWithOffset(row) && partition.acks(row) != Acks.NONE
+                                && records.completed(row) < election.earliestEvent()))
+                .toArray();
     }
 
     /** A replica appends a record after its commit if it catches up later, or if it is moved. */
     private long appendedBy(PartitionEvidence partition, int row, Election election) {
         long sentEvent = partition.records().invoked(row);
         long committedEvent = partition.committedEvent(row);
-        boolean beforeCommit = timeline.wasInIsr(election.to(), sentEvent, committedEvent)
+        boolean beforeCommit = committedEvent < election.observedEvent() && sentEvent > intactSince(election) && timeline.wasInIsr(election.to(), sentEvent, committedEvent)
                 && !timeline.mayHaveBeenReassigned(sentEvent, election.observedEvent())
                 && partition
                         .nodes()
@@ -121,10 +150,12 @@ final class PowerFailures {
 
     /** Returns the end of the last fault that may have removed fsynced records, or {@link EventIndex#NONE}. */
     private long intactSince(Election election) {
+        return destructions(election).mapToLong(RecordedFault::endEventOrNever).reduce(EventIndex.NONE, Math::max);
+    }
+
+    private Stream<RecordedFault> destructions(Election election) {
         return faults.stream()
                 .filter(fault -> fault.beginIndex() < election.observedEvent())
-                .filter(fault -> destroysFlushed.test(election.to(), fault))
-                .mapToLong(RecordedFault::endEventOrNever)
-                .reduce(EventIndex.NONE, Math::max);
+                .filter(fault -> destroysFlushed.test(election.to(), fault));
     }
 }

@@ -78,7 +78,7 @@ final class Truncations {
             fromOffset = Math.max(fromOffset, Math.max(endOfEarlierEpochs(election), logEndOfElected(position)));
         }
         if (!reversible && IntStream.range(0, position).noneMatch(this::isLossy)) {
-            fromOffset = Math.max(fromOffset, highWatermarkOfElected(election));
+            fromOffset = Math.max(fromOffset, Math.max(highWatermarkOfElected(election), lossy.durableEndOffset(election)));
         }
         long servedUntilEvent = timeline.elections().subList(0, position + 1).stream()
                 .mapToLong(deposed::steppedDownBy)
