@@ -97,12 +97,34 @@ class RewindsTest extends HistoryCases {
     }
 
     @Test
-    void aMemberThatResetsToTheEarliestOffsetDoesNotJumpAhead() {
-        expectOutcome(
-                Outcome.INVALID,
-                history("2: read a 6=26")
-                        .replace(ASSIGNED, MEMBER)
-                        .replace("header", "header resets-to-earliest=true"));
+    void aMemberThatResetsToTheEarliestOffsetDoesNotPassTheDivergence() {
+        String member = history("2: read a %s").replace(ASSIGNED, MEMBER).replace("header", "header resets-to-earliest=true");
+        expectOutcome(Outcome.VALID, member.formatted("3=23"));
+        expectOutcome(Outcome.INVALID, member.formatted("4=24"));
+        expectOutcome(Outcome.INVALID, member.formatted("6=26"));
+    }
+
+    @Test
+    void anElectionBeforeTheConsumersLastRecordDoesNotMoveIt() {
+        String history = history("""
+                controller: a 2 epoch=1 isr=2,3
+                3: assign a
+                3: read a 5=25 6=26
+                controller: a 2 epoch=1 isr=2
+                1: send a 27 @ 7
+                3: read a 7=27
+                controller: a 2 epoch=1 isr=2
+                nemesis: kill f2 begin 2
+                nemesis: kill f2 witness gone
+                controller: a 3 epoch=2 isr=3
+                1: send a 37 @ 7
+                3: read a %s
+                nemesis: kill f2 end 2""")
+                .replace("controller: a 2 epoch=1 isr=1,2", "controller: a 3 epoch=2 isr=1,2,3")
+                .replace("8: end a=7", "8: end a=8")
+                .replace("4=24 5=25 6=26", "4=24 5=25 6=26 7=37");
+        expectOutcome(Outcome.VALID, history.formatted("7=37"));
+        expectOutcome(Outcome.INVALID, history.formatted("4=24"));
     }
 
     @Test

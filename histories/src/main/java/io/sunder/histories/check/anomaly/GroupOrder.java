@@ -1,4 +1,5 @@
 package io.sunder.histories.check.anomaly;
+import io.sunder.histories.check.rule.Rewinds.Rewind;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
@@ -131,14 +132,15 @@ public final class GroupOrder {
                 .or(() -> partition.mayBeLogStart(move.to(), absence(move))
                         ? partition.rules().commits().expiry(commit.existedEvent(), move.event())
                         : Ruling.FORBIDDEN)
-                .or(() -> {
-                    Ruling lostPosition = partition
-                            .losses()
-                            .ofPosition(commit.acknowledged(), commit.event(), move.event())
-                            .or(() -> partition.losses().ofPosition(move.from(), move.fromEvent(), move.event()));
-                    // A client library may have committed any offset that its member reached after the truncation.
-                    return progress.group().autoCommits() ? lostPosition : rewind(lostPosition, move);
-                });
+                .or(() -> lostPosition(commit.acknowledged(), commit.event(), move))
+                .or(() -> lostPosition(move.from(), move.fromEvent(), move));
+    }
+
+    /** A client library may have committed any offset that its member reached after the truncation. */
+    private Ruling lostPosition(long position, long positionEvent, Move move) {
+        return progress.group().autoCommits()
+                ? partition.losses().ofPosition(position, positionEvent, move.event())
+                : rewind(position, positionEvent, move);
     }
 
     private void checkRegression(Move move, int row, boolean rebalanced) {
@@ -156,15 +158,19 @@ public final class GroupOrder {
     private void wentBack(Move move, int row, boolean consequence) {
         found.add(
                 AnomalyKind.NONMONOTONIC_POLL,
-                rewind(partition.losses().ofPosition(move.from(), move.fromEvent(), move.event()), move),
+                rewind(move.from(), move.fromEvent(), move),
                 consequence,
                 () -> backwards(move, row));
     }
 
-    private Ruling rewind(Ruling lostPosition, Move move) {
+    private Ruling rewind(long position, long positionEvent, Move move) {
         IntList rows = records.rowsAt(move.to());
+        int row = rows.size() == 1 ? rows.getInt(0) : Records.NONE;
+        // After an aborted transaction, a member seeks to wherever it began.
+        boolean anywhere = !partition.contract().resetsToEarliest() || move.movable();
         return partition.rewind(
-                lostPosition, move.to(), rows.size() == 1 ? rows.getInt(0) : Records.NONE, move.event());
+                partition.losses().ofPosition(position, positionEvent, move.event()),
+                new Rewind(position, positionEvent, move.to(), row, move.event(), anywhere));
     }
 
     private void redelivered(Move move, int row) {

@@ -1,4 +1,5 @@
 package io.sunder.histories.check.anomaly;
+import io.sunder.histories.check.rule.Rewinds.Rewind;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
@@ -290,12 +291,11 @@ public final class PartitionCheck {
      * Rules on a reader that resumed at a lower offset.
      *
      * @param lostPosition the ruling on the reader's loss of its previous position
-     * @param row the record that it received there, or {@link Records#NONE} if that is not known
      */
-    Ruling rewind(Ruling lostPosition, long offset, int row, long detectedEvent) {
+Ruling rewind(Ruling lostPosition, Rewind step) {
         return lostPosition.isForbidden()
-                        || rules.rewinds().mayResumeAt(offset, row, detectedEvent)
-                        || mayBeLogStart(offset, Absence.by(detectedEvent))
+                        || rules.rewinds().isPossible(step)
+                        || mayBeLogStart(step.offset(), Absence.by(step.detectedEvent()))
                 ? lostPosition
                 : Ruling.FORBIDDEN;
     }

@@ -1,4 +1,5 @@
 package io.sunder.histories.check.anomaly;
+import io.sunder.histories.check.rule.Rewinds.Rewind;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
@@ -150,10 +151,7 @@ public final class PollOrder {
                         partition
                                 .losses()
                                 .ofPolledPosition(
-                                        step.process(), step.previousOffset() + 1, step.previousEvent(), step.event()),
-                        step.offset(),
-                        step.row(),
-                        step.event()),
+                                        step.process(), step.previousOffset() + 1, step.previousEvent(), step.event()), new Rewind(step.previousOffset() + 1, step.previousEvent(), step.offset(), step.row(), step.event(), true)),
                 consequence,
                 () -> regression(step, " (" + partition.at(step.previousEvent()) + ")", ""));
     }
@@ -184,7 +182,7 @@ public final class PollOrder {
                         .ofPolledPosition(read.process(), read.lastOffset() + 1, read.lastEvent(), read.event());
         found.addAnomaly(
                 AnomalyKind.NONMONOTONIC_POLL,
-                located ? partition.rewind(lostPosition, offset, Records.NONE, read.event()) : lostPosition,
+                located ? partition.rewind(lostPosition, new Rewind(read.lastOffset() + 1, read.lastEvent(), offset, Records.NONE, read.event(), true)) : lostPosition,
                 () -> found.evidence(offset, Records.NONE, text, read.lastEvent(), read.event())
                         .upTo(Math.max(offset, read.lastOffset())));
     }

@@ -1,4 +1,5 @@
 package io.sunder.histories.check.rule;
+import io.sunder.histories.history.Contract.CleanupPolicy;
 
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.EventIndex;
@@ -24,16 +25,32 @@ public final class Rewinds {
     }
 
     /**
-     * Returns whether a truncation can have moved a consumer to an offset.
+     * A consumer's step back.
      *
-     * @param row the record that the consumer received there, or {@link Records#NONE} if that is not known
-     * @param detectedEvent index of the event that shows the consumer at the offset
+     * @param position the offset after the last record that it had received or committed
+     * @param positionEvent index of the event that shows that position
+     * @param row the record that it received at {@code offset}, or {@link Records#NONE} if that is not known
+     * @param detectedEvent index of the event that shows it at {@code offset}
+     * @param mayResetToEnd whether its {@code auto.offset.reset} may be {@code latest}
      */
-    public boolean mayResumeAt(long offset, int row, long detectedEvent) {
+    public record Rewind(long position, long positionEvent, long offset, int row, long detectedEvent, boolean mayResetToEnd) {}
+
+    /** Returns whether a truncation that may have removed a consumer's position can have moved it to an offset. */
+    public boolean isPossible(Rewind step) {
+        long writtenAfterEvent = losses.sentBelow(step.position, step.positionEvent);
         return truncations.lossy().stream()
-                        .anyMatch(truncation -> truncation.covers(offset, EventIndex.NONE, detectedEvent)
-                                && !isOfOldLog(row, truncation))
-                || mayBeStableOffset(offset, detectedEvent);
+                        .anyMatch(truncation -> truncation.covers(step.offset, writtenAfterEvent, step.detectedEvent)
+                                && !isOfOldLog(step.row, truncation)
+                                && (step.mayResetToEnd || !divergesBelow(step.offset, truncation)))
+                || mayBeStableOffset(step.offset, step.detectedEvent);
+    }
+
+    /** Returns whether the record before an offset was written after a truncation, and in the log that it began. */
+    private boolean divergesBelow(long offset, Truncation truncation) {
+        return truncation.equals(truncations.lossy().get(truncations.lossy().size() - 1))
+                && partition.contract().cleanupPolicy() == CleanupPolicy.DELETE
+                && records.rowsAt(offset - 1).intStream()
+                        .anyMatch(row -> partition.survived(row) && records.invoked(row) > truncation.latestEvent());
     }
 
     /** Returns whether a record cannot be in the log that a truncation began. A follower may serve the old one for longer. */
