@@ -1,4 +1,5 @@
 package io.sunder.histories.check.anomaly;
+import org.jspecify.annotations.Nullable;
 
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.ClusterTimeline;
@@ -93,7 +94,9 @@ final class ProducerRules {
     /** Checks a batch that was appended by the time {@code appendedByMs}. */
     private void append(Appended next, long appendedByMs) {
         LogBatch batch = next.batch;
-        boolean mayBeForgotten = mayHaveExpired(batch.producerId(), appendedByMs);
+        // A marker does not restore the sequence number of a producer that has expired.
+        Appended previous = lastData.getOrDefault(batch.producerId(), last.get(batch.producerId()));
+        boolean mayBeForgotten = mayHaveExpired(previous, appendedByMs);
         Optional<LogBatch> original = Optional.of(batch)
                 .filter(data -> hasSequence(data) && data.checksum() != LogBatch.REWRITTEN)
                 .map(data -> written.putIfAbsent(
@@ -101,11 +104,10 @@ final class ProducerRules {
         if (original.isPresent()) {
             duplicate(original.get(), batch, mayBeForgotten);
         } else {
-            if (!mayBeForgotten) {
-                epochProblem(batch)
-                        .or(() -> sequenceProblem(next))
-                        .ifPresent(text -> add(AnomalyKind.NONMONOTONIC_SEND, Ruling.FORBIDDEN, batch, text));
-            }
+epochProblem(batch)
+                    .filter(text -> !mayHaveExpired(last.get(batch.producerId()), appendedByMs))
+                    .or(() -> mayBeForgotten ? Optional.empty() : sequenceProblem(next))
+                    .ifPresent(text -> add(AnomalyKind.NONMONOTONIC_SEND, Ruling.FORBIDDEN, batch, text));
             last.put(batch.producerId(), next);
             if (batch.type() != LogBatch.Type.CONTROL) {
                 lastData.put(batch.producerId(), next);
@@ -121,14 +123,10 @@ final class ProducerRules {
                 && !PartitionName.topicOf(partition).equals(ClusterTimeline.OFFSETS_TOPIC);
     }
 
-    /**
-     * A producer expires by the timestamp of its last batch, unless it has an open transaction. A marker does not restore
-     * the sequence number of a producer that has expired.
-     */
-    private boolean mayHaveExpired(long producerId, long byMs) {
-        Appended previous = lastData.getOrDefault(producerId, last.get(producerId));
+    /** A producer expires by the timestamp of its last batch, unless it has an open transaction. */
+    private boolean mayHaveExpired(@Nullable Appended previous, long byMs) {
         return previous != null
-                && !open.containsKey(producerId)
+                && !open.containsKey(previous.batch.producerId())
                 && byMs - previous.batch.timestampMs() >= contract.lifetimes().producerIdMs();
     }
 

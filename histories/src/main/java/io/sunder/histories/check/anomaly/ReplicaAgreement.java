@@ -105,23 +105,32 @@ public final class ReplicaAgreement {
                 .filter(fork ->
                         divergence.filter(lower -> lower.offset < fork.offset).isEmpty())
                 .or(() -> divergence)
-                .or(() -> otherLeaderEpoch(a, b));
+                .or(() -> otherWrite(a, b));
     }
 
-    /** Equal records are still different writes if different leaders appended them. */
-    private Optional<Difference> otherLeaderEpoch(ObservedLog a, ObservedLog b) {
-        Map<Long, Long> epochs = new HashMap<>();
-        a.batches().forEach(batch -> epochs.putIfAbsent(batch.firstOffset(), batch.leaderEpoch()));
+    /** Equal records are still different writes if different leaders appended them, or different producers sent them. */
+    private Optional<Difference> otherWrite(ObservedLog a, ObservedLog b) {
+        Map<Long, LogBatch> batches = new HashMap<>();
+        a.batches().forEach(batch -> batches.putIfAbsent(batch.firstOffset(), batch));
         for (LogBatch batch : b.batches()) {
-            Long epoch = epochs.remove(batch.firstOffset());
-            if (epoch != null && epoch != batch.leaderEpoch()) {
-                String text = "offset " + batch.firstOffset() + " of " + partition.name() + " has leader epoch " + epoch
-                        + " on replica " + a.replica() + " and " + batch.leaderEpoch() + " on replica " + b.replica();
+            LogBatch other = batches.remove(batch.firstOffset());
+            if (other != null && !origin(other).equals(origin(batch))) {
+                String text = "offset " + batch.firstOffset() + " of " + partition.name() + " has " + describe(other)
+                        + " on replica " + a.replica() + " and " + describe(batch) + " on replica " + b.replica();
                 return Optional.of(new Difference(
                         AnomalyKind.REPLICA_DIVERGENCE, a, b, batch.firstOffset(), OptionalLong.empty(), text));
             }
         }
         return Optional.empty();
+    }
+
+    private static List<Long> origin(LogBatch batch) {
+        return List.of(batch.leaderEpoch(), batch.producerId(), batch.producerEpoch(), batch.sequence());
+    }
+
+    private static String describe(LogBatch batch) {
+        return "leader epoch " + batch.leaderEpoch() + (batch.producerId() < 0 ? ""
+                : " (producer id " + batch.producerId() + ", epoch " + batch.producerEpoch() + ", sequence number " + batch.sequence() + ")");
     }
 
     private Optional<Difference> divergence(ObservedLog a, ObservedLog b) {
