@@ -139,6 +139,31 @@ class ChangingContractTest extends HistoryCases {
     }
 
     @Test
+    void aRevertedSettingExcusesNoRemovalOfWhatAllReplicasStillHad() {
+        String history = """
+                header replication-factor=3
+                controller: a 1 epoch=0 isr=1,2,3
+                contract: a %s
+                1: send a 10 of k @ 0
+                %s
+                @8s
+                %s
+                %s
+                9: end a=2
+                9: assign-beginning a
+                9: read a 1=11
+                """;
+        String successor = "1: send a 11 of k @ 1\n";
+        String reads = "5: replica 1 a start=0 hw=2 0=10 1=11\n5: replica 2 a start=0 hw=2 0=10 1=11\n";
+        String third = "5: replica 3 a start=0 hw=2 0=10 1=11";
+        for (String setting : List.of("retention-ms=5000", "cleanup-policy=compact")) {
+            expectOutcome(Outcome.INVALID, history.formatted(setting, successor, RESTORED + APPLIED, reads + third));
+            expectOutcome(Outcome.VALID, history.formatted(setting, successor, reads + third, RESTORED + APPLIED));
+        }
+        expectOutcome(Outcome.INVALID, history.formatted("cleanup-policy=compact", "", RESTORED + APPLIED, successor));
+    }
+
+    @Test
     void anInvalidChangeIsRejected() {
         HistoryException error =
                 assertThrows(HistoryException.class, () -> verdict("contract: a min-insync-replicas=0"));

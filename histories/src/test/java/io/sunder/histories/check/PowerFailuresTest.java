@@ -76,6 +76,17 @@ class PowerFailuresTest extends HistoryCases {
     }
 
     @Test
+    void theBoundHoldsForOverlappingSendsAndForAcksOne() {
+        String overlapping = "1: send a 10\n5: send a 11\n6: send a 12\n7: send a 13\n1: ok 0\n5: ok 1\n6: ok 2\n7: ok 3\n";
+        for (int kept : new int[] {1, 2}) {
+            Outcome expected = kept == 2 ? Outcome.VALID : Outcome.INVALID;
+            String history = history("flush-messages=3", "", "", POWER_LOSS, kept);
+            expectOutcome(expected, history.replaceAll("(?s)1: send a 10.*@ 3\n", overlapping));
+            expectOutcome(expected, history.replace("header", "header acks=1"));
+        }
+    }
+
+    @Test
     void otherFaultsAlsoRemoveFlushedRecords() {
         expectOutcome(Outcome.VALID, history("flush-messages=1", "", "", "crash=1,data-loss=1", 1));
     }

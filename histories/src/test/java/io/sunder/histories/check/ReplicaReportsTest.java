@@ -55,6 +55,19 @@ class ReplicaReportsTest extends HistoryCases {
     }
 
     @Test
+    void aLeaderKeepsWhatItHasCommittedInItsEpoch() {
+        expectOutcome(Outcome.VALID, history(UNCLEAN, "1", "", "observer: a 2 leo=1 hw=1 epoch=1"));
+        expectOutcome(Outcome.INVALID, history(UNCLEAN, "1", "", "observer: a 2 leo=3 hw=3 epoch=1"));
+        expectOutcome(Outcome.VALID, history(UNCLEAN, "1", "", "observer: a 1 leo=3 hw=3 epoch=1"));
+    }
+
+    @Test
+    void anElectedFollowerKeepsWhatWasReadFromIt() {
+        expectOutcome(Outcome.VALID, history(UNCLEAN, "1", "5: replica 2 a start=0 hw=1 0=10", ""));
+        expectOutcome(Outcome.INVALID, history(UNCLEAN, "1", "5: replica 2 a start=0 hw=1 end=2 0=10 1=11", ""));
+    }
+
+    @Test
     void aReportSaysNothingAboutALogThatAFaultHasShortenedSince() {
         String shortened = """
                 observer: a 2 leo=3 hw=3

@@ -133,6 +133,17 @@ class DumpRulesTest {
     }
 
     @Test
+    void aMarkerRenewsTheFenceOfAnOldProducer() throws IOException {
+        DumpText fenced = openTransaction().after(DAY).producerEpoch(1).abort(1, 4);
+        assertEquals(OUT_OF_ORDER, check(fenced.producerEpoch(0).transactional(2, 4, "late")));
+    }
+
+    @Test
+    void equalRecordsOfDifferentWritesDiverge() throws IOException {
+        assertEquals("invalid, violation 1 replica-divergence", check(twoBatches(), dump().producerEpoch(1).idempotent(0, 0).idempotent(1, 1)));
+    }
+
+    @Test
     void aProducerMayExpireBeforeItsNextBatch() throws IOException {
         assertEquals("valid", check(twoBatches().after(DAY).idempotent(2, 7)));
         assertEquals(
