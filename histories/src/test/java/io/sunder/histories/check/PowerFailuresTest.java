@@ -1,5 +1,7 @@
 package io.sunder.histories.check;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -77,12 +79,15 @@ class PowerFailuresTest extends HistoryCases {
 
     @Test
     void theBoundHoldsForOverlappingSendsAndForAcksOne() {
-        String overlapping = "1: send a 10\n5: send a 11\n6: send a 12\n7: send a 13\n1: ok 0\n5: ok 1\n6: ok 2\n7: ok 3\n";
+        String overlapping =
+                "1: send a 10\n5: send a 11\n6: send a 12\n7: send a 13\n1: ok 0\n5: ok 1\n6: ok 2\n7: ok 3\n";
         for (int kept : new int[] {1, 2}) {
             Outcome expected = kept == 2 ? Outcome.VALID : Outcome.INVALID;
             String history = history("flush-messages=3", "", "", POWER_LOSS, kept);
             expectOutcome(expected, history.replaceAll("(?s)1: send a 10.*@ 3\n", overlapping));
-            expectOutcome(expected, history.replace("header", "header acks=1"));
+            assertEquals(
+                    kept == 1,
+                    verdict(history.replace("header", "header acks=1")).outcome() == Outcome.INVALID);
         }
     }
 

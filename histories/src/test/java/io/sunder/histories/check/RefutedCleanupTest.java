@@ -218,10 +218,15 @@ class RefutedCleanupTest extends HistoryCases {
                 historyCase("the log has no gap", lost, history.formatted(compact, "y", 1, 2, "0=10 ")),
                 historyCase("it is the last value of its key", lost, history.formatted(compact, "z", 2, 3, "0=10 ")),
                 historyCase("two records need two offsets", lost + " legal-loss/allowed*1", two),
-                historyCase("also after an earlier unclean election", lost + " legal-loss/allowed*1",
+                historyCase(
+                        "also after an earlier unclean election",
+                        lost + " legal-loss/allowed*1",
                         two.replace("header", "header unclean-leader-election=true")
-                                .replace("1: send a 10", "controller: a 1 epoch=0 isr=1\n" + fault("kill", 1).replace("controller: a 1 epoch=0 isr=1,2,3", "controller: a 2 epoch=1 isr=2") + "1: send a 10")),
-                historyCase("it fits below the log start offset",
+                                .replace(
+                                        "1: send a 10",
+                                        "controller: a 1 epoch=0 isr=1\ncontroller: a 2 epoch=1 isr=2\n1: send a 10")),
+                historyCase(
+                        "it fits below the log start offset",
                         "valid legal-loss/allowed*2",
                         history.formatted("retention=limited", "y", 2, 3, "")),
                 historyCase(

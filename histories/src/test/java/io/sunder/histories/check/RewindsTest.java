@@ -98,7 +98,8 @@ class RewindsTest extends HistoryCases {
 
     @Test
     void aMemberThatResetsToTheEarliestOffsetDoesNotPassTheDivergence() {
-        String member = history("2: read a %s").replace(ASSIGNED, MEMBER).replace("header", "header resets-to-earliest=true");
+        String member =
+                history("2: read a %s").replace(ASSIGNED, MEMBER).replace("header", "header resets-to-earliest=true");
         expectOutcome(Outcome.VALID, member.formatted("3=23"));
         expectOutcome(Outcome.INVALID, member.formatted("4=24"));
         expectOutcome(Outcome.INVALID, member.formatted("6=26"));

@@ -140,7 +140,9 @@ class DumpRulesTest {
 
     @Test
     void equalRecordsOfDifferentWritesDiverge() throws IOException {
-        assertEquals("invalid, violation 1 replica-divergence", check(twoBatches(), dump().producerEpoch(1).idempotent(0, 0).idempotent(1, 1)));
+        assertEquals(
+                "invalid, violation 1 replica-divergence",
+                check(twoBatches(), dump().producerEpoch(1).idempotent(0, 0).idempotent(1, 1)));
     }
 
     @Test

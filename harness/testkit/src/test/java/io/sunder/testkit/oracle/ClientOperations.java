@@ -35,8 +35,8 @@ final class ClientOperations {
      */
     record Succession(String partition, Optional<Receipt> from, Optional<Receipt> to, long event, long nanos) {}
 
-    /** An injected fault, with the value of its first event. */
-    record InjectedFault(String kind, JsonNode value, long beginNanos, long endNanos) {
+    /** An injected fault, with the value of its first event. Without a witness, it may have failed before it took effect. */
+    record InjectedFault(String kind, JsonNode value, long beginNanos, long endNanos, boolean witnessed) {
         JsonNode effect(String name) {
             return value.path("effects").path(name);
         }
@@ -99,10 +99,12 @@ final class ClientOperations {
         String id = value.path("id").asString("");
         String phase = value.path("phase").asString("");
         if (phase.equals("begin")) {
-            faults.put(id, new InjectedFault(event.get("f").asString(), value, nanos(event), LogEntry.NEVER));
+            faults.put(id, new InjectedFault(event.get("f").asString(), value, nanos(event), LogEntry.NEVER, false));
         } else if (phase.equals("end")) {
             faults.computeIfPresent(
-                    id, (unused, begun) -> new InjectedFault(begun.kind, begun.value, begun.beginNanos, nanos(event)));
+                    id,
+                    (unused, begun) -> new InjectedFault(
+                            begun.kind, begun.value, begun.beginNanos, nanos(event), value.has("witness")));
         }
     }
 

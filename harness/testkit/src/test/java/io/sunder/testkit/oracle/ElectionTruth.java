@@ -9,6 +9,7 @@ import io.sunder.testkit.oracle.LogEntry.Removal;
 import io.sunder.testkit.oracle.Truth.Mechanism;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,10 +58,23 @@ final class ElectionTruth {
         return reigns.get(reigns.size() - 1).leader();
     }
 
+    /** A fault without a witness has ended a broker's process only if the broker registers again before its next crash. */
+    private boolean crashed(int node, InjectedFault fault) {
+        long registeredNanos = metadata.registeredAfter(node, fault.beginNanos());
+        return fault.crashes(node)
+                && (fault.witnessed()
+                        || (registeredNanos != NEVER
+                                && faults.stream()
+                                        .noneMatch(other -> other.witnessed()
+                                                && other.crashes(node)
+                                                && fault.beginNanos() < other.beginNanos()
+                                                && other.beginNanos() < registeredNanos)));
+    }
+
     /** Returns the fault that has ended a broker's process, if the broker has not registered again by a time. */
     Optional<InjectedFault> downBy(int node, long nanos) {
         return faults.stream()
-                .filter(fault -> fault.crashes(node) && fault.beginNanos() <= nanos)
+                .filter(fault -> crashed(node, fault) && fault.beginNanos() <= nanos)
                 .filter(fault -> nanos < metadata.registeredAfter(node, fault.beginNanos()))
                 .findFirst();
     }
@@ -113,6 +127,23 @@ final class ElectionTruth {
             }
             present = held;
         }
+    }
+
+    /**
+     * Records when a log branched off at or below a cleaned entry. That loses no record, but the position of a consumer that
+     * had read it. The branch shows in the first write of a later leader, or in the final log end offset.
+     */
+    void markBranch(LogEntry entry, LogTree tree) {
+        int epoch = tree.between(-1, entry.offset() + 1).stream()
+                .mapToInt(other -> other.content.epoch())
+                .filter(later -> later > entry.content.epoch())
+                .min()
+                .orElse(tree.endOffset(finalLeader()) <= entry.offset() ? Integer.MAX_VALUE : -1);
+        entry.branch = reigns.stream()
+                .filter(reign -> entry.cleanupBy(reign.nanos()).isPresent())
+                .filter(reign -> entry.content.epoch() < reign.first.epoch() && reign.first.epoch() <= epoch)
+                .map(reign -> new Removal(reign.nanos(), rule(reign, entry)))
+                .min(Comparator.comparing(removal -> removal.truth().isForbidden()));
     }
 
     /**
@@ -232,7 +263,7 @@ final class ElectionTruth {
         long since = inSyncNanos;
         return faults.stream()
                 .filter(fault ->
-                        fault.crashes(node) && since < fault.beginNanos() && fault.beginNanos() < reign.nanos())
+                        crashed(node, fault) && since < fault.beginNanos() && fault.beginNanos() < reign.nanos())
                 .toList();
     }
 }

@@ -78,6 +78,9 @@ final class LogEntry {
     /** The first time that retention, compaction or a deletion removed it from a replica, and was entitled to. */
     Optional<Removal> cleanup = Optional.empty();
 
+    /** The election that would have removed it, had a cleanup not done so before. */
+    Optional<Removal> branch = Optional.empty();
+
     /** After a compaction: when a later record of its key was committed, which may be too late. */
     long replacedNanos;
 
@@ -149,6 +152,12 @@ final class LogEntry {
     Optional<Truth> lossBy(long nanos) {
         return Truth.strictest(
                 losses.stream().filter(loss -> loss.nanos <= nanos).map(Removal::truth));
+    }
+
+    /** Like {@link #lossBy}, but also if the entry had been cleaned: its offset then left the log. */
+    Optional<Truth> truncationBy(long nanos) {
+        return lossBy(nanos)
+                .or(() -> branch.filter(removal -> removal.nanos <= nanos).map(Removal::truth));
     }
 
     @Override

@@ -54,6 +54,7 @@ final class PartitionTruth {
                 .filter(drop -> elections.downBy(drop.node(), drop.nanos()).isEmpty())
                 .forEach(cleanup::markCleaned);
         tree.entries().forEach(elections::markLosses);
+        tree.entries().forEach(entry -> elections.markBranch(entry, tree));
         clients.successions.stream()
                 .filter(step -> step.partition().equals(partition))
                 .forEach(this::judge);
@@ -179,20 +180,20 @@ final class PartitionTruth {
     private Optional<Truth> rewind(Succession step) {
         LogEntry last = entry(step.from().orElseThrow());
         if (step.to().isEmpty()) {
-            return last.lossBy(step.nanos())
+            return last.truncationBy(step.nanos())
                     .or(() -> tree.between(last.offset(), Long.MAX_VALUE).stream()
                             .filter(later -> later.visibleNanos() == NEVER)
-                            .flatMap(later -> later.lossBy(step.nanos()).stream())
+                            .flatMap(later -> later.truncationBy(step.nanos()).stream())
                             .findFirst())
                     .or(() -> Optional.of(Truth.forbidden("the leader still had " + last)));
         }
         LogEntry next = entry(step.to().get());
-        Optional<Truth> loss = last.lossBy(step.nanos());
+        Optional<Truth> loss = last.truncationBy(step.nanos());
         if (loss.isEmpty()) {
             return Optional.of(Truth.forbidden("the leader still had " + last));
         }
         boolean diverged = tree.between(-1, next.offset() + 1).stream()
-                .flatMap(entry -> entry.losses.stream())
+                .flatMap(entry -> Stream.concat(entry.losses.stream(), entry.branch.stream()))
                 .anyMatch(removal -> last.writtenNanos < removal.nanos() && removal.nanos() <= step.nanos());
         boolean ofOtherBranch = !next.isHeld(last.author, last.writtenNanos);
         boolean atStart =
@@ -225,7 +226,7 @@ final class PartitionTruth {
         Optional<Truth> cleanup = passed.cleanupBy(nanos).filter(unused -> passed.replacedNanos <= nanos);
         Stream<Optional<Truth>> branches = passed.isHeld(next.author, next.writtenNanos)
                 ? Stream.of(passed.lossBy(nanos).filter(Truth::isForbidden))
-                : Stream.of(passed.lossBy(nanos), next.lossBy(NEVER));
+                : Stream.of(passed.lossBy(nanos), next.truncationBy(NEVER));
         return Truth.mostLenient(Stream.concat(Stream.of(cleanup, lostCommit(passed, nanos)), branches)
                         .flatMap(Optional::stream))
                 .orElseGet(() -> Truth.forbidden("nothing had removed " + passed + " from the log of " + next));

@@ -1,5 +1,4 @@
 package io.sunder.histories.check.anomaly;
-import io.sunder.histories.check.rule.Rewinds.Rewind;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
@@ -11,6 +10,7 @@ import io.sunder.histories.check.index.GroupProgress.CommitAhead;
 import io.sunder.histories.check.index.GroupProgress.Move;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Absence;
+import io.sunder.histories.check.rule.Rewinds.Rewind;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -167,7 +167,9 @@ public final class GroupOrder {
         IntList rows = records.rowsAt(move.to());
         int row = rows.size() == 1 ? rows.getInt(0) : Records.NONE;
         // After an aborted transaction, a member seeks to wherever it began.
-        boolean anywhere = !partition.contract().resetsToEarliest() || move.movable();
+        boolean anywhere = !partition.contract().resetsToEarliest()
+                || partition.index().hasTransactions()
+                || (move.movable() && !progress.group().rebalancesRecorded());
         return partition.rewind(
                 partition.losses().ofPosition(position, positionEvent, move.event()),
                 new Rewind(position, positionEvent, move.to(), row, move.event(), anywhere));

@@ -1,5 +1,4 @@
 package io.sunder.histories.check.anomaly;
-import io.sunder.histories.check.rule.Rewinds.Rewind;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
@@ -18,6 +17,7 @@ import io.sunder.histories.check.rule.Losses;
 import io.sunder.histories.check.rule.PartitionEvidence;
 import io.sunder.histories.check.rule.PartitionRules;
 import io.sunder.histories.check.rule.ReplicaLosses;
+import io.sunder.histories.check.rule.Rewinds.Rewind;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.PartitionTimeline;
@@ -292,7 +292,7 @@ public final class PartitionCheck {
      *
      * @param lostPosition the ruling on the reader's loss of its previous position
      */
-Ruling rewind(Ruling lostPosition, Rewind step) {
+    Ruling rewind(Ruling lostPosition, Rewind step) {
         return lostPosition.isForbidden()
                         || rules.rewinds().isPossible(step)
                         || mayBeLogStart(step.offset(), Absence.by(step.detectedEvent()))

@@ -1,5 +1,4 @@
 package io.sunder.histories.check.anomaly;
-import io.sunder.histories.check.rule.Rewinds.Rewind;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
@@ -8,6 +7,7 @@ import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Rewinds.Rewind;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -151,7 +151,14 @@ public final class PollOrder {
                         partition
                                 .losses()
                                 .ofPolledPosition(
-                                        step.process(), step.previousOffset() + 1, step.previousEvent(), step.event()), new Rewind(step.previousOffset() + 1, step.previousEvent(), step.offset(), step.row(), step.event(), true)),
+                                        step.process(), step.previousOffset() + 1, step.previousEvent(), step.event()),
+                        new Rewind(
+                                step.previousOffset() + 1,
+                                step.previousEvent(),
+                                step.offset(),
+                                step.row(),
+                                step.event(),
+                                true)),
                 consequence,
                 () -> regression(step, " (" + partition.at(step.previousEvent()) + ")", ""));
     }
@@ -182,7 +189,17 @@ public final class PollOrder {
                         .ofPolledPosition(read.process(), read.lastOffset() + 1, read.lastEvent(), read.event());
         found.addAnomaly(
                 AnomalyKind.NONMONOTONIC_POLL,
-                located ? partition.rewind(lostPosition, new Rewind(read.lastOffset() + 1, read.lastEvent(), offset, Records.NONE, read.event(), true)) : lostPosition,
+                located
+                        ? partition.rewind(
+                                lostPosition,
+                                new Rewind(
+                                        read.lastOffset() + 1,
+                                        read.lastEvent(),
+                                        offset,
+                                        Records.NONE,
+                                        read.event(),
+                                        true))
+                        : lostPosition,
                 () -> found.evidence(offset, Records.NONE, text, read.lastEvent(), read.event())
                         .upTo(Math.max(offset, read.lastOffset())));
     }

@@ -1,5 +1,4 @@
 package io.sunder.histories.check.anomaly;
-import org.jspecify.annotations.Nullable;
 
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.ClusterTimeline;
@@ -16,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replays the batches of one log with the checks that a leader makes before it appends them (KIP-98; Kafka's
@@ -104,7 +104,7 @@ final class ProducerRules {
         if (original.isPresent()) {
             duplicate(original.get(), batch, mayBeForgotten);
         } else {
-epochProblem(batch)
+            epochProblem(batch)
                     .filter(text -> !mayHaveExpired(last.get(batch.producerId()), appendedByMs))
                     .or(() -> mayBeForgotten ? Optional.empty() : sequenceProblem(next))
                     .ifPresent(text -> add(AnomalyKind.NONMONOTONIC_SEND, Ruling.FORBIDDEN, batch, text));

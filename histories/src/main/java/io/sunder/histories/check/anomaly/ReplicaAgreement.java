@@ -129,8 +129,11 @@ public final class ReplicaAgreement {
     }
 
     private static String describe(LogBatch batch) {
-        return "leader epoch " + batch.leaderEpoch() + (batch.producerId() < 0 ? ""
-                : " (producer id " + batch.producerId() + ", epoch " + batch.producerEpoch() + ", sequence number " + batch.sequence() + ")");
+        return "leader epoch " + batch.leaderEpoch()
+                + (batch.producerId() < 0
+                        ? ""
+                        : " (producer id " + batch.producerId() + ", epoch " + batch.producerEpoch()
+                                + ", sequence number " + batch.sequence() + ")");
     }
 
     private Optional<Difference> divergence(ObservedLog a, ObservedLog b) {

@@ -166,17 +166,23 @@ public final class Cleanup {
     /** The order of the reads is arbitrary in a history without sends, which is assembled from the outputs of tools. */
     private Ruling ofCompaction(int row, long offset, Absence absence) {
         long heldEvent = kept.heldUntil(offset, records.invoked(row), absence);
-LongFunction<Ruling> entitlement = event -> compaction.ofRecord(row, offset, absence.toEvent(), heldEvent, event);
+        LongFunction<Ruling> entitlement =
+                event -> compaction.ofRecord(row, offset, absence.toEvent(), heldEvent, event);
         return partition.history().recordsSends()
                 ? kept.ruling(Removal.OF_RECORD, offset, records.invoked(row), absence, entitlement)
                 : entitlement.apply(absence.toEvent());
     }
 
-    private Ruling ofPrefix(long offset, long sendEvent, Absence absence) { long heldEvent = kept.heldUntil(offset, sendEvent, absence); return kept.ruling(Removal.OF_PREFIX,
+    private Ruling ofPrefix(long offset, long sendEvent, Absence absence) {
+        long heldEvent = kept.heldUntil(offset, sendEvent, absence);
+        return kept.ruling(
+                Removal.OF_PREFIX,
                 offset,
                 sendEvent,
                 absence,
-                event -> requested.ofOffset(offset, event).or(() -> retention.ofOffset(offset, sendEvent, heldEvent, event)));
+                event -> requested
+                        .ofOffset(offset, event)
+                        .or(() -> retention.ofOffset(offset, sendEvent, heldEvent, event)));
     }
 
     private Window window(int row, long knownOffset) {

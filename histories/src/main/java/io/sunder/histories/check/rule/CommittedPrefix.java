@@ -1,10 +1,10 @@
 package io.sunder.histories.check.rule;
-import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.RisingOffsets;
 import io.sunder.histories.check.index.RowsByOffset;
 import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.Event;
 import java.util.Comparator;
 import java.util.HashMap;

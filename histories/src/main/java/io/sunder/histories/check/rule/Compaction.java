@@ -54,9 +54,12 @@ final class Compaction {
      * @param removedEvent index of an event by which it was removed
      */
     Ruling ofRecord(int row, long offset, long detectedEvent, long heldEvent, long removedEvent) {
-        return Ruling.anyOf(partition.contracts().between(heldEvent, removedEvent)
+        return Ruling.anyOf(partition
+                .contracts()
+                .between(heldEvent, removedEvent)
                 .filter(period -> period.contract().cleanupPolicy() == CleanupPolicy.COMPACT)
-                .map(period -> under(period.contract(), row, offset, detectedEvent, Math.min(removedEvent, period.untilEvent()))));
+                .map(period -> under(
+                        period.contract(), row, offset, detectedEvent, Math.min(removedEvent, period.untilEvent()))));
     }
 
     private Ruling under(Contract contract, int row, long offset, long detectedEvent, long removedEvent) {
@@ -83,7 +86,8 @@ final class Compaction {
         return Ruling.anyOf(IntStream.range(0, records.size())
                 .filter(other -> other != row && !records.failed(other) && records.invoked(other) < detectedEvent)
                 .filter(other -> records.offset(other) == records.offset(row) || partition.mayBeUnseen(other))
-                .mapToObj(other -> ofRecord(other, records.offset(other), detectedEvent, records.invoked(other), detectedEvent)));
+                .mapToObj(other ->
+                        ofRecord(other, records.offset(other), detectedEvent, records.invoked(other), detectedEvent)));
     }
 
     /** Under read_committed, a read proves the commit of a transaction whose outcome is unknown. */
@@ -98,11 +102,7 @@ final class Compaction {
     private Ruling expiredTombstone(Contract contract, int row, long offset, long detectedEvent, long removedEvent) {
         return partition.isTombstone(row) && !hasOlderValue(row, offset, detectedEvent)
                 ? ages.ofRemoval(
-                        "delete.retention.ms",
-                        contract.lifetimes()
-                                .tombstoneMs(),
-                        records.invoked(row),
-                        removedEvent)
+                        "delete.retention.ms", contract.lifetimes().tombstoneMs(), records.invoked(row), removedEvent)
                 : Ruling.FORBIDDEN;
     }
 

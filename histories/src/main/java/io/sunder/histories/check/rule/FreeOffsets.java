@@ -53,7 +53,10 @@ final class FreeOffsets {
     }
 
     private boolean isPermanent(int row) {
-        return writtenEvent(row) != EventIndex.NEVER && truncations.lossy().stream().noneMatch(truncation -> truncation.covers(records.offset(row), records.invoked(row), EventIndex.NEVER));
+        return writtenEvent(row) != EventIndex.NEVER
+                && truncations.lossy().stream()
+                        .noneMatch(truncation ->
+                                truncation.covers(records.offset(row), records.invoked(row), EventIndex.NEVER));
     }
 
     /** Returns the first event that shows a record in the log, and beyond the reach of a clean election. */

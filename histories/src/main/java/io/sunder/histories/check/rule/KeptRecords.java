@@ -1,11 +1,11 @@
 package io.sunder.histories.check.rule;
-import io.sunder.histories.check.index.ReplicaOffsets;
 
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.OffsetRanges;
 import io.sunder.histories.check.index.PartitionIndex.ReaderSpan;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
+import io.sunder.histories.check.index.ReplicaOffsets;
 import io.sunder.histories.check.rule.ServingReplicas.Term;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.PartitionTimeline;
@@ -85,7 +85,8 @@ final class KeptRecords {
      */
     long heldUntil(long offset, long sendEvent, Absence absence) {
         Set<Integer> replicas = replicas();
-        if (!partition.contracts().changes() || replicas.size() < partition.contract().replicationFactor()) {
+        if (!partition.contracts().changes()
+                || replicas.size() < partition.contract().replicationFactor()) {
             return sendEvent;
         }
         return replicas.stream()
@@ -131,7 +132,8 @@ final class KeptRecords {
                 + " does not record who led " + timeline.name());
     }
 
-    private boolean allReplicasShow(Claim claim) { Set<Integer> replicas = replicas();
+    private boolean allReplicasShow(Claim claim) {
+        Set<Integer> replicas = replicas();
         return replicas.size() >= partition.contract().replicationFactor()
                 && replicas.stream().allMatch(replica -> replicaShows(replica, claim));
     }

@@ -222,7 +222,11 @@ public final class Losses {
      * @param detectedEvent index of the event that shows the consumer elsewhere
      */
     public Ruling ofPosition(long position, long positionEvent, long detectedEvent) {
-        return ofPosition(position, positionEvent, EventIndex.NONE, detectedEvent);
+        // A poll shows which of the records at that offset the consumer has received.
+        boolean polled = records.rowsAt(position - 1)
+                .intStream()
+                .anyMatch(row -> records.firstRead(row) == positionEvent && records.wasRead(row));
+        return ofPosition(position, positionEvent, polled ? positionEvent : EventIndex.NONE, detectedEvent);
     }
 
     /** Rules on the position at which the poll {@code pollEvent} left a consumer; see {@link #ofPosition}. */
@@ -350,7 +354,8 @@ public final class Losses {
     /** Returns the evidence for an offset that no truncation before an event can have revoked. */
     Scope scope(Level level, long offset, long event) {
         long sinceEvent = EventIndex.NONE;
-        long requestedSinceEvent = EventIndex.NONE; long electedEvent = EventIndex.NONE;
+        long requestedSinceEvent = EventIndex.NONE;
+        long electedEvent = EventIndex.NONE;
         boolean withSurvivors =
                 level == Level.REPLICATED; // a record can survive without the marker that made it visible
         for (Truncation truncation : truncations.lossy()) {
@@ -358,7 +363,7 @@ public final class Losses {
                 sinceEvent = Math.max(sinceEvent, truncation.latestEvent());
                 requestedSinceEvent = Math.max(requestedSinceEvent, truncation.servedUntilEvent());
                 electedEvent = Math.max(electedEvent, truncation.election().observedEvent());
-withSurvivors &= !truncation.reversible();
+                withSurvivors &= !truncation.reversible();
             }
         }
         return sinceEvent == EventIndex.NONE

@@ -1,6 +1,4 @@
 package io.sunder.histories.check.rule;
-import io.sunder.histories.history.Contract.Acks;
-import java.util.stream.Stream;
 
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.ContractTimeline;
@@ -9,12 +7,14 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.history.FaultEffects.Effect;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Derives from {@code flush.messages} which records a replica keeps in a power failure. An append fsyncs the whole log
@@ -57,7 +57,7 @@ final class PowerFailures {
      * before it, or {@link EventIndex#NONE}.
      */
     long durableUntil(Election election) {
-if (!mayFlush(election)) {
+        if (!mayFlush(election)) {
             return EventIndex.NONE;
         }
         long inSyncEvent = timeline.inSyncUntil(election.to(), election);
@@ -70,13 +70,16 @@ if (!mayFlush(election)) {
     /** Returns an offset below which an elected replica has kept its log, or 0. No earlier election may have cut that log. */
     long durableEndOffset(Election election) {
         return mayFlush(election)
-                ? evidence.map(partition -> lastFlush(partition, election, appended(partition, election)).endOffset).orElse(0L)
+                ? evidence.map(partition -> lastFlush(partition, election, appended(partition, election)).endOffset)
+                        .orElse(0L)
                 : 0;
     }
 
     private boolean mayFlush(Election election) {
-        return election.wasObserved() && !election.afterMissedEpochs()
-                && contracts.between(EventIndex.NONE, election.observedEvent())
+        return election.wasObserved()
+                && !election.afterMissedEpochs()
+                && contracts
+                        .between(EventIndex.NONE, election.observedEvent())
                         .anyMatch(period -> period.contract().flushMessages() != Contract.NEVER_FLUSHED);
     }
 
@@ -115,14 +118,17 @@ if (!mayFlush(election)) {
         Records records = partition.records();
         long inSyncEvent = timeline.inSyncUntil(election.to(), election);
         long intactEvent = intactSince(election);
-        boolean refetched = destructions(election).allMatch(fault -> !fault.effects().on(election.to(), Effect.CORRUPTION)
-                && timeline.rejoinedAfter(election.to(), fault) <= inSyncEvent);
+        boolean refetched = destructions(election)
+                .allMatch(fault -> !fault.effects().on(election.to(), Effect.CORRUPTION)
+                        && timeline.rejoinedAfter(election.to(), fault) <= inSyncEvent);
         boolean onlyLeader = contracts.weakest().replicationFactor() == 1 && !election.changesLeader();
         return IntStream.range(0, records.size())
                 .filter(row -> records.sent(row) && records.offset(row) != Event.UNKNOWN_OFFSET)
                 .filter(row -> refetched || records.invoked(row) > intactEvent)
                 .filter(row -> partition.committedEvent(row) < inSyncEvent
-                        || (onlyLeader && records.ackedWithOffset(row) && partition.acks(row) != Acks.NONE
+                        || (onlyLeader
+                                && records.ackedWithOffset(row)
+                                && partition.acks(row) != Acks.NONE
                                 && records.completed(row) < election.earliestEvent()))
                 .toArray();
     }
@@ -131,7 +137,9 @@ if (!mayFlush(election)) {
     private long appendedBy(PartitionEvidence partition, int row, Election election) {
         long sentEvent = partition.records().invoked(row);
         long committedEvent = partition.committedEvent(row);
-        boolean beforeCommit = committedEvent < election.observedEvent() && sentEvent > intactSince(election) && timeline.wasInIsr(election.to(), sentEvent, committedEvent)
+        boolean beforeCommit = committedEvent < election.observedEvent()
+                && sentEvent > intactSince(election)
+                && timeline.wasInIsr(election.to(), sentEvent, committedEvent)
                 && !timeline.mayHaveBeenReassigned(sentEvent, election.observedEvent())
                 && partition
                         .nodes()

@@ -1,8 +1,8 @@
 package io.sunder.histories.check.rule;
-import io.sunder.histories.history.Contract.CleanupPolicy;
 
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.Contract.CleanupPolicy;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -33,7 +33,8 @@ public final class Rewinds {
      * @param detectedEvent index of the event that shows it at {@code offset}
      * @param mayResetToEnd whether its {@code auto.offset.reset} may be {@code latest}
      */
-    public record Rewind(long position, long positionEvent, long offset, int row, long detectedEvent, boolean mayResetToEnd) {}
+    public record Rewind(
+            long position, long positionEvent, long offset, int row, long detectedEvent, boolean mayResetToEnd) {}
 
     /** Returns whether a truncation that may have removed a consumer's position can have moved it to an offset. */
     public boolean isPossible(Rewind step) {
@@ -49,7 +50,8 @@ public final class Rewinds {
     private boolean divergesBelow(long offset, Truncation truncation) {
         return truncation.equals(truncations.lossy().get(truncations.lossy().size() - 1))
                 && partition.contract().cleanupPolicy() == CleanupPolicy.DELETE
-                && records.rowsAt(offset - 1).intStream()
+                && records.rowsAt(offset - 1)
+                        .intStream()
                         .anyMatch(row -> partition.survived(row) && records.invoked(row) > truncation.latestEvent());
     }
 

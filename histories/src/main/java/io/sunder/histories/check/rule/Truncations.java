@@ -1,7 +1,7 @@
 package io.sunder.histories.check.rule;
-import io.sunder.histories.check.index.ReplicaOffsets;
 
 import io.sunder.histories.check.index.PartitionIndex;
+import io.sunder.histories.check.index.ReplicaOffsets;
 import io.sunder.histories.check.rule.LossyElections.Loss;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.EventIndex;
@@ -78,7 +78,8 @@ final class Truncations {
             fromOffset = Math.max(fromOffset, Math.max(endOfEarlierEpochs(election), logEndOfElected(position)));
         }
         if (!reversible && IntStream.range(0, position).noneMatch(this::isLossy)) {
-            fromOffset = Math.max(fromOffset, Math.max(highWatermarkOfElected(election), lossy.durableEndOffset(election)));
+            fromOffset =
+                    Math.max(fromOffset, Math.max(highWatermarkOfElected(election), lossy.durableEndOffset(election)));
         }
         long servedUntilEvent = timeline.elections().subList(0, position + 1).stream()
                 .mapToLong(deposed::steppedDownBy)
@@ -176,7 +177,8 @@ final class Truncations {
                                 && report.event() < election.earliestEvent()
                                 && !timeline.mayHaveLostLog(node, report.asOfEvent(), election.observedEvent())
                         : isStartOfEpoch(report, election))
-                .mapToLong(ReplicaReport::logEnd).reduce(readEndOffset, Math::max);
+                .mapToLong(ReplicaReport::logEnd)
+                .reduce(readEndOffset, Math::max);
     }
 
     /** A restarted leader announces its old epoch again, with the records that it has written since. */
@@ -198,7 +200,8 @@ final class Truncations {
         }
         return Math.max(
                 partition.index().replicas().highWatermarkBefore(election.to(), election.earliestEvent()),
-                prefix.reportedHighWatermarks(report -> report.broker() == election.to()).highestBefore(election.earliestEvent()));
+                prefix.reportedHighWatermarks(report -> report.broker() == election.to())
+                        .highestBefore(election.earliestEvent()));
     }
 
     /** Returns the end of the records of earlier epochs in the final read, or 0 if it records no epochs. */
