@@ -224,7 +224,7 @@ class RefutedCleanupTest extends HistoryCases {
                         two.replace("header", "header unclean-leader-election=true")
                                 .replace(
                                         "1: send a 10",
-                                        "controller: a 1 epoch=0 isr=1\ncontroller: a 2 epoch=1 isr=2\n1: send a 10")),
+                                        "controller: a 1 epoch=0 isr=1\ncontroller: a 2 epoch=1 isr=2\ncontroller: a 2 epoch=1 isr=1,2\n1: send a 10")),
                 historyCase(
                         "it fits below the log start offset",
                         "valid legal-loss/allowed*2",
@@ -283,6 +283,28 @@ class RefutedCleanupTest extends HistoryCases {
         expect("valid", history.formatted(1000));
         expect("invalid committed-truncation/violation*1", history.formatted(9000));
         expect("valid", history.formatted(9000).replace("start=3 hw=3", "start=2 hw=3 2=12"));
+    }
+
+    @Test
+    void aCompletedDeletionDoesNotCoverTheRecordsThatReuseItsOffsets() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1
+                controller: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                nemesis: delete-records f1 begin a effects record-deletion=a<2
+                nemesis: delete-records f1 witness moved
+                %s
+                controller: a 2 epoch=1 isr=2
+                controller: a 2 epoch=1 isr=1,2
+                1: send a 20 @ 0
+                1: send a 21 @ 1
+                1: send a 22 @ 2
+                %s
+                """ + finalRead("2=22");
+        String end = "nemesis: delete-records f1 end a";
+        expectOutcome(Outcome.INVALID, history.formatted(end, ""));
+        expectOutcome(Outcome.VALID, history.formatted("", end));
     }
 
     private long lost(String history) {

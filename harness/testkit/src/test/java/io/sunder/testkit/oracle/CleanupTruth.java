@@ -49,6 +49,21 @@ final class CleanupTruth {
         }
     }
 
+    /**
+     * Takes the first loss of an expired entry for its retention, if the log still continues beyond it. A follower whose empty
+     * log lies beyond the leader's starts again at the leader's log end offset, and so never gets such entries.
+     */
+    void markExpired(LogEntry entry) {
+        boolean continues = tree.between(-1, entry.offset() + 1).stream().noneMatch(other -> other.content.epoch() > entry.content.epoch());
+        entry.losses.stream().findFirst()
+                .filter(loss -> continues && loss.truth().isForbidden())
+                .flatMap(loss -> retention(new Drop(entry, entry.author, loss.nanos(), false, 0)).map(truth -> new Removal(loss.nanos(), truth)))
+                .ifPresent(removal -> {
+                    entry.losses.clear();
+                    mark(entry, removal);
+                });
+    }
+
     private static void mark(LogEntry entry, Removal removal) {
         if (entry.cleanupBy(removal.nanos()).isEmpty()) {
             entry.cleanup = Optional.of(removal);

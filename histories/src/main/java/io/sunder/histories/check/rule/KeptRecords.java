@@ -80,22 +80,26 @@ final class KeptRecords {
     }
 
     /**
-     * Returns an event after which an offset left the logs, if all replicas still had it later than its write. One replica
-     * does not suffice, because it may adopt the log start offset of another, or copy that one's log.
+     * Returns an event that preceded the removal of an offset: its send, or a later read that still found it. After an
+     * election one replica does not suffice, because it may adopt the log start offset of another, or copy its log.
      */
     long heldUntil(long offset, long sendEvent, Absence absence) {
-        Set<Integer> replicas = replicas();
-        if (!partition.contracts().changes()
-                || replicas.size() < partition.contract().replicationFactor()) {
+        if (!partition.contracts().changes()) {
             return sendEvent;
         }
-        return replicas.stream()
-                .mapToLong(replica -> partition.index().replicas().readsAfter(replica, sendEvent).stream()
-                        .filter(read -> read.event() < absence.fromEvent() && read.has(offset))
-                        .mapToLong(ReplicaOffsets::requestEvent)
-                        .reduce(sendEvent, Math::max))
-                .min()
-                .orElse(sendEvent);
+        boolean oneServer = absence.replica().isEmpty() && timeline.elections().isEmpty() && !partition.contract().followerReads();
+        long fetchedEvent = oneServer && records.at(offset) != Records.NONE ? records.fetchedAfter(records.at(offset)) : sendEvent;
+        Set<Integer> replicas = replicas();
+        long readEvent = replicas.size() < partition.contract().replicationFactor()
+                ? sendEvent
+                : replicas.stream()
+                        .mapToLong(replica -> partition.index().replicas().readsAfter(replica, sendEvent).stream()
+                                .filter(read -> read.event() < absence.fromEvent() && read.has(offset))
+                                .mapToLong(ReplicaOffsets::requestEvent)
+                                .reduce(sendEvent, Math::max))
+                        .min()
+                        .orElse(sendEvent);
+        return fetchedEvent < absence.fromEvent() ? Math.max(fetchedEvent, readEvent) : readEvent;
     }
 
     private Set<Integer> replicas() {

@@ -11,10 +11,10 @@ final class RequestedDeletions {
         this.partition = partition;
     }
 
-    /** Rules on the deletion of an offset by an event. */
-    Ruling ofOffset(long offset, long deadlineEvent) {
+    /** Rules on the deletion of an offset by an event. A completed request does not cover what is sent to its offsets after a truncation. */
+Ruling ofOffset(long offset, long sendEvent, long deadlineEvent) {
         long before =
-                partition.history().faults().deletedBefore(partition.index().name(), deadlineEvent);
+                partition.history().faults().deletedBefore(partition.index().name(), sendEvent, deadlineEvent);
         return offset < before
                 ? Ruling.permitted("delete-records: the records before offset " + before + " were deleted on request")
                 : Ruling.FORBIDDEN;

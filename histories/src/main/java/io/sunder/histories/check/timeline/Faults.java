@@ -259,11 +259,16 @@ public final class Faults {
 
     /** Returns the highest offset below which faults that began before an event may have deleted a partition's records, or 0. */
     public long deletedBefore(String partition, long event) {
+        return deletedBefore(partition, EventIndex.NONE, event);
+    }
+
+    /** Like {@link #deletedBefore(String, long)}, without the deletions that had taken effect and ended before {@code sinceEvent}. */
+    public long deletedBefore(String partition, long sinceEvent, long event) {
         long offset = 0;
         for (Collection<RecordedFault> faults : List.of(ended, active.values())) {
             for (RecordedFault fault : faults) {
-                offset = fault.beginIndex() < event
-                        ? Math.max(offset, fault.effects().deletedBefore(partition))
+                boolean over = fault.witness().isPresent() && fault.endEventOrNever() < sinceEvent;
+offset = fault.beginIndex() < event && !over ? Math.max(offset, fault.effects().deletedBefore(partition))
                         : offset;
             }
         }
