@@ -43,7 +43,7 @@ class ProgressWaitTest {
     void outlastsTheStallLimitIfOnlySomeAdvance() throws InterruptedException {
         producer.advanced("t-1"); // before the recovery, so it does not count
         assertEquals(61, await(50, Map.of(0L, "t-0", 1L, "t-2")));
-        assertEquals(List.of("producer 1 (t-1)"), pending);
+        assertEquals(List.of(new PendingClient("producer 1", false, List.of("t-1"))), pending);
     }
 
     @Test

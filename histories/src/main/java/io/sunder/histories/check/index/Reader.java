@@ -48,6 +48,8 @@ final class Reader {
         /** The highest offset since the reader last went back between polls. The log beyond it may be another one now. */
         private long highestSinceRewind = NO_OFFSET;
 
+private int highestRow = Records.NONE;
+
         private long event = Records.NONE;
         private int row = Records.NONE;
 
@@ -223,7 +225,8 @@ final class Reader {
             delay.received(row);
             position.row = row;
             position.last = offset;
-            position.highestOffset = Math.max(position.highestOffset, offset);
+            position.highestRow = offset > position.highestOffset ? row : position.highestRow;
+position.highestOffset = Math.max(position.highestOffset, offset);
             position.highestSinceRewind = Math.max(position.highestSinceRewind, offset);
             position.highestInPoll = Math.max(position.highestInPoll, offset);
             position.event = event.index();
@@ -259,8 +262,11 @@ final class Reader {
 
     private void step(PartitionIndex index, Position at, long offset, int row, Event event, boolean withinPoll) {
         boolean fresh = at.last == Position.NO_OFFSET;
-        // a rebalance may have rewound the member
-        long highestOffset = inGroup && withinPoll ? at.highestInPoll : at.highestSinceRewind;
+        // A reader may jump over what it had received before it went back, unless those offsets have other records now.
+ boolean replaced = !fresh && (index.records().conflicting(row) || index.records().conflicting(at.highestRow));
+ long passedOffset = replaced ? at.highestSinceRewind : at.highestOffset;
+ // a rebalance may have rewound the member
+ long highestOffset = inGroup && withinPoll ? at.highestInPoll : passedOffset;
         boolean fromBeginning = at.start == Start.BEGINNING;
         long seekEvent = fromBeginning ? at.startedAt : Records.NONE;
         if (fresh) {
