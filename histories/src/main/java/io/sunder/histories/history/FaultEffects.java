@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -246,6 +247,18 @@ public final class FaultEffects {
         return affected.getOrDefault(effect, List.of()).stream()
                 .map(Integer::valueOf)
                 .toList();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof FaultEffects effects
+                && affected.equals(effects.affected)
+                && deletedBefore.equals(effects.deletedBefore);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(affected, deletedBefore);
     }
 
     @Override

@@ -162,7 +162,8 @@ class ChangingContractTest extends HistoryCases {
         }
         expectOutcome(Outcome.INVALID, history.formatted("cleanup-policy=compact", "", RESTORED + APPLIED, successor));
         String consumer = "2: assign a\n2: read a 0=10 1=11";
-        expectOutcome(Outcome.INVALID, history.formatted("cleanup-policy=compact", successor, RESTORED + APPLIED, consumer));
+        expectOutcome(
+                Outcome.INVALID, history.formatted("cleanup-policy=compact", successor, RESTORED + APPLIED, consumer));
     }
 
     @Test

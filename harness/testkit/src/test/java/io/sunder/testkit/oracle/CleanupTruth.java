@@ -54,10 +54,13 @@ final class CleanupTruth {
      * log lies beyond the leader's starts again at the leader's log end offset, and so never gets such entries.
      */
     void markExpired(LogEntry entry) {
-        boolean continues = tree.between(-1, entry.offset() + 1).stream().noneMatch(other -> other.content.epoch() > entry.content.epoch());
-        entry.losses.stream().findFirst()
+        boolean continues = tree.between(-1, entry.offset() + 1).stream()
+                .noneMatch(other -> other.content.epoch() > entry.content.epoch());
+        entry.losses.stream()
+                .findFirst()
                 .filter(loss -> continues && loss.truth().isForbidden())
-                .flatMap(loss -> retention(new Drop(entry, entry.author, loss.nanos(), false, 0)).map(truth -> new Removal(loss.nanos(), truth)))
+                .flatMap(loss -> retention(new Drop(entry, entry.author, loss.nanos(), false, 0))
+                        .map(truth -> new Removal(loss.nanos(), truth)))
                 .ifPresent(removal -> {
                     entry.losses.clear();
                     mark(entry, removal);

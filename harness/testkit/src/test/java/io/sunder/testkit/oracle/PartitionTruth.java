@@ -54,7 +54,7 @@ final class PartitionTruth {
                 .filter(drop -> elections.downBy(drop.node(), drop.nanos()).isEmpty())
                 .forEach(cleanup::markCleaned);
         tree.entries().forEach(elections::markLosses);
-tree.entries().forEach(cleanup::markExpired);
+        tree.entries().forEach(cleanup::markExpired);
         tree.entries().forEach(entry -> elections.markBranch(entry, tree));
         clients.successions.stream()
                 .filter(step -> step.partition().equals(partition))

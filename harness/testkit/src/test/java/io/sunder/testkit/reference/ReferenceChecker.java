@@ -76,7 +76,22 @@ final class ReferenceChecker {
                         .anyMatch(row -> row instanceof GeneratedEvent.Records r && r.kind() == OperationKind.TXN)
                 && finalAnswer.endOffset() - reached - 1 <= 1_000
                 && story.between(reached + 1, finalAnswer.endOffset()).findAny().isEmpty();
-        finalComplete = reached + 1 >= finalAnswer.endOffset() || markersOnly;
+        finalComplete = reached + 1 >= finalAnswer.endOffset() || markersOnly || leaderHasNothingFrom(reached + 1);
+    }
+
+    /** Returns whether the last read of the leader, broker 1, explains why the final read ended early. */
+    private boolean leaderHasNothingFrom(long offset) {
+        long end = finalAnswer.endOffset();
+        return history.events().stream()
+                .skip(finalAnswer.event())
+                .flatMap(event -> event instanceof GeneratedEvent.ReplicaRead read && read.replica() == 1
+                        ? Stream.ofNullable(read.logs().get(story.key))
+                        : Stream.empty())
+                .reduce((earlier, later) -> later)
+                .filter(log -> log.highWatermark() >= end
+                        && (log.start() <= end || log.records().isEmpty()))
+                .filter(log -> log.records().stream().noneMatch(one -> offset <= one.offset() && one.offset() < end))
+                .isPresent();
     }
 
     static List<Finding> findings(String key, GeneratedHistory history) {

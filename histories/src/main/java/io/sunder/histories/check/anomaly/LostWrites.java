@@ -238,7 +238,9 @@ public final class LostWrites {
         boolean lostByAllReplicas = missingEvent != EventIndex.NEVER
                 && partition.losses().ofRecord(row, missingEvent).isForbidden();
         return Ruling.permittedIf(
-                partition.evidence().acks(row) == Acks.LEADER && partition.contract().replicationFactor() > 1 && !partition.losses().wasCommitted(row, read.requestEvent())
+                partition.evidence().acks(row) == Acks.LEADER
+                        && partition.contract().replicationFactor() > 1
+                        && !partition.losses().wasCommitted(row, read.requestEvent())
                         && partition.rules().endOffsets().mayBeBeyondEndOffset(row, read)
                         && !lostByAllReplicas
                         && partition

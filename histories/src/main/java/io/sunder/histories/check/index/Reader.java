@@ -48,7 +48,7 @@ final class Reader {
         /** The highest offset since the reader last went back between polls. The log beyond it may be another one now. */
         private long highestSinceRewind = NO_OFFSET;
 
-private int highestRow = Records.NONE;
+        private int highestRow = Records.NONE;
 
         private long event = Records.NONE;
         private int row = Records.NONE;
@@ -226,7 +226,7 @@ private int highestRow = Records.NONE;
             position.row = row;
             position.last = offset;
             position.highestRow = offset > position.highestOffset ? row : position.highestRow;
-position.highestOffset = Math.max(position.highestOffset, offset);
+            position.highestOffset = Math.max(position.highestOffset, offset);
             position.highestSinceRewind = Math.max(position.highestSinceRewind, offset);
             position.highestInPoll = Math.max(position.highestInPoll, offset);
             position.event = event.index();
@@ -263,10 +263,11 @@ position.highestOffset = Math.max(position.highestOffset, offset);
     private void step(PartitionIndex index, Position at, long offset, int row, Event event, boolean withinPoll) {
         boolean fresh = at.last == Position.NO_OFFSET;
         // A reader may jump over what it had received before it went back, unless those offsets have other records now.
- boolean replaced = !fresh && (index.records().conflicting(row) || index.records().conflicting(at.highestRow));
- long passedOffset = replaced ? at.highestSinceRewind : at.highestOffset;
- // a rebalance may have rewound the member
- long highestOffset = inGroup && withinPoll ? at.highestInPoll : passedOffset;
+        boolean replaced =
+                !fresh && (index.records().conflicting(row) || index.records().conflicting(at.highestRow));
+        long passedOffset = replaced ? at.highestSinceRewind : at.highestOffset;
+        // a rebalance may have rewound the member
+        long highestOffset = inGroup && withinPoll ? at.highestInPoll : passedOffset;
         boolean fromBeginning = at.start == Start.BEGINNING;
         long seekEvent = fromBeginning ? at.startedAt : Records.NONE;
         if (fresh) {

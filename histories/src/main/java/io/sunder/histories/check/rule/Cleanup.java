@@ -71,7 +71,9 @@ public final class Cleanup {
 
     /** Returns whether compaction or retention explains that the final read lacks a record, and no request has deleted it. */
     public boolean isByPolicy(int row, PartitionFinalRead read) {
-        return requested.ofOffset(records.offset(row), records.invoked(row),  EventIndex.NEVER).isForbidden()
+        return requested
+                        .ofOffset(records.offset(row), records.invoked(row), EventIndex.NEVER)
+                        .isForbidden()
                 && !inFinalRead(row, read).isForbidden();
     }
 
@@ -180,7 +182,8 @@ public final class Cleanup {
                 offset,
                 sendEvent,
                 absence,
-                event -> requested.ofOffset(offset, sendEvent,  event)
+                event -> requested
+                        .ofOffset(offset, sendEvent, event)
                         .or(() -> retention.ofOffset(offset, sendEvent, heldEvent, event)));
     }
 

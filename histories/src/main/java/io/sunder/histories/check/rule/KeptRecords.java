@@ -87,8 +87,11 @@ final class KeptRecords {
         if (!partition.contracts().changes()) {
             return sendEvent;
         }
-        boolean oneServer = absence.replica().isEmpty() && timeline.elections().isEmpty() && !partition.contract().followerReads();
-        long fetchedEvent = oneServer && records.at(offset) != Records.NONE ? records.fetchedAfter(records.at(offset)) : sendEvent;
+        boolean oneServer = absence.replica().isEmpty()
+                && timeline.elections().isEmpty()
+                && !partition.contract().followerReads();
+        long fetchedEvent =
+                oneServer && records.at(offset) != Records.NONE ? records.fetchedAfter(records.at(offset)) : sendEvent;
         Set<Integer> replicas = replicas();
         long readEvent = replicas.size() < partition.contract().replicationFactor()
                 ? sendEvent

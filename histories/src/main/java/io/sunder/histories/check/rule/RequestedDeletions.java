@@ -12,7 +12,7 @@ final class RequestedDeletions {
     }
 
     /** Rules on the deletion of an offset by an event. A completed request does not cover what is sent to its offsets after a truncation. */
-Ruling ofOffset(long offset, long sendEvent, long deadlineEvent) {
+    Ruling ofOffset(long offset, long sendEvent, long deadlineEvent) {
         long before =
                 partition.history().faults().deletedBefore(partition.index().name(), sendEvent, deadlineEvent);
         return offset < before

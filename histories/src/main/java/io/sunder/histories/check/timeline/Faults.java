@@ -268,7 +268,8 @@ public final class Faults {
         for (Collection<RecordedFault> faults : List.of(ended, active.values())) {
             for (RecordedFault fault : faults) {
                 boolean over = fault.witness().isPresent() && fault.endEventOrNever() < sinceEvent;
-offset = fault.beginIndex() < event && !over ? Math.max(offset, fault.effects().deletedBefore(partition))
+                offset = fault.beginIndex() < event && !over
+                        ? Math.max(offset, fault.effects().deletedBefore(partition))
                         : offset;
             }
         }
