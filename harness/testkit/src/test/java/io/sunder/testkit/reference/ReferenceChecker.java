@@ -143,11 +143,15 @@ final class ReferenceChecker {
             int session = s;
             List<PartitionEvents.Read> reads =
                     story.reads.stream().filter(r -> r.session() == session).toList();
-            long farthest = -1; long sinceRewind = -1; for (int i = 0; i < reads.size(); i++) {
+            long farthest = -1;
+            long sinceRewind = -1;
+            for (int i = 0; i < reads.size(); i++) {
                 PartitionEvents.Read read = reads.get(i);
                 boolean counts = i > 0 || story.sessions.get(s).fromBeginning();
-                long passed = isReused(read.offset(), read.event()) || isReused(farthest, read.event()) ? sinceRewind : farthest;
- long from = read.place() > 0 && story.sessions.get(s).ofGroup() ? farthestInPoll(reads, read) : passed;
+                long passed = isReused(read.offset(), read.event()) || isReused(farthest, read.event())
+                        ? sinceRewind
+                        : farthest;
+                long from = read.place() > 0 && story.sessions.get(s).ofGroup() ? farthestInPoll(reads, read) : passed;
                 boolean forward = i == 0 || read.offset() > reads.get(i - 1).offset();
                 if (counts && forward && read.offset() > from + 1) {
                     int before = i == 0
@@ -156,7 +160,7 @@ final class ReferenceChecker {
                     pass(reads, read, from, i == 0, before);
                 }
                 farthest = Math.max(farthest, read.offset());
-sinceRewind = forward || read.place() > 0 ? Math.max(sinceRewind, read.offset()) : read.offset();
+                sinceRewind = forward || read.place() > 0 ? Math.max(sinceRewind, read.offset()) : read.offset();
             }
         }
         passes.sort(Comparator.comparingInt(Pass::event));
