@@ -1,12 +1,6 @@
 package io.sunder.histories.check;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.Verdict.Outcome;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** A permitted truncation moves a consumer only to certain offsets, and the log that it discards does not return. */
@@ -152,26 +146,14 @@ class RewindsTest extends HistoryCases {
     }
 
     @Test
-    void leaderEpochsFallOnlyIfATruncationRemovedOneOfTheRecords() throws IOException {
-        String oneLog = history("3: assign-beginning a\n3: read a 0=10 1=11\n3: read a 2=12");
-        assertEquals(Outcome.VALID, withEpochs(oneLog, "[1,11]]}]]", "[0,0]", "[2,12]]}]]", "[0,2]"));
-        assertEquals(Outcome.INVALID, withEpochs(oneLog, "[1,11]]}]]", "[1,0]", "[2,12]]}]]", "[0,2]"));
-
-        String twoLogs = history("")
-                .replace(ASSIGNED, "3: assign a\n" + ASSIGNED)
-                .replace("nemesis: kill f1 end", "3: read a 3=23\n3: read a 4=14\nnemesis: kill f1 end");
-        assertEquals(Outcome.VALID, withEpochs(twoLogs, "[3,23]]}]]", "[1,3]", "[[4,14]]}]]", "[0,4]"));
-    }
-
-    /** Adds leader epochs to polls, which are given by their last characters. */
-    private Outcome withEpochs(String history, String... pollsAndEpochs) throws IOException {
-        String text = String.join("\n", HistoryText.lines(history)) + "\n";
-        for (int i = 0; i < pollsAndEpochs.length; i += 2) {
-            text = text.replace(
-                    pollsAndEpochs[i],
-                    pollsAndEpochs[i] + ",\"leader-epochs\":{\"a\":[" + pollsAndEpochs[i + 1] + "]}");
-        }
-        Path file = Files.writeString(directory.resolve("epochs.jsonl"), text);
-        return HistoryCheck.check(file).outcome();
+    void leaderEpochsFallOnlyIfATruncationRemovedOneOfTheRecords() {
+        String oneLog = history("""
+                3: assign-beginning a
+                3: read a 0=10 1=11 leader-epochs a=%d@0
+                3: read a 2=12 leader-epochs a=0@2""");
+        expectOutcome(Outcome.VALID, oneLog.formatted(0));
+        expectOutcome(Outcome.INVALID, oneLog.formatted(1));
+        String twoLogs = history("3: read a 3=23 leader-epochs a=1@3\n3: read a 4=14 leader-epochs a=0@4");
+        expectOutcome(Outcome.VALID, twoLogs.replace(ASSIGNED, "3: assign a\n" + ASSIGNED));
     }
 }

@@ -43,6 +43,7 @@ import java.util.stream.Collectors;
  * 2: acknowledges a 5 7                    a member of a share group acknowledges records; invoked and ok
  * 3: end a                                 end offsets request; then 3: ok a=5
  * 3: end a=5                               both
+ * 2: read a 0=10 1=11 leader-epochs a=4@0+5@1   with the first offset of each leader epoch; also after "end"
  * 5: replica 2 a start=0 hw=2 end=3 epochs=4@0+5@1 0=10 1=11   a replica read, invoked and ok
  * 4: crash
  * nemesis: kill f1 begin 1                 kind, id, phase, target (or, of a witness, what was seen)
@@ -100,10 +101,20 @@ public final class HistoryText {
             time = nanos(line.substring(1));
         } else if (line.startsWith("header")) {
             header(line.substring("header".length()).strip());
+        } else if (line.contains(" leader-epochs ")) {
+            String[] halves = line.split(" leader-epochs ", 2);
+            line(halves[0]);
+            addLeaderEpochs(halves[1]);
         } else {
             int colon = line.indexOf(": ");
             event(line.substring(0, colon), line.substring(colon + 2).strip());
         }
+    }
+
+    private void addLeaderEpochs(String epochs) {
+        String event = lines.remove(lines.size() - 1);
+        String pairs = epochs.replace("=", "\":[[").replace("@", ",").replace("+", "],[");
+        lines.add(event.substring(0, event.length() - 1) + ",\"leader-epochs\":{\"" + pairs + "]]}}");
     }
 
     private void header(String fields) {
