@@ -1,7 +1,11 @@
 package io.sunder.histories.check;
 
+import static io.sunder.histories.check.HistoryFragments.finalRead;
+
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Tests which disk faults allow the loss of a record. The record was on brokers 2 and 3, which were in sync. */
@@ -191,5 +195,31 @@ class DiskLossesTest extends LossCases {
                         history.formatted(3, "0=10 2=12")),
                 historyCase(
                         "the end of the log is missing", "valid legal-loss/allowed*2", history.formatted(1, "0=10")));
+    }
+
+    @Test
+    void aCrashCutsOffACorruptSegmentOnlyIfNoReadHasShownItIntact() {
+        String history = """
+                header replication-factor=1 min-insync-replicas=1
+                controller: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                %s
+                controller: a -1 epoch=1 isr=1
+                controller: a 1 epoch=2 isr=1
+                observer: a 1 epoch=2 isr=1
+                1: send a 11 @ 1
+                %s
+                controller: a 1 epoch=2 isr=1
+                nemesis: kill f2 begin 1
+                nemesis: kill f2 witness gone
+                controller: a -1 epoch=3 isr=1
+                nemesis: kill f2 end 1
+                controller: a 1 epoch=4 isr=1
+                1: send a 20 @ 0
+                """ + finalRead(1, "0=20");
+        String corrupted = lost("corrupt", "f1", 1);
+        expectOutcome(Outcome.VALID, history.formatted(corrupted, ""));
+        expectOutcome(Outcome.INVALID, history.formatted(corrupted, "5: replica 1 a start=0 hw=2 end=2 0=10 1=11"));
+        expectOutcome(Outcome.INVALID, history.formatted("", "") + corrupted);
     }
 }

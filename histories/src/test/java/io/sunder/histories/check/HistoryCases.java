@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.histories.history.HistorySource;
 import io.sunder.histories.notation.HistoryText;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -46,6 +48,12 @@ abstract class HistoryCases {
     void expectOutcome(Outcome expected, String history) {
         Verdict verdict = verdict(history);
         assertEquals(expected, verdict.outcome(), verdict::toPrettyJson);
+    }
+
+    /** Asserts only the number of violations of one kind. */
+    void expectViolations(int expected, AnomalyKind kind, String history) {
+        Verdict verdict = verdict(history);
+        assertEquals(expected, verdict.count(kind, AnomalyClass.VIOLATION), verdict::toPrettyJson);
     }
 
     /** Returns {@link #expect} as a named test. */

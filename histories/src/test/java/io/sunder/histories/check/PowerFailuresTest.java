@@ -1,5 +1,7 @@
 package io.sunder.histories.check;
 
+import static io.sunder.histories.check.HistoryFragments.fault;
+import static io.sunder.histories.check.HistoryFragments.finalRead;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -94,5 +96,62 @@ class PowerFailuresTest extends HistoryCases {
     @Test
     void otherFaultsAlsoRemoveFlushedRecords() {
         expectOutcome(Outcome.VALID, history("flush-messages=1", "", "", "crash=1,data-loss=1", 1));
+    }
+
+    private static String afterAnEarlierFailure(String history) {
+        String earlier = "controller: a 1 epoch=0 isr=1\n" + fault("power-loss", "f0", "1 effects " + POWER_LOSS)
+                + "controller: a -1 epoch=1 isr=1\ncontroller: a 1 epoch=2 isr=1\nobserver: a 1 epoch=2 isr=1\n";
+        return history.replace("epoch=2", "epoch=4")
+                .replace("epoch=1", "epoch=3")
+                .replace("epoch=0", "epoch=2")
+                .replaceFirst("\n", "\n" + earlier);
+    }
+
+    @Test
+    void aSecondFailureLosesNoMoreThanTheFirst() {
+        expectOutcome(Outcome.VALID, afterAnEarlierFailure(history("", "", "", POWER_LOSS, 1)));
+        expectOutcome(Outcome.INVALID, afterAnEarlierFailure(history("flush-messages=1", "", "", POWER_LOSS, 3)));
+        expectOutcome(Outcome.INVALID, afterAnEarlierFailure(history("", FLUSHING, "", POWER_LOSS, 3)));
+        expectOutcome(Outcome.VALID, afterAnEarlierFailure(history("flush-messages=3", "", "", POWER_LOSS, 2)));
+        expectOutcome(Outcome.INVALID, afterAnEarlierFailure(history("flush-messages=3", "", "", POWER_LOSS, 1)));
+    }
+
+    @Test
+    void aFollowerHasFlushedOnlyWhatWasCommittedWhileItWasInSync() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1 flush-messages=1
+                controller: a 2 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                controller: a 2 epoch=0 isr=1,2
+                controller: a 2 epoch=0 isr=2
+                1: send a 11 @ 1
+                """ + fault("power-loss", "f1", "1 effects " + POWER_LOSS) + "controller: a 1 epoch=1 isr=1\n";
+        expectOutcome(Outcome.VALID, history + finalRead(1, "0=10"));
+        expectOutcome(Outcome.INVALID, history + finalRead(0, ""));
+    }
+
+    @Test
+    void aReplicaFlushesWhatItFetchesAgainButACorruptSegmentMayRemain() {
+        String history = """
+                header min-insync-replicas=1 flush-messages=1
+                controller: a 2 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                %s
+                controller: a 2 epoch=0 isr=2
+                controller: a 2 epoch=0 isr=1,2
+                controller: a 1 epoch=1 isr=1
+                controller: a 1 epoch=1 isr=1
+                %s
+                controller: a -1 epoch=2 isr=1
+                controller: a 1 epoch=3 isr=1
+                """ + finalRead(0, "");
+        String failure = fault("power-loss", "f2", "1 effects " + POWER_LOSS);
+        expectOutcome(Outcome.INVALID, history.formatted(fault("wipe", "f1", "1"), failure));
+        expectOutcome(Outcome.VALID, history.formatted(fault("corrupt", "f1", "1"), failure));
+    }
+
+    @Test
+    void aLaterDiskFaultDoesNotExcuseTheLossOfAFlushedRecord() {
+        expectOutcome(Outcome.INVALID, history("flush-messages=1", "", "", POWER_LOSS, 3) + fault("wipe", "f2", "1"));
     }
 }
