@@ -1,5 +1,7 @@
 package io.sunder.histories.check;
 
+import static io.sunder.histories.check.HistoryFragments.fault;
+import static io.sunder.histories.check.HistoryFragments.finalRead;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.histories.verdict.RecordCounts;
@@ -103,5 +105,47 @@ class ReplicaReportsTest extends HistoryCases {
         """;
         expectOutcome(Outcome.UNKNOWN, history.formatted(2));
         expectOutcome(Outcome.INVALID, history.formatted(1));
+    }
+
+    @Test
+    void aCleanElectionBeforeOrAfterDoesNotWidenATruncation() {
+        String first = "controller: a 1 epoch=0 isr=1,2";
+        String last = "controller: a 2 epoch=1 isr=1,2";
+        String history = history(UNCLEAN, "1", "observer: a 2 leo=LEO hw=1", "");
+        String later = history.replace(last, last + "\ncontroller: a 1 epoch=2 isr=1,2");
+        String earlier = history.replace(first, "EARLIER\n" + first)
+                .replace("epoch=1", "epoch=2")
+                .replace("epoch=0", "epoch=1")
+                .replace("EARLIER", "controller: a 3 epoch=0 isr=1,3\ncontroller: a 1 epoch=1 isr=1");
+        for (String twoElections : new String[] {later, earlier}) {
+            expectOutcome(Outcome.VALID, twoElections.replace("LEO", "1"));
+            expectOutcome(Outcome.INVALID, twoElections.replace("LEO", "2"));
+        }
+    }
+
+    @Test
+    void aReplicaThatMissedAnEpochKeepsWhatWasBelowItsHighWatermark() {
+        String history = UNCLEAN + "\n" + """
+                controller: a 3 epoch=0 isr=1,3
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                %s
+                controller: a 3 epoch=0 isr=1,3
+                controller: a 1 epoch=1 isr=1
+                controller: a 2 epoch=2 isr=2
+                """ + finalRead(1, "0=10");
+        expectOutcome(Outcome.INVALID, history.formatted("observer: a 2 leo=2 hw=2"));
+        expectOutcome(Outcome.VALID, history.formatted("observer: a 2 leo=1 hw=1"));
+        expectOutcome(Outcome.VALID, history.formatted("observer: a 3 leo=2 hw=2"));
+    }
+
+    @Test
+    void whatALeaderHasWrittenSinceItsElectionDoesNotBoundTheTruncation() {
+        String history = history(UNCLEAN, "1", "", "1: send a 21 @ 1\n%s")
+                .replace("a=1", "a=2")
+                .replace("0=10", "0=10 1=21");
+        expectOutcome(Outcome.VALID, history.formatted("5: replica 2 a start=0 hw=2 end=2 0=10 1=21"));
+        expectOutcome(
+                Outcome.VALID, history.formatted(fault("kill", "f1", "2") + "observer: a 2 leo=2 hw=1 epoch=1 leader"));
     }
 }

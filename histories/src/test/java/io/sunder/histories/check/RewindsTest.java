@@ -156,4 +156,19 @@ class RewindsTest extends HistoryCases {
         String twoLogs = history("3: read a 3=23 leader-epochs a=1@3\n3: read a 4=14 leader-epochs a=0@4");
         expectOutcome(Outcome.VALID, twoLogs.replace(ASSIGNED, "3: assign a\n" + ASSIGNED));
     }
+
+    @Test
+    void aRewindDoesNotReturnADiscardedRecordWhoseOffsetStaysFree() {
+        String history = history("2: read a %s")
+                .replaceAll("1: send a 2\\d.*\n", "")
+                .replace(KILLED, "controller: a 1 epoch=0 isr=1\n" + KILLED)
+                .replace("a=7", "a=3")
+                .replace(" 3=23 4=24 5=25 6=26", "");
+        String earlierElection = history.replace("epoch=1", "epoch=2")
+                .replace("epoch=0", "epoch=1")
+                .replaceFirst("\n", "\ncontroller: a 2 epoch=0 isr=1,2\ncontroller: a 1 epoch=1 isr=1\n");
+        expectOutcome(Outcome.VALID, history.formatted("0=10"));
+        expectOutcome(Outcome.INVALID, history.formatted("4=14"));
+        expectOutcome(Outcome.INVALID, earlierElection.formatted("4=14"));
+    }
 }

@@ -1,7 +1,12 @@
 package io.sunder.histories.check;
 
+import static io.sunder.histories.check.HistoryFragments.finalRead;
+
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** A legal truncation excuses only what it removed, and a permitted finding never hides a violation. */
@@ -156,5 +161,121 @@ class TruncationsTest extends HistoryCases {
                         "it may lack what another replica had",
                         "valid legal-loss/allowed*1",
                         history.formatted("2 a start=0 hw=1 0=40")));
+    }
+
+    @Test
+    void anElectionRemovesNothingBelowASurvivorOfAnEarlierEpoch() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1
+                controller: a 1 epoch=0 isr=1
+                1: send a 10
+                1: info
+                2: send a 11
+                2: info
+                5: end a=2
+                controller: a 1 epoch=0 isr=1
+                controller: a 2 epoch=1 isr=2
+                6: end a=1
+                3: send a 12 @ 2
+                """;
+        expectOutcome(Outcome.VALID, history + finalRead(3, "0=10 1=11 2=12 leader-epochs a=0@0+1@1"));
+        expectOutcome(Outcome.INVALID, history + finalRead(3, "0=10 1=11 2=12 leader-epochs a=0@0+1@2"));
+    }
+
+    @Test
+    void theEndOffsetOfOneClientFallsOnlyFromTheOldLogToTheRemovedRange() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1
+                controller: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                %s
+                controller: a 1 epoch=0 isr=1
+                controller: a 2 epoch=1 isr=2
+                controller: a 2 epoch=1 isr=1,2
+                %s
+                1: send a 21 @ 1
+                %s
+                """ + finalRead(2, "0=10 1=21");
+        expectViolations(0, AnomalyKind.END_OFFSET_REGRESSION, history.formatted("5: end a=2", "5: end a=1", ""));
+        expectViolations(1, AnomalyKind.END_OFFSET_REGRESSION, history.formatted("5: end a=2", "5: end a=0", ""));
+        expectViolations(1, AnomalyKind.END_OFFSET_REGRESSION, history.formatted("", "", "5: end a=2\n5: end a=1"));
+    }
+
+    @Test
+    void aSkipInTheNewLogIsNotExcusedByTheElectionBeforeIt() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1 retention-ms=1000
+                controller: a 1 epoch=0 isr=1
+                controller: a 2 epoch=1 isr=2
+                controller: a 2 epoch=1 isr=1,2
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                1: send a 12 @ 2
+                2: assign-beginning a
+                2: read a 0=10
+                @%s
+                2: read a 2=12
+                @3s
+                """ + finalRead(3, "2=12");
+        expectOutcome(Outcome.VALID, history.formatted("2s"));
+        expectOutcome(Outcome.INVALID, history.formatted("0.5s"));
+    }
+
+    @Test
+    void anOutdatedReplicaDiffersOnlyInTheRemovedRange() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1
+                controller: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                1: send a 12 @ 2
+                controller: a 1 epoch=0 isr=1
+                controller: a 2 epoch=1 isr=2
+                1: send a 22 @ 2
+                5: replica 1 a start=0 hw=3 %s
+                5: replica 2 a start=0 hw=3 0=10 1=11 2=22
+                """ + finalRead(3, "0=10 1=11 2=22");
+        expectOutcome(Outcome.VALID, history.formatted("0=10 1=11 2=12"));
+        expectOutcome(Outcome.INVALID, history.formatted("0=10 2=12"));
+    }
+
+    @Test
+    void aDelayedAttemptTakesTheOffsetOfItsOwnCopyOnlyIfThatWasTruncated() {
+        String history = """
+                header acks=1 idempotence=false
+                controller: a 1 epoch=0 isr=1,2
+                3: send a 9
+                3: info
+                1: send a 10 @ 1
+                observer: a 2 leo=%d hw=0
+                controller: a 1 epoch=0 isr=1,2
+                controller: a 2 epoch=1 isr=1,2
+                2: send a 11 @ 0
+                """ + finalRead(2, "0=11 1=10 leader-epochs a=1@0");
+        expectOutcome(Outcome.VALID, history.formatted(0));
+        expectOutcome(Outcome.INVALID, history.formatted(2));
+    }
+
+    @Test
+    void aReaderPassesATruncatedRecordOnlyIfItHasLostItsPosition() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1
+                controller: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                2: assign-beginning a
+                2: read a 0=10
+                %s
+                1: send a 12 @ 2
+                controller: a 1 epoch=0 isr=1
+                controller: a 2 epoch=1 isr=2
+                1: send a 21 @ 1
+                1: send a 22 @ 2
+                1: send a 23 @ 3
+                2: read a 3=23
+                """ + finalRead(4, "0=10 1=21 2=22 3=23");
+        expectOutcome(Outcome.VALID, history.formatted("2: read a 1=11"));
+        expectOutcome(Outcome.INVALID, history.formatted(""));
     }
 }

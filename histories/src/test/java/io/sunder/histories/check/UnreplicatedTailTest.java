@@ -1,5 +1,6 @@
 package io.sunder.histories.check;
 
+import static io.sunder.histories.check.HistoryFragments.finalRead;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.histories.notation.HistoryText;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -68,5 +70,23 @@ class UnreplicatedTailTest extends HistoryCases {
         Path file = Files.write(directory.resolve("history.jsonl"), lines);
 
         assertEquals(lostWrites, HistoryCheck.check(file).count(AnomalyKind.LOST_WRITE));
+    }
+
+    @Test
+    void anElectionAfterAllReplicasLackedItExcusesNothing() {
+        String history = """
+                header acks=1 idempotence=false
+                controller: a 1 epoch=0 isr=1,2,3
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                """ + finalRead(1, "0=10") + """
+                observer: a 1 leo=%d hw=1
+                observer: a 2 leo=1 hw=1
+                observer: a 3 leo=1 hw=1
+                controller: a 1 epoch=0 isr=1,2,3
+                controller: a 2 epoch=1 isr=1,2,3
+                """;
+        expectViolations(1, AnomalyKind.LOST_WRITE, history.formatted(1));
+        expectViolations(0, AnomalyKind.LOST_WRITE, history.formatted(2));
     }
 }
