@@ -1,11 +1,13 @@
 package io.sunder.histories.check;
 
+import static io.sunder.histories.check.HistoryFragments.fault;
 import static io.sunder.histories.verdict.Verdict.Outcome.INVALID;
 import static io.sunder.histories.verdict.Verdict.Outcome.VALID;
 
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Tests the rules on what a broker removes by itself: tombstones, old values, producer ids and committed offsets. */
@@ -266,5 +268,15 @@ class LifetimesTest extends HistoryCases {
                         "expiry explains only a reset",
                         "invalid lost-commit/violation*1",
                         history.formatted("61s", 1)));
+    }
+
+    @Test
+    void onlyAnEarlierClockSkewLeavesTheAgeOfARecordUndecided() {
+        String history =
+                "header retention-ms=5000\n1: send a 10 @ 0\n1: send a 11 @ 1\n%s" + finalRead(2, "1=11") + "%s";
+        String skew = fault("clock-skew", "f1", "1 effects clock-skew=1");
+        expect("unknown lost-write/undecided*1", history.formatted(skew, ""));
+        expect("invalid lost-write/violation*1", history.formatted("", skew));
+        expect("invalid lost-write/violation*1", history.formatted(fault("kill", "f1", "1"), ""));
     }
 }

@@ -310,4 +310,29 @@ class RefutedCleanupTest extends HistoryCases {
     private long lost(String history) {
         return verdict(history).guarantees().records().lost();
     }
+
+    @Test
+    void aReplicaRegainsACompactedRecordOnlyIfItFetchesItsLogAgain() {
+        String history = COMPACTED + SKIP + "%s" + replica(1, 0, ALL) + finalRead("0=10 2=12");
+        String moved = fault("move", 1).replace("begin 1", "begin 1 effects log-dir-move=1");
+        expectOutcome(Outcome.VALID, history.formatted(fault("wipe", 1)));
+        expectOutcome(Outcome.VALID, history.formatted(moved));
+        expectOutcome(Outcome.INVALID, history.formatted("") + moved);
+    }
+
+    @Test
+    void anUncleanElectionRestoresADeletedOffsetOnlyIfItTruncatesBelowItLater() {
+        String header = "header unclean-leader-election=true min-insync-replicas=1 retention-ms=1000\n";
+        String sends = SENDS.replace("epoch=0 isr=1,2,3", "epoch=1 isr=1") + "@2s\n";
+        String earlier =
+                "controller: a 2 epoch=0 isr=2\ncontroller: a 1 epoch=1 isr=1\ncontroller: a 1 epoch=1 isr=1,2\n";
+        String later = "controller: a 1 epoch=1 isr=1\ncontroller: a 2 epoch=2 isr=2\n";
+        String rewritten = "0=10 1=21 2=22";
+        expectOutcome(
+                Outcome.VALID,
+                header + sends + SKIP + later + "1: send a 21 of y @ 1\n1: send a 22 of y @ 2\n"
+                        + replica(1, 0, rewritten) + finalRead(rewritten));
+        expectOutcome(Outcome.INVALID, header + sends + SKIP + later + replica(1, 0, ALL) + finalRead(ALL));
+        expectOutcome(Outcome.INVALID, header + earlier + sends + SKIP + finalRead(ALL));
+    }
 }
