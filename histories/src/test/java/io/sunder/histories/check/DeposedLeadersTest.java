@@ -1,7 +1,9 @@
 package io.sunder.histories.check;
 
+import io.sunder.histories.verdict.AnomalyKind;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** A deposed leader may return a stale end offset until the history proves that it knew, however long that takes. */
@@ -115,5 +117,32 @@ class DeposedLeadersTest extends HistoryCases {
                         "without an observer, a deposed leader cannot be ruled out",
                         "unknown stale-end-offset/undecided*1",
                         history.formatted("#", "6: end a=2")));
+    }
+
+    private static String staleEndOffset(String election, String responses) {
+        return "observer: a 3 epoch=7 isr=1,2,3\n1: send a 40 @ 0\n%s\n1: send a 41 @ 1\n%s\n4: read a 0=40 1=41\n"
+                .formatted(election, responses);
+    }
+
+    @Test
+    void aResponseInTheNewEpochIsNotThatOfADeposedLeader() {
+        String history = staleEndOffset("observer: a 1 epoch=8 isr=1,2", "5: end a=1 leader-epochs a=%d@1");
+        expect("valid stale-end-offset/allowed*1", history.formatted(7));
+        expect("invalid stale-end-offset/violation*1", history.formatted(8));
+    }
+
+    @Test
+    void aClientReturnsToADeposedLeaderOnlyIfTheEpochsShowIt() {
+        String history =
+                staleEndOffset("observer: a 1 epoch=8 isr=1,2", "5: end a=2 leader-epochs a=8@2\n5: end a=1%s");
+        expectViolations(0, AnomalyKind.END_OFFSET_REGRESSION, history.formatted(" leader-epochs a=7@1"));
+        expectViolations(1, AnomalyKind.END_OFFSET_REGRESSION, history.formatted(""));
+    }
+
+    @Test
+    void aReplicaMayHaveLeftTheIsrInAnEpochThatWasNotObserved() {
+        String history = staleEndOffset("", "5: end a=1\nobserver: a 1 epoch=%d isr=1,2,3");
+        expect("valid stale-end-offset/allowed*1", history.formatted(10));
+        expect("invalid stale-end-offset/violation*1", history.formatted(8));
     }
 }

@@ -1,7 +1,13 @@
 package io.sunder.histories.check;
 
+import static io.sunder.histories.check.HistoryFragments.fault;
+import static io.sunder.histories.check.HistoryFragments.finalRead;
+
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Tests the minimum ISR, the members of the ISR, the last stable offset, and the order of sends that timed out. */
@@ -187,5 +193,45 @@ class ReplicationGuaranteesTest extends HistoryCases {
                         "the member is reported if the record survives",
                         "invalid incomplete-isr-member/violation*1",
                         history.formatted("1", "a 0=40")));
+    }
+
+    @Test
+    void aFollowerThatLacksARecordAfterwardsDidNotAcknowledgeIt() {
+        String history = """
+                header
+                observer: a 2 epoch=6 isr=1,2,3
+                observer: a 3 epoch=7 isr=1,2,3
+                observer: a 3 epoch=7 isr=3
+                1: send a 40 @ 0
+                %s
+                observer: a 1 leo=0 hw=0
+                observer: a 2 leo=%d hw=0
+                observer: a 3 epoch=7 isr=1,2,3
+                """ + finalRead(1, "0=40");
+        expectViolations(1, AnomalyKind.ACK_BELOW_MIN_ISR, history.formatted("", 0));
+        expectViolations(0, AnomalyKind.ACK_BELOW_MIN_ISR, history.formatted("", 1));
+        expectViolations(0, AnomalyKind.ACK_BELOW_MIN_ISR, history.formatted(fault("wipe", "f1", "2"), 0));
+    }
+
+    @Test
+    void onlyTheHighWatermarkOfAFollowerFallsAndOnlyToThatOfANewLeader() {
+        String history = """
+                header
+                controller: a 1 epoch=0 isr=1,2,3
+                %s
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                5: replica %d a start=0 hw=2 0=10 1=11
+                %s
+                5: replica %2$d a start=0 hw=1 end=2 0=10 1=11
+                """ + finalRead(2, "0=10 1=11");
+        String elected = "controller: a 2 epoch=1 isr=1,2,3\nobserver: a 2 epoch=1 isr=1,2,3 reported-by=[1,2,3]";
+        expect("valid high-watermark-regression/note*1", history.formatted("", 3, elected));
+        expect("invalid high-watermark-regression/violation*1", history.formatted("", 2, elected));
+        expect("invalid high-watermark-regression/violation*1", history.formatted(elected, 3, ""));
+        String unobserved = history.formatted("", 3, "").replaceAll("controller.*", "");
+        expectOutcome(Outcome.UNKNOWN, unobserved);
+        expectOutcome(
+                Outcome.INVALID, unobserved.replace("header", "header replication-factor=1 min-insync-replicas=1"));
     }
 }
