@@ -94,5 +94,8 @@ class CompactionTest extends HistoryCases {
                 """ + finalRead(1, "0=10");
         expectOutcome(Outcome.VALID, history.formatted("y"));
         expectOutcome(Outcome.INVALID, history.formatted("z"));
+        String unread = history.replace("6: read a 0=10 1=11 2=12 3=13\n", "");
+        expectOutcome(Outcome.VALID, unread.formatted("y"));
+        expectOutcome(Outcome.INVALID, unread.formatted("z"));
     }
 }

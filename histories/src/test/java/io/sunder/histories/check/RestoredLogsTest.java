@@ -56,4 +56,11 @@ class RestoredLogsTest extends HistoryCases {
         expectOutcome(Outcome.VALID, history.formatted("", "2: read a 1=11"));
         expectOutcome(Outcome.INVALID, history.formatted("2: read a 1=11", ""));
     }
+
+    @Test
+    void aRestorationDoesNotHideThatACleanElectionLostACommittedRecord() {
+        String read = finalRead(2, "0=10 1=11");
+        expectOutcome(Outcome.VALID, history(UNCLEAN, "1", "1: send a 11 @ 1", "2: read a 0=10 1=21") + read);
+        expectOutcome(Outcome.INVALID, history(UNCLEAN, "1,2", "1: send a 11 @ 1", "2: read a 0=10 1=21") + read);
+    }
 }

@@ -116,7 +116,11 @@ public final class LostWrites {
                     && !partition.wasOnlySkipped(row, gap)) {
                 Ruling deletion = partition.rules().cleanup().deletion(row, partition.absence(gap));
                 Skip skip = new Skip(
-                        gap, deletion, deletion.or(() -> partition.losses().ofSkippedRecord(row, gap)));
+                        gap,
+                        deletion,
+                        deletion.or(() -> partition
+                                .losses()
+                                .ofSkippedRecord(row, gap, partition.rules().cleanup())));
                 skips.merge(row, skip, (first, later) -> later.ruling.isStricterThan(first.ruling) ? later : first);
             }
         });

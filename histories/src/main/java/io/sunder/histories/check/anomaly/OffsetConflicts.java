@@ -7,6 +7,7 @@ import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Losses;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -57,7 +58,11 @@ public final class OffsetConflicts {
                 .filter(row -> !partition.reportedRecords().lost(row))
                 .toList();
         if (rows.size() < 2) {
-            conflictWithLostRecord(first.offset());
+            unexplainedDivergence(first.offset())
+                    .ifPresentOrElse(
+                            conflict -> found.addAnomaly(
+                                    AnomalyKind.INCONSISTENT_OFFSETS, Ruling.FORBIDDEN, () -> evidence(conflict)),
+                            () -> conflictWithLostRecord(first.offset()));
             return;
         }
         long detectedEvent = rows.stream().mapToLong(records::firstSeen).max().orElseThrow();
@@ -94,6 +99,26 @@ public final class OffsetConflicts {
                     ruling,
                     () -> LostWrites.evidence(found, row, ", but another record has that offset", detectedEvent));
         }
+    }
+
+    /** The logs must have diverged when both records had been seen. A later truncation explains only the loss of one. */
+    private Optional<Records.Conflict> unexplainedDivergence(long offset) {
+        int[] rows = records.rowsAt(offset).toIntArray();
+        if (IntStream.of(rows).anyMatch(partition::hasViolation)) {
+            return Optional.empty();
+        }
+        Losses losses = partition.losses();
+        return IntStream.of(rows)
+                .boxed()
+                .flatMap(row -> IntStream.of(rows)
+                        .filter(later -> records.firstSeen(row) < records.firstSeen(later))
+                        .mapToObj(later -> new Records.Conflict(offset, row, later, records.firstSeen(later))))
+                .filter(pair -> losses.ofRecord(pair.row(), pair.event())
+                        .or(() -> losses.ofRecord(pair.otherRow(), pair.event()))
+                        .or(() -> losses.ofRestoration(pair.row(), pair.otherRow(), pair.event()))
+                        .or(() -> losses.ofRestoration(pair.otherRow(), pair.row(), pair.event()))
+                        .isForbidden())
+                .findFirst();
     }
 
     /** The loss is listed. Readers have disagreed nevertheless, if they received both the lost record and another. */

@@ -74,7 +74,9 @@ public final class VanishedReads {
                     && PollOrder.shared(partition, gap, records.offset(row)).isEmpty()
                     && !partition.wasOnlySkipped(row, gap)) {
                 Ruling deletion = partition.rules().cleanup().deletion(row, partition.absence(gap));
-                Ruling ruling = deletion.or(() -> partition.losses().ofSkippedRecord(row, gap));
+                Ruling ruling = deletion.or(() -> partition
+                        .losses()
+                        .ofSkippedRecord(row, gap, partition.rules().cleanup()));
                 skips.merge(
                         row,
                         new Proof(deletion, ruling, gaps.completed(gap), () -> partition.describeGap(gap)),

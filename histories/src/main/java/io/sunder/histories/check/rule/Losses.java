@@ -7,7 +7,6 @@ import io.sunder.histories.check.rule.CommittedPrefix.Level;
 import io.sunder.histories.check.rule.CommittedPrefix.Scope;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.EventIndex;
-import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Event;
@@ -164,20 +163,22 @@ public final class Losses {
 
     /**
      * Rules on a record that a reader skipped. The next record takes the offset of a truncated one (KIP-101), so a
-     * truncation leaves no hole in a log. The gap must have been filled with something invisible, or the reader must have
-     * lost its position.
+     * truncation leaves no hole in a log. The gap must have been filled with something invisible or since compacted, or the
+     * reader must have lost its position.
      */
-    public Ruling ofSkippedRecord(int row, int gap) {
+    public Ruling ofSkippedRecord(int row, int gap, Cleanup cleanup) {
         Gaps gaps = partition.index().gaps();
-        Contract contract = partition.contract();
-        boolean hole = partition.acks(row) != Acks.NONE
+        Ruling removal = ofVisibleRecord(row, gaps.completed(gap));
+        boolean hole = !removal.isForbidden()
+                && partition.acks(row) != Acks.NONE
                 && !partition.mayHaveInvisibleOffsets()
-                && contract.cleanupPolicy() == CleanupPolicy.DELETE
                 && (gaps.kind(gap) == Gaps.Kind.WITHIN_POLL
                         || ofPolledPosition(
                                         gaps.process(gap), gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap))
-                                .isForbidden());
-        return hole ? Ruling.FORBIDDEN : ofVisibleRecord(row, gaps.completed(gap));
+                                .isForbidden())
+                && (partition.contract().cleanupPolicy() == CleanupPolicy.DELETE
+                        || cleanup.compactionOfAnother(row, gaps.completed(gap)).isForbidden());
+        return hole ? Ruling.FORBIDDEN : removal;
     }
 
     /**
