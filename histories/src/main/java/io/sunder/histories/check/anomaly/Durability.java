@@ -9,7 +9,11 @@ import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.verdict.RecordCounts;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts what became of every acknowledged record of a partition. The count does not depend on who had read a record, or
@@ -34,6 +38,9 @@ public final class Durability {
 
     /** The rows whose offsets the final reader passed without receiving a record. */
     private final BitSet skipped = new BitSet(0);
+
+    /** For each offset of the final log, the latest send of the records up to it. Built on first use. */
+    private @Nullable NavigableMap<Long, Long> survivorSends;
 
     private Durability(PartitionCheck partition, Report report) {
         this.partition = partition;
@@ -128,7 +135,9 @@ public final class Durability {
             boolean mayBePending = !isLost(row) || (heldBack && records.wasRead(row) && !records.conflicting(row));
             return mayBePending && !partition.hasViolation(row) ? Fate.UNDECIDED : Fate.LOST;
         }
-        if (isLost(row) || records.rowsAt(offset).intStream().anyMatch(other -> isReturnedBy(read, other))) {
+        if (isLost(row)
+                || records.rowsAt(offset).intStream().anyMatch(other -> isReturnedBy(read, other))
+                || isOfDiscardedLog(row)) {
             return Fate.LOST;
         }
         return switch (partition.rules().cleanup().inFinalRead(row, read).answer()) {
@@ -136,6 +145,21 @@ public final class Durability {
             case UNDECIDED -> Fate.UNDECIDED;
             case FORBIDDEN -> readLater ? Fate.UNDECIDED : Fate.LOST;
         };
+    }
+
+    /** Returns whether the final log has, at a lower offset, a record that was sent after this one was acknowledged. */
+    private boolean isOfDiscardedLog(int row) {
+        if (survivorSends == null) {
+            survivorSends = new TreeMap<>();
+            IntStream.range(0, partition.index().sendsOutOfOrder() ? records.size() : 0)
+                    .filter(partition.evidence()::survived)
+                    .forEach(survivor ->
+                            survivorSends.merge(records.offset(survivor), records.invoked(survivor), Math::max));
+            long[] latest = {Records.NONE};
+            survivorSends.replaceAll((offset, event) -> latest[0] = Math.max(latest[0], event));
+        }
+        Map.Entry<Long, Long> below = survivorSends.lowerEntry(records.offset(row));
+        return records.ackedWithOffset(row) && below != null && below.getValue() > records.completed(row);
     }
 
     /** Returns whether another record that is not known to be lost was read at the same offset after an event. */

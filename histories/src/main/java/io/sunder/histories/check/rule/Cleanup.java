@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,9 +98,13 @@ public final class Cleanup {
     /** Rules on a leader that no longer has an offset at the given event, whether that of a record or of a marker. */
     public Ruling retention(long offset, long detectedEvent) {
         // An unknown entry is at most as old as a history with all sends.
-        long sendEvent = records.rowsAt(offset)
-                .intStream()
+        // Another log may have had a record there that no client saw.
+        long sendEvent = (truncations.lossy().isEmpty()
+                        ? records.rowsAt(offset).intStream()
+                        : IntStream.range(0, records.size()))
+                .filter(row -> records.offset(row) == offset || partition.mayBeUnseen(row))
                 .mapToLong(records::invoked)
+                .filter(event -> event < detectedEvent)
                 .min()
                 .orElse(partition.history().recordsSends() ? 0 : Records.NONE);
         return ofPrefix(offset, sendEvent, Absence.by(detectedEvent)).asNormal();

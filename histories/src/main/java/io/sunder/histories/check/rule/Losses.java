@@ -121,14 +121,20 @@ public final class Losses {
 
     /**
      * Returns whether a reader may have skipped a record's offset in an earlier log, which an election discarded before
-     * the record was written. Such a gap does not show that the record is missing.
+     * the record was written. Such a gap does not show that the record is missing. A deposed leader may serve that log
+     * even after the write, but then the record that ends the gap is of that log too.
      */
     public boolean mayBeOfEarlierLog(int gap, int row) {
-        long positionEvent = partition.index().gaps().before(gap);
+        Gaps gaps = partition.index().gaps();
         long writtenEvent = records.completed(row) == Records.NONE ? EventIndex.NEVER : records.completed(row);
         return truncations.lossy().stream()
-                .anyMatch(truncation -> truncation.covers(offset(row), EventIndex.NONE, writtenEvent)
-                        && positionEvent < Math.min(writtenEvent, truncation.servedUntilEvent()));
+                .filter(truncation -> truncation.covers(offset(row), EventIndex.NONE, writtenEvent)
+                        && gaps.before(gap) < truncation.servedUntilEvent())
+                .anyMatch(truncation -> gaps.before(gap) < writtenEvent
+                        || (records.invoked(row) > truncation.election().observedEvent()
+                                && records.rowsAt(gaps.to(gap))
+                                        .intStream()
+                                        .anyMatch(next -> mayRemove(truncation, next, EventIndex.NEVER))));
     }
 
     /**

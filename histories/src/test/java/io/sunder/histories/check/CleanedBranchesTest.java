@@ -1,0 +1,73 @@
+package io.sunder.histories.check;
+
+import static io.sunder.histories.check.HistoryFragments.finalRead;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.histories.verdict.Verdict.Outcome;
+import org.junit.jupiter.api.Test;
+
+/** Retention and compaction act on each log by itself, also on one that an unclean election discards. */
+class CleanedBranchesTest extends HistoryCases {
+    private static final String UNCLEAN = "header unclean-leader-election=true min-insync-replicas=1 ";
+
+    @Test
+    void aReaderOfADeposedLeaderDoesNotShowThatARecordOfItsSuccessorIsMissing() {
+        String history = UNCLEAN + """
+                retention-ms=1000
+                controller: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                @2s
+                1: send a 12 @ 2
+                controller: a 1 epoch=0 isr=1
+                controller: a 2 epoch=1 isr=2
+                %s
+                3: send a 21 @ 1
+                3: send a 22 @ 2
+                2: assign-beginning a
+                2: read a 2=%d
+                @4s
+                3: send a 23 @ 3
+                """;
+        String rest = finalRead(4, "3=23");
+        expectOutcome(Outcome.VALID, history.formatted("", 12) + rest);
+        expectOutcome(Outcome.INVALID, history.formatted("observer: a 2 epoch=1 isr=2 reported-by=[1,2]", 22) + rest);
+    }
+
+    @Test
+    void retentionMayHaveRemovedAnUnseenRecordFromTheOffsetOfALaterOne() {
+        String history = UNCLEAN + """
+                retention-ms=1000
+                controller: a 1 epoch=0 isr=1
+                4: send a 10
+                4: info
+                @%s
+                1: send a 11 @ 1
+                2: assign-beginning a
+                2: read a 1=11
+                controller: a 1 epoch=0 isr=1
+                controller: a 2 epoch=1 isr=2
+                3: send a 20 @ 0
+                """ + finalRead(1, "0=20");
+        expectOutcome(Outcome.VALID, history.formatted("2s"));
+        expectOutcome(Outcome.INVALID, history.formatted("0.5s"));
+    }
+
+    @Test
+    void aRecordAboveThePointOfDivergenceIsLostAlthoughItsKeyHasALaterValue() {
+        String history = UNCLEAN + """
+                cleanup-policy=compact
+                controller: a 1 epoch=0 isr=1
+                1: send a 10 of x @ 0
+                1: send a 11 of y @ 1
+                controller: a 1 epoch=0 isr=1
+                controller: a 2 epoch=1 isr=2
+                3: send a 20 of x @ 0
+                4: send a 21 of y
+                4: info
+                3: send a 22 of y @ 2
+                """ + finalRead(3, "0=20 2=22");
+
+        assertThat(verdict(history).guarantees().records().lost()).isEqualTo(2);
+    }
+}
