@@ -11,7 +11,6 @@ import io.sunder.testkit.oracle.RunTruth.RecordFate;
 import io.sunder.testkit.oracle.RunTruth.Survival;
 import io.sunder.testkit.oracle.Truth.Mechanism;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -123,11 +122,12 @@ final class PartitionTruth {
         return new RecordFate(partition, value, acks.containsKey(value), survival, truth);
     }
 
-    /** Returns whether an entry that no consumer read was cleaned at an offset which a send may have had. */
+    /** Returns whether a record may seem cleaned: no consumer read the entry that took its offset, or that offset is unknown. */
     private boolean isObscured(Ack ack) {
-        Collection<LogEntry> rivals =
-                ack.offset() < 0 ? tree.entries() : tree.between(ack.offset() - 1, ack.offset() + 1);
-        return rivals.stream().anyMatch(rival -> rival.cleanup.isPresent() && !rival.read);
+        return tree.entries().stream().anyMatch(entry -> entry.cleanup.isPresent())
+                && (ack.offset() < 0
+                        || tree.between(ack.offset() - 1, ack.offset() + 1).stream()
+                                .anyMatch(rival -> !rival.read && !rival.acknowledged));
     }
 
     private static Truth unwritten(Ack ack) {
@@ -166,12 +166,28 @@ final class PartitionTruth {
     private void judge(Succession step) {
         long from = step.from().map(Receipt::offset).orElse(-1L);
         long to = step.to().map(Receipt::offset).orElse(from);
-        Optional<Truth> truth =
-                to <= from ? rewind(step) : skip(from, entry(step.to().orElseThrow()), step.nanos());
+        Optional<Truth> mixed = to <= from ? Optional.empty() : mixedBranches(step);
+        Optional<Truth> truth = to <= from
+                ? rewind(step)
+                : skip(from, entry(step.to().orElseThrow()), step.nanos()).map(mixed::orElse);
         if (to > from) {
+            mixed.ifPresent(found -> passed(from, entry(step.to().orElseThrow()))
+                    .forEach(passed -> withheld.put(passed.content.value(), found)));
             withhold(from, entry(step.to().orElseThrow()), step.nanos());
         }
         truth.ifPresent(found -> steps.add(new ConsumerStep(partition, step.event(), from, to, found)));
+    }
+
+    /** No loss and no cleanup lets the leader epoch fall within one log (KIP-101). */
+    private Optional<Truth> mixedBranches(Succession step) {
+        LogEntry next = entry(step.to().orElseThrow());
+        int leader = elections.finalLeader();
+        return step.from()
+                .map(this::entry)
+                .filter(last -> last.content.epoch() > next.content.epoch()
+                        && last.isHeld(leader, END)
+                        && next.isHeld(leader, END))
+                .map(last -> Truth.forbidden("the final log has " + last + " before " + next));
     }
 
     /**
