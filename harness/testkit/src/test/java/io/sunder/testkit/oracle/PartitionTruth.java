@@ -127,7 +127,7 @@ final class PartitionTruth {
         return tree.entries().stream().anyMatch(entry -> entry.cleanup.isPresent())
                 && (ack.offset() < 0
                         || tree.between(ack.offset() - 1, ack.offset() + 1).stream()
-                                .anyMatch(rival -> !rival.read && !rival.acknowledged));
+                                .anyMatch(rival -> !rival.read && (rival.cleanup.isPresent() || !rival.acknowledged)));
     }
 
     private static Truth unwritten(Ack ack) {
@@ -171,9 +171,11 @@ final class PartitionTruth {
                 ? rewind(step)
                 : skip(from, entry(step.to().orElseThrow()), step.nanos()).map(mixed::orElse);
         if (to > from) {
-            mixed.ifPresent(found -> passed(from, entry(step.to().orElseThrow()))
+            LogEntry next = entry(step.to().orElseThrow());
+            mixed.ifPresent(found -> passed(from, next)
+                    .filter(passed -> passed.isHeld(next.author, next.writtenNanos))
                     .forEach(passed -> withheld.put(passed.content.value(), found)));
-            withhold(from, entry(step.to().orElseThrow()), step.nanos());
+            withhold(from, next, step.nanos());
         }
         truth.ifPresent(found -> steps.add(new ConsumerStep(partition, step.event(), from, to, found)));
     }
