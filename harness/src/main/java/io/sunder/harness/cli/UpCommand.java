@@ -93,7 +93,7 @@ final class UpCommand implements Callable<Integer> {
                             ScenarioWriter.text(listener.scenario()),
                             new LinkEngine.Auto(),
                             Map.of())
-                    .preferringEmbeddedEngine();
+                    ;
             console.print(
                     "scenario  " + written.name() + " on " + settings.cluster().target() + ", seed "
                             + settings.scenario().seed());

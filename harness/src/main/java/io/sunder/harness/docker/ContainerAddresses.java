@@ -27,7 +27,7 @@ final class ContainerAddresses extends Addresses {
         this.subnet = subnet;
         this.hostAddressOfPort = hostAddressOfPort;
         // Fail early if the network is too small.
-        clientEngine();
+toxiproxy();
     }
 
     @Override
@@ -43,6 +43,11 @@ final class ContainerAddresses extends Addresses {
     /** Returns the address of the engine for the client links. */
     InetAddress clientEngine() {
         return subnet.address(FIRST_INDEX + 2 * nodes().size());
+    }
+
+    /** Returns the address of the real Toxiproxy, which only the engines connect to. */
+    InetAddress toxiproxy() {
+        return subnet.address(FIRST_INDEX + 2 * nodes().size() + 1);
     }
 
     @Override

@@ -1,4 +1,5 @@
 package io.sunder.harness.docker;
+import io.sunder.harness.link.RealToxiproxy;
 
 import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.cluster.BrokerCluster;
@@ -33,17 +34,17 @@ import java.util.stream.Collectors;
 public final class DockerCluster extends BrokerCluster {
     private final RunNetwork network;
     private final Map<String, EngineContainer> engines;
-    private final List<NodeContainer> containers;
+    private final Optional<RealToxiproxy> toxiproxy;
+private final List<NodeContainer> containers;
 
     private DockerCluster(
             ClusterSpec spec,
             Addresses addresses,
             RunNetwork network,
-            Map<String, EngineContainer> engines,
-            List<NodeContainer> containers) {
+            Map<String, EngineContainer> engines, Optional<RealToxiproxy> toxiproxy, List<NodeContainer> containers) {
         super(spec, addresses, containers);
         this.network = network;
-        this.engines = engines;
+        this.engines = engines; this.toxiproxy = toxiproxy;
         this.containers = containers;
     }
 
@@ -76,6 +77,7 @@ public final class DockerCluster extends BrokerCluster {
                     spec.topology(),
                     port -> engines.get(Addresses.CLIENT).hostAddress(port));
             startEngines(network, addresses, images, seed, engines);
+            Optional<RealToxiproxy> toxiproxy = images.toxiproxy().map(image -> startToxiproxy(network, image, addresses.toxiproxy()));
             progress.step("creating the nodes' containers");
             if (RemoteStore.isUsed(spec.properties())) {
                 String volume = ContainerSetup.remoteStoreVolume(network);
@@ -90,7 +92,7 @@ public final class DockerCluster extends BrokerCluster {
                 ContainerSetup setup = new ContainerSetup(network, images, addresses, node, spec, files, disk);
                 containers.add(new NodeContainer(daemon, node, files, spec, setup, disk));
             }
-            return new DockerCluster(spec, addresses, network, engines, containers);
+            return new DockerCluster(spec, addresses, network, engines, toxiproxy, containers);
         } catch (RuntimeException e) {
             try {
                 // Removing by label also finds resources whose creation failed halfway.
@@ -143,6 +145,12 @@ public final class DockerCluster extends BrokerCluster {
         }
     }
 
+    private static RealToxiproxy startToxiproxy(RunNetwork network, String image, InetAddress address) {
+        EngineContainer container = EngineContainer.startToxiproxy(network, image, address);
+        container.awaitReady();
+        return new RealToxiproxy(container.api().socket(), address);
+    }
+
     /** Returns the name prefix of the run's network and containers, such as {@code sunder-4f3k2x}. */
     public String runName() {
         return network.name();
@@ -155,11 +163,9 @@ public final class DockerCluster extends BrokerCluster {
                         Map.Entry::getKey, entry -> entry.getValue().api()));
     }
 
-    /** Returns the socket inspector of each engine, keyed like {@link #engines()}. */
-    public Map<String, EngineSockets> engineSockets() {
-        return engines.entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, entry -> entry.getValue().sockets()));
+    /** Returns the real Toxiproxy, if the run has one. */
+    public Optional<RealToxiproxy> toxiproxy() {
+        return toxiproxy;
     }
 
     /** Links inside the run's network cannot be probed from here. Nodes without links never become ready. */

@@ -1,4 +1,5 @@
 package io.sunder.harness.docker;
+import java.util.function.Consumer;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.ExposedPort;
@@ -19,19 +20,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A link engine in a container. It runs for the entire run, so its port mappings are stable.
+ * Sunder's link engine or the real Toxiproxy, in a container. It runs for the entire run, so its port mappings are stable.
  *
  * @param id the container id
  * @param hostAddresses the address at which the harness reaches each container port
  * @param api the API address; the real Toxiproxy has no token
- * @param sockets reads the sockets of the real Toxiproxy
  */
 record EngineContainer(
         DockerDaemon daemon,
         String id,
         Map<Integer, InetSocketAddress> hostAddresses,
-        EngineAddress api,
-        EngineSockets sockets) {
+        EngineAddress api) {
     private static final int API_PORT = 8474;
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -53,39 +52,40 @@ record EngineContainer(
      */
     static EngineContainer start(
             RunNetwork network, Images images, String from, InetAddress address, List<Integer> published, long seed) {
-        DockerDaemon daemon = network.daemon();
-        String name = network.name() + "-links-" + from;
+        String token = EngineAddress.newToken();
         List<Integer> ports = new ArrayList<>(published);
         ports.add(API_PORT);
+        CreateContainerCmd command = command(network, images.engine(), "links-" + from, address, ports)
+                .withEnv(EngineMain.TOKEN + "=" + token)
+                .withEntrypoint(EngineJars.command())
+                .withCmd("0.0.0.0", Integer.toString(API_PORT), Long.toString(seed), "anywhere");
+        return start(network.daemon(), command, ports, token, EngineJars::copyTo);
+    }
+
+    /** Starts the real Toxiproxy. Use {@link #awaitReady} to wait for its API. */
+    static EngineContainer startToxiproxy(RunNetwork network, String image, InetAddress address) {
+        CreateContainerCmd command = command(network, image, "toxiproxy", address, List.of(API_PORT))
+                .withEnv("LOG_LEVEL=error")
+                .withCmd("-host=0.0.0.0", "-port=" + API_PORT);
+        return start(network.daemon(), command, List.of(API_PORT), "", files -> {});
+    }
+
+    private static CreateContainerCmd command(RunNetwork network, String image, String name, InetAddress address, List<Integer> ports) {
         HostConfig host = HostConfig.newHostConfig()
                 .withNetworkMode(network.id())
                 .withSysctls(FAST_CONNECT_FAILURE)
-                .withPortBindings(daemon.publishedHost().bindings(ports));
-        CreateContainerCmd command = network.containerCommand(images.links(), name, host)
+                .withPortBindings(network.daemon().publishedHost().bindings(ports));
+        return network.containerCommand(image, network.name() + "-" + name, host)
                 .withIpv4Address(address.getHostAddress())
                 .withExposedPorts(ports.stream().map(ExposedPort::tcp).toList());
-        boolean embedded = images.engine() == EngineKind.EMBEDDED;
-        String token = embedded ? EngineAddress.newToken() : "";
-        if (embedded) {
-            command.withEnv(EngineMain.TOKEN + "=" + token)
-                    .withEntrypoint(EngineJars.command())
-                    .withCmd("0.0.0.0", Integer.toString(API_PORT), Long.toString(seed), "anywhere");
-        } else {
-            command.withCmd("-host=0.0.0.0", "-port=" + API_PORT, "-proxy-metrics");
-        }
-        String id = daemon.call("create container " + name + " from image " + images.links(), docker -> command)
-                .getId();
-        ContainerFiles files = new ContainerFiles(daemon, id);
-        EngineSockets sockets = EngineSockets.UNAVAILABLE;
-        if (embedded) {
-            EngineJars.copyTo(files);
-        } else {
-            sockets = SocketLister.find().map(lister -> lister.copyTo(files)).orElse(sockets);
-        }
-        daemon.call("start container " + name, docker -> docker.startContainerCmd(id));
+    }
+
+    private static EngineContainer start(DockerDaemon daemon, CreateContainerCmd command, List<Integer> ports, String token, Consumer<ContainerFiles> install) {
+        String id = daemon.call("create container " + command.getName() + " from image " + command.getImage(), docker -> command).getId();
+        install.accept(new ContainerFiles(daemon, id));
+        daemon.call("start container " + command.getName(), docker -> docker.startContainerCmd(id));
         Map<Integer, InetSocketAddress> hostAddresses = daemon.publishedHost().awaitMapped(daemon, id, ports);
-        EngineAddress api = new EngineAddress(hostAddresses.get(API_PORT), token);
-        return new EngineContainer(daemon, id, hostAddresses, api, sockets);
+        return new EngineContainer(daemon, id, hostAddresses, new EngineAddress(hostAddresses.get(API_PORT), token));
     }
 
     /** Returns the address at which the harness reaches a container port. */

@@ -47,7 +47,7 @@ public final class ImageFinder {
     /**
      * Returns the images for a run.
      *
-     * @param notes receives the reason if the embedded engine replaces a Toxiproxy that is unavailable or unsuitable
+     * @param notes receives the reason if the embedded engine replaces a Toxiproxy that is unavailable
      * @throws ClusterException if an image is unavailable; the message explains how to build or name it
      * @throws UnsupportedImageException if the images do not support the faults
      */
@@ -72,14 +72,8 @@ public final class ImageFinder {
         for (Target other : request.support().additionalTargets()) {
             others.put(other, copiesJars ? nodes : choose(imagesOf(other.jvm().orElseThrow()), clocks));
         }
-        return toxiproxy(request, nodes, notes)
-                .map(image -> new Images(nodes, jars, others, image, EngineKind.TOXIPROXY))
-                .orElseGet(() -> {
-                    String java = target.jvm().isPresent()
-                            ? nodes
-                            : javaImages(request.settings()).get(0);
-                    return new Images(nodes, jars, others, java, EngineKind.EMBEDDED);
-                });
+String engine = target.jvm().isPresent() ? nodes : javaImages(request.settings()).get(0);
+        return new Images(nodes, jars, others, engine, toxiproxy(request, nodes, notes));
     }
 
     /** Ensures that the images of all nodes are present, and returns the broker image. */
@@ -146,29 +140,17 @@ public final class ImageFinder {
                         + " --runtime process, or build images with 'sunder setup images'");
     }
 
-    /** Returns the image of the real Toxiproxy, or empty to use the embedded engine. */
+    /** Returns the image of the real Toxiproxy, or empty to use the embedded engine alone. */
     private Optional<String> toxiproxy(ImageRequest request, String nodes, Consumer<String> notes) {
         if (request.engine().equals(Optional.of(EngineKind.EMBEDDED))) {
             return Optional.empty();
         }
         boolean required = request.engine().isPresent();
-        Optional<String> image = request.settings()
-                .toxiproxy()
+        return request.settings().toxiproxy()
                 .or(() -> presentToxiproxy(request.settings()))
                 .or(() -> required ? Optional.of(Images.TOXIPROXY) : Optional.empty())
                 .map(name -> ensurePresent(name, "toxiproxy"))
                 .or(() -> pullToxiproxy(request.target(), nodes, notes));
-        Optional<String> problem =
-                image.filter(any -> request.liveCounters()).flatMap(name -> SocketLister.problemOf(daemon, name));
-        if (problem.isEmpty()) {
-            return image;
-        }
-        String reason = "on Toxiproxy, the witness of a stall, delay, throttle or slice needs ss, but " + problem.get();
-        if (required) {
-            throw new UnsupportedImageException(reason + "; run it without --toxiproxy container");
-        }
-        notes.accept("the links use the embedded engine: " + reason);
-        return Optional.empty();
     }
 
     /** Returns the image of Toxiproxy that a run would use, if it is present. */

@@ -10,17 +10,16 @@ import java.util.Optional;
  *
  * @param support the capabilities of nodes that the faults need
  * @param engine the required link engine; empty for either
- * @param liveCounters whether a fault's witness needs the byte counters of open connections
  * @param settings the images that the user names
  */
 public record ImageRequest(
         Target target,
         FaultSupport support,
         Optional<EngineKind> engine,
-        boolean liveCounters,
+        
         ImageSettings settings) {
     /** Returns the request of a run without faults. */
     public static ImageRequest of(Target target, ImageSettings settings) {
-        return new ImageRequest(target, FaultSupport.none(), Optional.empty(), false, settings);
+        return new ImageRequest(target, FaultSupport.none(), Optional.empty(), settings);
     }
 }

@@ -1,4 +1,5 @@
 package io.sunder.harness.docker;
+import java.util.Optional;
 
 import io.sunder.harness.target.Target;
 import java.nio.file.Path;
@@ -11,11 +12,11 @@ import java.util.Map;
  * @param nodes the node image
  * @param nodeJars the jars to copy into the nodes' containers; empty if the image has them
  * @param additional the images of targets that nodes may switch to
- * @param links the link engine image
- * @param engine the engine that runs in {@code links}
+ * @param engine the image in which Sunder's link engine runs
+ * @param toxiproxy the image of the real Toxiproxy; empty if the engine injects all faults
  */
 public record Images(
-        String nodes, List<Path> nodeJars, Map<Target, String> additional, String links, EngineKind engine) {
+        String nodes, List<Path> nodeJars, Map<Target, String> additional, String engine, Optional<String> toxiproxy) {
     /** The official Toxiproxy image. */
     public static final String TOXIPROXY = "ghcr.io/shopify/toxiproxy:2.12.0";
 
@@ -38,10 +39,10 @@ public record Images(
     /** Returns a description such as {@code nodes apache/kafka:4.4.0, links embedded engine in apache/kafka:4.4.0}. */
     public String describe() {
         return "nodes " + (nodeJars.isEmpty() ? "" : "built-in broker in ") + nodes + ", links "
-                + (engine == EngineKind.EMBEDDED ? "embedded engine in " : "") + links;
+                + toxiproxy.orElse("embedded engine in " + engine);
     }
 
-    /** The implementation of the link engine. */
+    /** What injects the faults on bytes. */
     public enum EngineKind {
         /** The real Toxiproxy, or a program with the same command line. */
         TOXIPROXY,

@@ -90,7 +90,7 @@ final class FrameEffects {
                         example,
                         FRAMES.and(List.of(action == FrameEffect.Action.ERROR ? CODE : MESSAGE)),
                         (entries, names) -> read(action, entries, names))
-                .excludedFromRandom("the frames must be specified, and only the embedded engine parses them");
+                .excludedFromRandom("the frames must be specified");
     }
 
     /** Extends the kind that delays bytes, so that it delays frames if its value has the key {@code api}. */

@@ -1,6 +1,5 @@
 package io.sunder.harness.link;
 
-import io.sunder.harness.link.SocketTable.Traffic;
 import io.sunder.harness.toxiproxy.EngineMetrics;
 import java.io.IOException;
 import java.util.Collections;
@@ -13,18 +12,19 @@ import java.util.function.ToLongBiFunction;
 
 /** An effect on a link, which this class applies, measures and heals. Thread-safe: the link's lock guards its state. */
 public final class AppliedEffect implements AutoCloseable {
-    /** Limits polling after a heal if the engine counts bytes only when connections close. A few polls usually do. */
-    private static final int MAX_POLLS_AFTER_HEAL = 50;
-
     private final Link link;
     private final LinkEffect effect;
     private final Direction direction;
     private final Consumer<AppliedEffect> whenHealed;
-    private final Set<String> toxics = new LinkedHashSet<>();
-    private EngineMetrics before = EngineMetrics.NONE;
+    
+/** The real Toxiproxy, if it injects this effect. The engine then has an observer under the name of each toxic. */
+private final Optional<RealToxiproxy.Hop> toxiproxy;
+
+private final Set<String> toxics = new LinkedHashSet<>();
+    
     private EngineMetrics afterApply = EngineMetrics.NONE;
-    private Optional<SocketMeter> meter = Optional.empty();
-    private Traffic socketTraffic = Traffic.NONE;
+    
+    
     private boolean disabling;
     private boolean healed;
     private Optional<String> witnessAtHeal = Optional.empty();
@@ -34,18 +34,21 @@ public final class AppliedEffect implements AutoCloseable {
         this.effect = effect;
         this.direction = direction;
         this.whenHealed = whenHealed;
+this.toxiproxy = link.toxiproxy().filter(hop -> effect.observer(direction).isPresent());
     }
 
     /** Applies the effect. If this fails, {@link #heal} undoes the completed part. */
     void apply() throws IOException {
         synchronized (link) {
-            before = link.metrics();
-            link.activate(this);
+            EngineMetrics before = link.metrics();
             String prefix = effect.kind() + "-" + link.nextEffect() + "-";
             for (String stream : direction.streams()) {
                 // Record the name first: the engine may add the toxic even if its response is lost.
                 toxics.add(prefix + stream);
-                link.add(prefix + stream, stream, effect.toxic());
+                if (toxiproxy.isPresent()) {
+                    link.add(prefix + stream, stream, effect.observer(direction).orElseThrow());
+                    toxiproxy.get().add(prefix + stream, stream, effect.toxic());
+                } else { link.add(prefix + stream, stream, effect.toxic()); }
             }
             if (effect.disablesProxy(direction)) {
                 disabling = true;
@@ -53,9 +56,6 @@ public final class AppliedEffect implements AutoCloseable {
             }
             afterApply = link.metrics();
             requireReadable();
-            if (!afterApply.countsLive(link.name()) && (effect.needsLiveCounters() || effect.forwardsNothing())) {
-                meter = Optional.of(new SocketMeter(link.sockets(), link.endpoint(), direction));
-            }
         }
     }
 
@@ -101,18 +101,13 @@ public final class AppliedEffect implements AutoCloseable {
     }
 
     private void undo() throws IOException {
+        if (toxiproxy.isPresent()) {
+            toxiproxy.get().remove(toxics);
+        }
         link.remove(toxics);
-        link.deactivate(this);
         if (disabling) {
             link.enable();
             disabling = false;
-        }
-        for (int i = 0; i < MAX_POLLS_AFTER_HEAL && witnessAtHeal.isEmpty() && effect.closesConnections(); i++) {
-            EngineMetrics after = link.metrics();
-            if (after.isEmpty() || after.countsLive(link.name())) {
-                break;
-            }
-            witnessAtHeal = witnessIn(after);
         }
     }
 
@@ -131,57 +126,36 @@ public final class AppliedEffect implements AutoCloseable {
     }
 
     private Optional<String> currentWitness() throws IOException {
-        measureSockets();
-        // Skip the request if only the sockets can provide the witness.
-        return witnessIn(meter.isPresent() && effect.needsLiveCounters() ? afterApply : link.metrics());
+        Optional<String> witness = effect.witness(impact(link.metrics()), direction);
+        // Someone may have removed the toxics through Toxiproxy's API.
+        return witness.isPresent() && toxiproxy.isPresent() && !toxiproxy.get().hasAll(toxics) ? Optional.empty() : witness;
     }
 
-    private Optional<String> witnessIn(EngineMetrics now) {
-        return effect.witness(impact(now), direction);
-    }
 
-    /**
-     * Reads the operating system's counters until they show traffic, for engines that count bytes only when a connection
-     * closes. They are ignored if the toxics were removed by hand, or if an earlier effect keeps bytes from reaching them.
-     */
-    private void measureSockets() throws IOException {
-        if (socketTraffic.equals(Traffic.NONE) && meter.isPresent() && !link.isBlockedBefore(this)) {
-            Traffic traffic = meter.get().poll();
-            boolean leaked = effect.forwardsNothing() && traffic.passed() > 0;
-            if (!traffic.equals(Traffic.NONE) && !leaked && link.hasAll(toxics)) {
-                socketTraffic = traffic;
-            }
-        }
-    }
 
-    /** Returns whether no byte passes this effect in some direction of another effect. */
-    boolean blocks(AppliedEffect other) {
-        return effect.forwardsNothing() && !Collections.disjoint(direction.streams(), other.direction.streams());
-    }
 
     private Impact impact(EngineMetrics now) {
         return new Impact(
-                toxicCounter(now, "entered_bytes_total") + socketTraffic.passed() + socketTraffic.held(),
-                toxicCounter(now, "held_bytes") + socketTraffic.held(),
+                enteredBytes(now),
+                toxicCounter(now, "held_bytes") ,
                 toxicCounter(now, "affected_connections_total"),
                 disabling ? link.connectionsCut(now) : 0,
                 linkCounter(now::sent) - linkCounter(afterApply::sent),
-                closedConnections(now),
+                
                 new Impact.Frames(
                         toxicCounter(now, "frames_affected_total"),
                         toxicCounter(now, "frames_abandoned_total"),
                         toxicCounter(now, "frame_longest_wait_milliseconds")));
     }
 
-    private Impact.ClosedConnections closedConnections(EngineMetrics now) {
-        if (now.countsLive(link.name())) {
-            return Impact.ClosedConnections.NONE;
+    /** An observer precedes its toxic, so the first bytes that it has counted may have passed unaffected. */
+    private long enteredBytes(EngineMetrics now) {
+        long entered = toxicCounter(now, "entered_bytes_total");
+        if (toxiproxy.isEmpty()) {
+            return entered;
         }
-        // An effect may close connections while it is still being applied.
-        EngineMetrics start = effect.closesConnections() ? before : afterApply;
-        long received = linkCounter(now::received) - linkCounter(start::received);
-        long sent = linkCounter(now::sent) - linkCounter(start::sent);
-        return new Impact.ClosedConnections(received, Math.max(0, received - sent));
+        long passedBefore = toxicCounter(afterApply, "entered_bytes_total") - toxicCounter(afterApply, "held_bytes");
+        return effect.forwardsNothing() ? toxicCounter(now, "held_bytes") : entered - passedBefore;
     }
 
     private long toxicCounter(EngineMetrics now, String counter) {

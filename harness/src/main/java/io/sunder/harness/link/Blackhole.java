@@ -23,14 +23,9 @@ public record Blackhole() implements LinkEffect {
         return true;
     }
 
-    @Override
-    public boolean closesConnections() {
-        return true;
-    }
 
     @Override
     public Optional<String> witness(Impact impact, Direction direction) {
-        long bytes = Math.max(impact.enteredBytes(), impact.closed().lostBytes());
-        return Impact.ifAny(bytes, bytes + " bytes dropped");
+        return Impact.ifAny(impact.enteredBytes(), impact.enteredBytes() + " bytes dropped");
     }
 }

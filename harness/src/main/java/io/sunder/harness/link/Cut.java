@@ -25,8 +25,8 @@ public record Cut() implements LinkEffect {
     }
 
     @Override
-    public boolean closesConnections() {
-        return true;
+    public Optional<LinkToxic> observer(Direction direction) {
+        return LinkToxic.observer(Map.of("closes_after", direction == Direction.BOTH ? 0 : 1, "resets", true));
     }
 
     @Override
@@ -36,23 +36,13 @@ public record Cut() implements LinkEffect {
 
     private static Optional<String> fullCut(Impact impact) {
         long connections = impact.cutConnections() + impact.affectedConnections();
-        if (connections > 0) {
-            String since = impact.forwardedBytes() == 0 ? "no bytes" : impact.forwardedBytes() + " bytes";
-            return Optional.of(Impact.connections(connections) + " cut, " + since + " passed since");
-        }
-        // A disabled proxy accepts no connections, so every connection that closed was cut.
-        long bytes = impact.closed().receivedBytes();
-        return Impact.ifAny(bytes, "connections that had carried " + bytes + " bytes cut");
+        String since = impact.forwardedBytes() == 0 ? "no bytes" : impact.forwardedBytes() + " bytes";
+        return Impact.ifAny(connections, Impact.connections(connections) + " cut, " + since + " passed since");
     }
 
     private static Optional<String> oneWayCut(Impact impact, Direction direction) {
         String directionName = direction.name().toLowerCase(Locale.ROOT);
         long connections = impact.affectedConnections();
-        if (connections > 0) {
-            return Optional.of(
-                    Impact.connections(connections) + " reset at the first " + directionName + " bytes, none passed");
-        }
-        long lost = impact.closed().lostBytes();
-        return Impact.ifAny(lost, lost + " " + directionName + " bytes lost with their connections");
+        return Impact.ifAny(connections, Impact.connections(connections) + " reset at the first " + directionName + " bytes, none passed");
     }
 }

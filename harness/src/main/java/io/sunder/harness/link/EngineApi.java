@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A client of one engine. It uses the Toxiproxy client for proxies, and plain HTTP for counters and toxics. */
+/** A client of one of Sunder's engines. It uses the Toxiproxy client for proxies, and plain HTTP for counters and toxics. */
 final class EngineApi {
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -25,23 +25,22 @@ final class EngineApi {
     private static final int NOT_FOUND = 404;
 
     private final EngineAddress address;
-    private final EngineSockets sockets;
+    
     private final Optional<ToxiproxyServer> inProcess;
     private final ToxiproxyClient client;
 
     /** Creates a client of an engine in another process. */
-    EngineApi(EngineAddress address, EngineSockets sockets) {
-        this(address, sockets, Optional.empty());
+    EngineApi(EngineAddress address) { this(address, Optional.empty());
     }
 
     /** Creates a client of an engine in this process. */
     EngineApi(ToxiproxyServer inProcess) {
-        this(inProcess.address(), EngineSockets.UNAVAILABLE, Optional.of(inProcess));
+        this(inProcess.address(),  Optional.of(inProcess));
     }
 
-    private EngineApi(EngineAddress address, EngineSockets sockets, Optional<ToxiproxyServer> inProcess) {
+    private EngineApi(EngineAddress address, Optional<ToxiproxyServer> inProcess) {
         this.address = address;
-        this.sockets = sockets;
+        
         this.inProcess = inProcess;
         this.client = address.client();
     }
@@ -54,47 +53,41 @@ final class EngineApi {
         return client;
     }
 
-    EngineSockets sockets() {
-        return sockets;
+
+    void requireResponse() throws IOException { require(send("GET", "version", "")); }
+
+boolean isInProcess() {
+        return inProcess.isPresent();
     }
 
-    /** Returns whether the engine supports toxics on Kafka frames. */
-    boolean supportsKafkaFrames() {
-        try {
-            return client.version().contains("+sunder");
-        } catch (IOException e) {
-            throw new LinkException("the link engine at " + address + " does not report its version", e);
-        }
+    /** Routes a proxy's connections through a real Toxiproxy's address, and returns the address that they must return to. */
+    String takeDetour(String proxy, String via) throws IOException {
+        return JSON.readTree(require(send("POST", "proxies/" + proxy + "/detour", JSON.writeValueAsString(via)))).asString();
     }
 
-    /** Returns the current counters; empty if the engine publishes none. */
+    
     EngineMetrics metrics() throws IOException {
         if (inProcess.isPresent()) {
             return inProcess.get().metrics();
         }
-        ApiResponse response = send("GET", "metrics", "");
-        return response.statusCode() == OK ? EngineMetrics.parse(response.body()) : EngineMetrics.NONE;
+        return EngineMetrics.parse(require(send("GET", "metrics", "")));
     }
 
-    /** Starts capturing frames. Returns empty for a real Toxiproxy. Only an engine in this process uses the context. */
-    Optional<CaptureSource> capture(FrameCapture.Selection selection, FrameCapture.Context context) throws IOException {
+    /** Starts capturing frames. Only an engine in this process uses the context. */
+    CaptureSource capture(FrameCapture.Selection selection, FrameCapture.Context context) throws IOException {
         if (inProcess.isPresent()) {
             FrameCapture capture = inProcess.get().capture();
             capture.start(selection, context);
-            return Optional.of(capture::drain);
+            return capture::drain;
         }
-        ApiResponse started = send("POST", "capture", JSON.writeValueAsString(selection));
-        if (started.statusCode() == NOT_FOUND) {
-            return Optional.empty();
-        }
-        requireCapturing(started);
-        return Optional.of(() -> CaptureBatch.parse(requireCapturing(send("GET", "capture", ""))));
+        require(send("POST", "capture", JSON.writeValueAsString(selection)));
+        return () -> CaptureBatch.parse(require(send("GET", "capture", "")));
     }
 
-    private static String requireCapturing(ApiResponse response) throws IOException {
+    private static String require(ApiResponse response) throws IOException {
         if (response.statusCode() / 100 != 2) {
             throw new IOException(
-                    "a link engine does not capture frames: " + response.body().strip());
+                    "a link engine rejected a request:  " + response.body().strip());
         }
         return response.body();
     }
@@ -109,7 +102,7 @@ final class EngineApi {
         ApiResponse response = send("POST", "proxies/" + proxy + "/toxics", body);
         if (response.statusCode() != OK) {
             throw new IOException("the engine rejected the toxic " + toxic.type()
-                    + (toxic.type().startsWith("kafka_") ? ", which only the embedded engine supports: " : ": ")
+                    + ": "
                     + response.body().strip());
         }
     }

@@ -2,20 +2,14 @@ package io.sunder.harness.link;
 
 import io.sunder.harness.toxiproxy.EngineAddress;
 import io.sunder.harness.toxiproxy.ToxiproxyServer;
-import io.sunder.histories.history.InstanceNames;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -23,116 +17,79 @@ import java.util.stream.Stream;
  * The engines of a mesh: either one for all links, or one per source node.
  *
  * @param all every engine
- * @param selector returns the engine for a link's {@code from}
- * @param owned stops the engines that the mesh started
+ * @param selector returns the engine for a link
+ * @param toxiproxy the server through which the engines send the links
+ * @param owned stops what the mesh has started
  */
-record Engines(Collection<EngineApi> all, Function<String, EngineApi> selector, Closeable owned) {
-    private static Engines one(EngineApi engine, Closeable owned) {
-        return new Engines(List.of(engine), from -> engine, owned);
-    }
-
+record Engines(List<EngineApi> all, Function<LinkId, EngineApi> selector, Optional<RealToxiproxy> toxiproxy, Closeable owned) {
     /** Uses an existing engine. */
     static Engines one(EngineAddress api) {
-        return one(new EngineApi(api, EngineSockets.UNAVAILABLE), () -> {});
+        EngineApi engine = new EngineApi(api);
+        return new Engines(List.of(engine), link -> engine, Optional.empty(), () -> {});
     }
 
-    /** Starts an embedded engine. */
-    static Engines embedded(long seed) throws IOException {
-        ToxiproxyServer server =
-                ToxiproxyServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), seed);
-        return one(new EngineApi(server), server::close);
+    /** Starts an engine in this process. */
+    static Engines embedded(long seed) {
+        try {
+            ToxiproxyServer server = ToxiproxyServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), seed);
+            EngineApi engine = new EngineApi(server);
+            return new Engines(List.of(engine), link -> engine, Optional.empty(), server::close);
+        } catch (IOException e) {
+            throw new LinkException("cannot start the embedded link engine", e);
+        }
     }
 
     /** Uses existing engines, keyed by the {@code from} of their links. */
-    static Engines each(Map<String, EngineAddress> apis, Map<String, EngineSockets> sockets) {
+    static Engines each(Map<String, EngineAddress> apis, Optional<RealToxiproxy> toxiproxy) {
         Map<String, EngineApi> byFrom = new TreeMap<>();
-        apis.forEach((from, api) ->
-                byFrom.put(from, new EngineApi(api, sockets.getOrDefault(from, EngineSockets.UNAVAILABLE))));
-        Function<String, EngineApi> selector = from -> Optional.ofNullable(byFrom.get(from))
-                .orElseThrow(() -> new LinkException("no engine carries the links from " + from
+        apis.forEach((from, api) -> byFrom.put(from, new EngineApi(api)));
+        Function<LinkId, EngineApi> selector = link -> Optional.ofNullable(byFrom.get(link.from()))
+                .orElseThrow(() -> new LinkException("no engine carries the links from " + link.from()
                         + "; there are engines for those from " + byFrom.keySet()));
-        return new Engines(byFrom.values(), selector, () -> {});
+        return new Engines(List.copyOf(byFrom.values()), selector, toxiproxy, () -> {});
     }
 
-    /** Starts one {@code toxiproxy-server} per {@code from}, on demand. */
-    static Engines program(Path program) throws IOException {
-        Programs programs = new Programs(program);
-        return new Engines(programs.engines, programs::of, programs);
+    /** Returns these engines with a Toxiproxy, which {@code stop} ends after them. */
+    Engines through(RealToxiproxy server, Closeable stop) {
+        return new Engines(all, selector, Optional.of(server), () -> {
+            try (stop) {
+                owned.close();
+            }
+        });
     }
 
     /** Returns these engines for the links of instances, followed by existing ones for all other links. */
     Engines forInstancesBefore(Engines existing) {
         return new Engines(
                 Stream.concat(all.stream(), existing.all.stream()).toList(),
-                from -> (InstanceNames.number(from).isPresent() ? selector : existing.selector).apply(from),
+                link -> (link.isFromInstance() ? selector : existing.selector).apply(link),
+                existing.toxiproxy,
                 owned);
     }
 
     EngineApi of(LinkId link) {
-        return selector.apply(link.from());
+        return selector.apply(link);
     }
 
-    /** Throws {@link LinkException} unless every engine responds. */
+    /** Returns the Toxiproxy of a link. One in a container cannot reach an engine in this process. */
+    Optional<RealToxiproxy> toxiproxyOf(LinkId link) {
+        return toxiproxy.filter(server -> server.host().isLoopbackAddress() == of(link).isInProcess());
+    }
+
+    /** Returns whether any proxy runs in another process, and so can die. */
+    boolean areExternal() {
+        return toxiproxy.isPresent() || !all.stream().allMatch(EngineApi::isInProcess);
+    }
+
+    /** Throws {@link LinkException} unless every proxy in another process responds. */
     void requireReachable() {
         for (EngineApi engine : all) {
             try {
-                engine.client().version();
+                engine.requireResponse();
             } catch (IOException e) {
-                throw new LinkException("no Toxiproxy responds at " + engine.address(), e);
+                throw new LinkException("no link engine responds at " + engine.address(), e);
             }
         }
-    }
-
-    /**
-     * One {@code toxiproxy-server} per {@code from}, as in containers. Each outgoing socket can then be attributed to
-     * one link, because links from the same node have different destinations.
-     */
-    private static final class Programs implements Closeable {
-        private final Path program;
-        private final List<ToxiproxyProcess> processes = new ArrayList<>();
-        private final List<EngineApi> engines = new CopyOnWriteArrayList<>();
-        private final Map<String, EngineApi> byFrom = new HashMap<>();
-
-        /** Starts the first server immediately, to detect an invalid program early. */
-        Programs(Path program) throws IOException {
-            this.program = program;
-            start();
-        }
-
-        private EngineApi start() throws IOException {
-            ToxiproxyProcess process = ToxiproxyProcess.start(program);
-            processes.add(process);
-            EngineApi engine = new EngineApi(process.api(), process.sockets());
-            engines.add(engine);
-            return engine;
-        }
-
-        synchronized EngineApi of(String from) {
-            try {
-                if (!byFrom.containsKey(from)) {
-                    byFrom.put(from, byFrom.isEmpty() ? engines.get(0) : start());
-                }
-                return byFrom.get(from);
-            } catch (IOException e) {
-                throw new LinkException(
-                        "cannot start " + program + " as the toxiproxy-server of links from " + from, e);
-            }
-        }
-
-        /** Stops all servers, continuing after failures. */
-        @Override
-        public synchronized void close() throws IOException {
-            IOException failure = new IOException("not every toxiproxy-server could be stopped");
-            for (ToxiproxyProcess process : processes) {
-                try {
-                    process.close();
-                } catch (IOException e) {
-                    failure.addSuppressed(e);
-                }
-            }
-            if (failure.getSuppressed().length > 0) {
-                throw failure;
-            }
-        }
+        toxiproxy.ifPresent(RealToxiproxy::requireResponse);
     }
 }

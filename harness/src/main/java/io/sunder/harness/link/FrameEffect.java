@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An effect on selected Kafka requests or responses. Requires the embedded engine, and connections that are neither
+ * An effect on selected Kafka requests or responses. Sunder's engine injects it, and needs connections that are neither
  * encrypted nor SASL-wrapped.
  *
  * @param filter selects the frames
@@ -140,8 +140,13 @@ public record FrameEffect(
         return new LinkToxic("kafka_" + kind(), attributes);
     }
 
-    @Override
-    public Optional<String> witness(Impact impact, Direction direction) {
+        @Override
+    public Optional<LinkToxic> observer(Direction direction) {
+        return Optional.empty();
+    }
+
+@Override
+public Optional<String> witness(Impact impact, Direction direction) {
         Impact.Frames frames = impact.frames();
         if (frames.affected() == 0) {
             return Optional.empty();

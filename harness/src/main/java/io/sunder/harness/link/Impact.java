@@ -10,7 +10,6 @@ import java.util.Optional;
  * @param affectedConnections connections that the toxics closed or reset, or whose close they delayed
  * @param cutConnections connections closed by disabling the proxy
  * @param forwardedBytes bytes that the link has forwarded since the effect was applied
- * @param closed the totals of an engine that counts bytes only when a connection closes; zero for other engines
  * @param frames the impact on Kafka frames
  */
 public record Impact(
@@ -19,7 +18,7 @@ public record Impact(
         long affectedConnections,
         long cutConnections,
         long forwardedBytes,
-        ClosedConnections closed,
+        
         Frames frames) {
 
     /**
@@ -31,15 +30,6 @@ public record Impact(
      */
     public record Frames(long affected, long abandoned, long maxWaitMs) {}
 
-    /**
-     * The lifetime totals of the connections that have closed since the effect was applied.
-     *
-     * @param receivedBytes bytes that the engine received
-     * @param lostBytes bytes that the engine received but never forwarded
-     */
-    public record ClosedConnections(long receivedBytes, long lostBytes) {
-        static final ClosedConnections NONE = new ClosedConnections(0, 0);
-    }
 
     /** Returns the witness text if the count is positive. */
     static Optional<String> ifAny(long number, String witness) {

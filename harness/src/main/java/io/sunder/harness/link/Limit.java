@@ -26,16 +26,13 @@ public record Limit(long bytes) implements LinkEffect {
     }
 
     @Override
-    public boolean closesConnections() {
-        return true;
+    public Optional<LinkToxic> observer(Direction direction) {
+        return LinkToxic.observer(Map.of("closes_after", Math.max(1, bytes)));
     }
 
     @Override
     public Optional<String> witness(Impact impact, Direction direction) {
         long closed = impact.affectedConnections();
-        return closed > 0
-                ? Optional.of(Impact.connections(closed) + " closed after " + bytes + " bytes")
-                : Impact.ifAny(
-                        impact.closed().lostBytes(), impact.closed().lostBytes() + " bytes beyond the limit lost");
+        return Impact.ifAny(closed, Impact.connections(closed) + " closed after " + bytes + " bytes");
     }
 }

@@ -12,14 +12,13 @@ final class Link {
     private final LinkEndpoint endpoint;
     private final Proxy proxy;
     private final EngineApi engine;
-    /** The active effects, in the order in which bytes pass through them. */
-    private final List<AppliedEffect> active = new ArrayList<>();
+private final Optional<RealToxiproxy.Hop> toxiproxy;
 
     private EngineMetrics beforeCut = EngineMetrics.NONE;
     private int cuts;
     private int effects;
 
-    Link(LinkEndpoint endpoint, Proxy proxy, EngineApi engine) {
+    Link(LinkEndpoint endpoint, Proxy proxy, EngineApi engine, Optional<RealToxiproxy.Hop> toxiproxy) { this.toxiproxy = toxiproxy;
         this.endpoint = endpoint;
         this.proxy = proxy;
         this.engine = engine;
@@ -29,8 +28,14 @@ final class Link {
         return endpoint;
     }
 
-    Proxy proxy() {
-        return proxy;
+    void delete() throws IOException {
+        try {
+            if (toxiproxy.isPresent()) {
+                toxiproxy.get().delete();
+            }
+        } finally {
+            proxy.delete();
+        }
     }
 
     /** Returns the proxy's name. */
@@ -42,30 +47,12 @@ final class Link {
         return engine.metrics();
     }
 
-    EngineSockets sockets() {
-        return engine.sockets();
-    }
 
-    boolean hasAll(Set<String> toxics) throws IOException {
-        for (String toxic : toxics) {
-            if (!engine.hasToxic(name(), toxic)) {
-                return false;
-            }
-        }
-        return true;
-    }
 
-    void activate(AppliedEffect effect) {
-        active.add(effect);
-    }
 
-    void deactivate(AppliedEffect effect) {
-        active.remove(effect);
-    }
 
-    /** Returns whether an earlier effect keeps bytes from reaching the given one. */
-    boolean isBlockedBefore(AppliedEffect effect) {
-        return active.stream().takeWhile(other -> !other.equals(effect)).anyMatch(earlier -> earlier.blocks(effect));
+    Optional<RealToxiproxy.Hop> toxiproxy() {
+        return toxiproxy;
     }
 
     /** Returns a number that is unique among the effects on this link. */
@@ -73,12 +60,17 @@ final class Link {
         return effects++;
     }
 
-    /** Disables the proxy, given the counters before the cut. Calls are counted, so that cuts can overlap. */
+    /**
+     * Disables the proxy, given the counters before the cut. Calls are counted, so that cuts can overlap. After a real
+     * Toxiproxy has closed the connections, the engine stops listening too, so that new ones are refused.
+     */
     void disable(EngineMetrics before) throws IOException {
         // Count first: the engine may disable the proxy even if its response is lost.
         cuts++;
         if (cuts == 1) {
             beforeCut = before;
+if (toxiproxy.isPresent()) { toxiproxy.get().setEnabled(false); }
+
             proxy.disable();
         }
     }
@@ -86,7 +78,8 @@ final class Link {
     /** Enables the proxy unless another cut is still active. */
     void enable() throws IOException {
         if (cuts == 1) {
-            proxy.enable();
+            if (toxiproxy.isPresent()) { toxiproxy.get().setEnabled(true); }
+proxy.enable();
             if (!engine.client().getProxy(name()).isEnabled()) {
                 throw new IOException("the engine still reports the proxy " + name() + " as disabled");
             }

@@ -31,14 +31,10 @@ public sealed interface LinkEffect
         return false;
     }
 
-    /** Returns whether the effect closes the connections that it affects, at the latest when it is healed. */
-    default boolean closesConnections() {
-        return false;
-    }
 
-    /** Returns whether the witness needs the byte counters of open connections, which Toxiproxy does not have. */
-    default boolean needsLiveCounters() {
-        return false;
+    /** Returns the toxic with which the engine measures this effect if a real Toxiproxy injects it. Empty if none can. */
+    default Optional<LinkToxic> observer(Direction direction) {
+        return LinkToxic.observer(Map.of("forwards_nothing", forwardsNothing()));
     }
 
     /** Returns a sentence that describes the measured impact; empty if no traffic was affected. */
@@ -48,7 +44,11 @@ public sealed interface LinkEffect
      * The definition of a toxic in the engine's API.
      *
      * @param type a Toxiproxy type, or an extension of the embedded engine
-     * @param attributes strings and integers
+     * @param attributes strings, integers and booleans
      */
-    record LinkToxic(String type, Map<String, ?> attributes) {}
+    record LinkToxic(String type, Map<String, ?> attributes) {
+        static Optional<LinkToxic> observer(Map<String, ?> attributes) {
+            return Optional.of(new LinkToxic("observer", attributes));
+        }
+    }
 }

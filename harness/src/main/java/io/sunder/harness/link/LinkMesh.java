@@ -1,4 +1,6 @@
 package io.sunder.harness.link;
+import java.util.stream.Stream;
+import java.util.Optional;
 
 import eu.rekawek.toxiproxy.Proxy;
 import io.sunder.harness.toxiproxy.CaptureSource;
@@ -21,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Creates links and applies effects to them through the Toxiproxy HTTP API, with any engine. Methods throw
+ * Creates links and applies effects to them through the Toxiproxy HTTP API. Methods throw
  * {@link LinkException} if the engine fails or rejects a request. Thread-safe.
  */
 public final class LinkMesh implements AutoCloseable {
@@ -43,56 +45,55 @@ public final class LinkMesh implements AutoCloseable {
 
     /** Like {@link #embedded()}, with the given random seed for jitter and slice sizes. */
     public static LinkMesh embedded(long seed) {
+        return new LinkMesh(Engines.embedded(seed));
+    }
+
+    /** Like {@link #embedded(long)}, with an existing Toxiproxy on this machine for the effects on bytes. */
+    public static LinkMesh throughToxiproxy(InetSocketAddress api, long seed) {
+        RealToxiproxy server = RealToxiproxy.local(api);
+        server.requireResponse();
+        return new LinkMesh(Engines.embedded(seed).through(server, () -> {}));
+    }
+
+    /** Like {@link #embedded(long)}, with a {@code toxiproxy-server} that the mesh starts and stops. */
+    public static LinkMesh throughToxiproxy(Path program, long seed) {
         try {
-            return new LinkMesh(Engines.embedded(seed));
+            ToxiproxyProcess process = ToxiproxyProcess.start(program);
+            return new LinkMesh(Engines.embedded(seed).through(RealToxiproxy.local(process.api().socket()), process));
         } catch (IOException e) {
-            throw new LinkException("cannot start the embedded link engine", e);
+            throw new LinkException("cannot start " + program + " as a toxiproxy-server", e);
         }
     }
 
-    /**
-     * Creates a mesh on an existing engine. A {@code toxiproxy-server} must run with {@code -proxy-metrics}, because
-     * witnesses need counters.
-     */
+    /** Creates a mesh on an existing engine. */
     public static LinkMesh connect(EngineAddress api) {
-        return connect(Engines.one(api));
+        return new LinkMesh(reachable(Engines.one(api)));
     }
 
-    /**
-     * Creates a mesh on existing engines, one per {@code from}.
-     *
-     * @param apis the API address of each engine, keyed by the {@code from} of its links
-     * @param sockets the socket inspector of each engine. Without one, an effect that {@linkplain
-     *     LinkEffect#needsLiveCounters needs live counters} has no witness on Toxiproxy
-     */
-    public static LinkMesh connect(Map<String, EngineAddress> apis, Map<String, EngineSockets> sockets) {
-        return connect(Engines.each(apis, sockets));
+    /** Creates a mesh on existing engines, whose API addresses are keyed by the {@code from} of their links. */
+    public static LinkMesh connect(Map<String, EngineAddress> apis, Optional<RealToxiproxy> toxiproxy) {
+        return new LinkMesh(reachable(Engines.each(apis, toxiproxy)));
     }
 
-    /** Like {@link #connect(Map, Map)}, with an embedded engine in this process for the links of instances. */
-    public static LinkMesh connectWithInstances(
-            Map<String, EngineAddress> apis, Map<String, EngineSockets> sockets, long seed) {
-        Engines existing = Engines.each(apis, sockets);
-        existing.requireReachable();
-        try {
-            return new LinkMesh(Engines.embedded(seed).forInstancesBefore(existing));
-        } catch (IOException e) {
-            throw new LinkException("cannot start the embedded link engine", e);
-        }
+    /** Like {@link #connect(Map, Optional)}, with an engine in this process for the links of instances. */
+    public static LinkMesh connectWithInstances(Map<String, EngineAddress> apis, Optional<RealToxiproxy> toxiproxy, long seed) {
+        Engines existing = reachable(Engines.each(apis, toxiproxy));
+        return new LinkMesh(Engines.embedded(seed).forInstancesBefore(existing));
     }
 
-    private static LinkMesh connect(Engines engines) {
+    private static Engines reachable(Engines engines) {
         engines.requireReachable();
-        return new LinkMesh(engines);
+        return engines;
     }
 
-    /** Creates a mesh that starts a {@code toxiproxy-server} for each {@code from}, and stops them when closed. */
-    public static LinkMesh program(Path toxiproxyServer) {
-        try {
-            return new LinkMesh(Engines.program(toxiproxyServer));
-        } catch (IOException e) {
-            throw new LinkException("cannot start " + toxiproxyServer + " as a toxiproxy-server", e);
-        }
+    /** Returns whether a proxy runs in another process, and so can die during a run. */
+    public boolean hasExternalProxies() {
+        return engines.areExternal();
+    }
+
+    /** Throws {@link LinkException} unless all engines and the real Toxiproxy respond. */
+    public void requireAlive() {
+        engines.requireReachable();
     }
 
     /** Creates all the links or none. They are listening when this method returns. */
@@ -122,7 +123,9 @@ public final class LinkMesh implements AutoCloseable {
             String listen = proxy.getListen();
             int port = Integer.parseInt(listen.substring(listen.lastIndexOf(':') + 1));
             InetSocketAddress bound = new InetSocketAddress(requested.listen().getHostString(), port);
-            return new Link(new LinkEndpoint(requested.id(), bound, requested.upstream()), proxy, engine);
+            Optional<RealToxiproxy> toxiproxy = engines.toxiproxyOf(requested.id());
+            return new Link(new LinkEndpoint(requested.id(), bound, requested.upstream()), proxy, engine,
+                toxiproxy.isPresent() ? Optional.of(toxiproxy.get().join(proxy.getName(), engine)) : Optional.empty());
         } catch (IOException e) {
             throw new LinkException(
                     "cannot create link " + requested.id() + " from " + requested.listen() + " to "
@@ -142,18 +145,18 @@ public final class LinkMesh implements AutoCloseable {
     private static void remove(Collection<Link> toRemove, LinkException failure) {
         for (Link link : toRemove) {
             try {
-                link.proxy().delete();
+                link.delete();
             } catch (IOException e) {
                 failure.addSuppressed(e);
             }
         }
     }
 
-    /** Returns the URL of each engine's API. The URLs contain the secret tokens that grant control of the links. */
+    /** Returns the URL of each engine's API, and last that of the real Toxiproxy. They grant control of the links. */
     public List<URI> engines() {
-        return engines.all().stream()
-                .map(engine -> engine.address().root())
-                .sorted()
+        return Stream.concat(
+                        engines.all().stream().map(engine -> engine.address().root()).sorted(),
+                        engines.toxiproxy().stream().map(server -> server.address().root()))
                 .toList();
     }
 
@@ -171,8 +174,7 @@ public final class LinkMesh implements AutoCloseable {
     }
 
     /**
-     * Makes the given links rewrite broker addresses in responses, so that their clients keep using them. Embedded engine
-     * only.
+     * Makes the given links rewrite broker addresses in responses, so that their clients keep using them.
      *
      * @param advertised the {@code host:port} that the cluster advertises for each link's broker
      */
@@ -187,7 +189,7 @@ public final class LinkMesh implements AutoCloseable {
                 new LinkEffect.LinkToxic("kafka_addresses", Map.of("addresses", pairs)));
     }
 
-    /** Makes the client links downgrade ApiVersions requests to version 3. Embedded engine only. */
+    /** Makes the client links downgrade ApiVersions requests to version 3.  */
     public void downgradeApiVersionsRequests() {
         addFrameToxic(
                 LinkId::isFromClient, "upstream", new LinkEffect.LinkToxic("kafka_downgrade_api_versions", Map.of()));
@@ -201,7 +203,7 @@ public final class LinkMesh implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            throw new LinkException("cannot rewrite Kafka frames on client links; run with --toxiproxy embedded", e);
+            throw new LinkException("cannot rewrite Kafka frames on client links", e);
         }
     }
 
@@ -252,24 +254,20 @@ public final class LinkMesh implements AutoCloseable {
     /** Returns the link of each proxy, by the name that the proxy has in its engine. */
     public Map<String, LinkId> proxies() {
         Map<String, LinkId> proxies = new TreeMap<>();
-        links.forEach((id, link) -> proxies.put(link.proxy().getName(), id.withoutPort()));
+        links.forEach((id, link) -> proxies.put(link.name(), id.withoutPort()));
         return proxies;
     }
 
-    /** Makes every engine capture the frames of new connections. Returns no source if one is a real Toxiproxy. An engine in this process is the first. */
+    /** Makes every engine capture the frames of new connections.  An engine in this process is the first. */
     public List<CaptureSource> capture(FrameCapture.Selection selection, FrameCapture.Context context)
             throws IOException {
         List<CaptureSource> sources = new ArrayList<>();
         for (EngineApi engine : engines.all()) {
-            engine.capture(selection, context).ifPresent(sources::add);
+            sources.add(engine.capture(selection, context));
         }
-        return sources.size() == engines.all().size() ? sources : List.of();
+        return sources;
     }
 
-    /** Returns whether every engine supports toxics on Kafka frames. Only the embedded engine does. */
-    public boolean supportsKafkaFrames() {
-        return engines.all().stream().allMatch(EngineApi::supportsKafkaFrames);
-    }
 
     private static void healOrSuppress(AppliedEffect applied, LinkException failure) {
         try {

@@ -27,15 +27,13 @@ public record Reset(Duration after) implements LinkEffect {
     }
 
     @Override
-    public boolean closesConnections() {
-        return true;
+    public Optional<LinkToxic> observer(Direction direction) {
+        return LinkToxic.observer(Map.of("closes_after", 1, "resets", true));
     }
 
     @Override
     public Optional<String> witness(Impact impact, Direction direction) {
         long reset = impact.affectedConnections();
-        return reset > 0
-                ? Optional.of(Impact.connections(reset) + " reset")
-                : Impact.ifAny(impact.closed().lostBytes(), impact.closed().lostBytes() + " bytes lost in resets");
+        return Impact.ifAny(reset, Impact.connections(reset) + " reset");
     }
 }

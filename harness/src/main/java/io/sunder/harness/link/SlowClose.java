@@ -31,14 +31,15 @@ public record SlowClose(Duration delay) implements LinkEffect {
         return new LinkToxic("slow_close", Map.of("delay", delay.toMillis()));
     }
 
-    @Override
-    public Optional<String> witness(Impact impact, Direction direction) {
+        @Override
+    public Optional<LinkToxic> observer(Direction direction) {
+        return LinkToxic.observer(Map.of("delays_end", true));
+    }
+
+@Override
+public Optional<String> witness(Impact impact, Direction direction) {
         long ends = impact.affectedConnections();
         String subject = ends == 1 ? "the end of 1 stream" : "the ends of " + ends + " streams";
-        String delayed = " delayed by " + delay.toMillis() + " ms";
-        // Toxiproxy counts the bytes of a stream when its end arrives, and then passes the end to the toxic.
-        long bytes = impact.closed().receivedBytes();
-        return Impact.ifAny(ends, subject + delayed)
-                .or(() -> Impact.ifAny(bytes, "the ends of streams that had carried " + bytes + " bytes" + delayed));
+        return Impact.ifAny(ends, subject + " delayed by " + delay.toMillis() + " ms");
     }
 }

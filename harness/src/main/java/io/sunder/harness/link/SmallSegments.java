@@ -46,10 +46,6 @@ public record SmallSegments(int averageBytes, int variationBytes, Duration pause
                         "delay", TimeUnit.NANOSECONDS.toMicros(pause.toNanos())));
     }
 
-    @Override
-    public boolean needsLiveCounters() {
-        return true;
-    }
 
     @Override
     public Optional<String> witness(Impact impact, Direction direction) {

@@ -27,10 +27,6 @@ public record Stall() implements LinkEffect {
         return true;
     }
 
-    @Override
-    public boolean needsLiveCounters() {
-        return true;
-    }
 
     @Override
     public Optional<String> witness(Impact impact, Direction direction) {

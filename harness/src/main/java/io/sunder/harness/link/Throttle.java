@@ -25,10 +25,6 @@ public record Throttle(long kilobytesPerSecond) implements LinkEffect {
         return new LinkToxic("bandwidth", Map.of("rate", kilobytesPerSecond));
     }
 
-    @Override
-    public boolean needsLiveCounters() {
-        return true;
-    }
 
     @Override
     public Optional<String> witness(Impact impact, Direction direction) {

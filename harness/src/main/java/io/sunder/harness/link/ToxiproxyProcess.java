@@ -1,4 +1,5 @@
 package io.sunder.harness.link;
+import java.io.Closeable;
 
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import io.sunder.harness.toxiproxy.EngineAddress;
@@ -11,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A {@code toxiproxy-server} process that the harness runs on a free loopback port, with metrics enabled. */
-public final class ToxiproxyProcess implements AutoCloseable {
+/** A {@code toxiproxy-server} process that the harness runs on a free loopback port. */
+public final class ToxiproxyProcess implements Closeable {
     private static final String GUARD_SCRIPT = """
             trap '' INT HUP QUIT
             exec 3<&0
@@ -42,7 +43,7 @@ public final class ToxiproxyProcess implements AutoCloseable {
             port = free.getLocalPort();
         }
         Process process =
-                startGuarded(program, List.of("-host", host.getHostAddress(), "-port", "" + port, "-proxy-metrics"));
+                startGuarded(program, List.of("-host", host.getHostAddress(), "-port", "" + port));
         ToxiproxyProcess started =
                 new ToxiproxyProcess(process, EngineAddress.withoutToken(new InetSocketAddress(host, port)));
         try {
@@ -79,9 +80,6 @@ public final class ToxiproxyProcess implements AutoCloseable {
         }
     }
 
-    EngineSockets sockets() {
-        return EngineSockets.ofProcess(process.pid());
-    }
 
     public EngineAddress api() {
         return api;

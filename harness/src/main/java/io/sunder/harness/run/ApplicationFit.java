@@ -53,10 +53,6 @@ final class ApplicationFit {
         if (settings.isSimulated()) {
             return Optional.of("an application cannot connect to a simulated cluster; use --runtime process or docker");
         }
-        if (!(settings.engine() instanceof LinkEngine.Auto || settings.engine() instanceof LinkEngine.Embedded)) {
-            return Optional.of("the workload application needs the embedded link engine, which gives each instance its"
-                    + " own links; run it without --toxiproxy");
-        }
         if (scenario.limits().traceMb() == 0) {
             return Optional.of("the workload application follows its instances in the protocol trace; remove"
                     + " 'trace-limit-mb: 0'");

@@ -44,7 +44,7 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
         try {
             return connect(settings, daemon -> ImageFinder.pulling(daemon, console::progress), "", console);
         } catch (UnsupportedImageException e) {
-            throw refusal(settings, String.valueOf(e.getMessage()));
+            throw new ScenarioException(settings.scenario().name(), "cannot be run in containers: " + e.getMessage());
         }
     }
 
@@ -62,7 +62,8 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
     /** Connects to the daemon, finds the images, and prints the choice followed by {@code reason}. */
     private static ContainerPlan connect(
             RunSettings settings, Function<DockerDaemon, ImageFinder> finder, String reason, Console console) {
-        ImageRequest request = request(settings);
+        ClusterSpec cluster = settings.cluster();
+ImageRequest request = new ImageRequest(cluster.target(), cluster.faultSupport(), settings.engine().inContainers(), settings.containers().images());
         DockerDaemon daemon = DockerDaemon.connect();
         Images images = finder.apply(daemon).find(request, console::note);
         console.print("runtime   docker: " + daemon.version() + ", " + images.describe() + reason);
@@ -73,46 +74,7 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
         return new ContainerPlan(daemon, images);
     }
 
-    /** Throws a {@link ScenarioException} if Toxiproxy's image was requested, but the scenario needs the embedded engine. */
-    static void requireEngineSupported(RunSettings settings) {
-        if (settings.engine() instanceof LinkEngine.Container && needsFrames(settings.scenario())) {
-            throw refusal(
-                    settings,
-                    "a fault acts on Kafka frames or waits for one, which only the embedded link engine supports; run it without"
-                            + " --toxiproxy container");
-        }
-    }
 
-    private static boolean needsFrames(Scenario scenario) {
-        return scenario.instances() > 0
-                || scenario.faults().stream()
-                        .anyMatch(fault -> fault.anchor().event().isPresent()
-                                || fault.fault().linkEffect().orElse(null) instanceof FrameEffect);
-    }
 
-    /**
-     * Returns the requirements of the scenario's faults. Faults on Kafka frames and applications need the embedded
-     * engine. It is also the default without any faults.
-     */
-    static ImageRequest request(RunSettings settings) {
-        requireEngineSupported(settings);
-        List<LinkEffect> effects = settings.scenario().faults().stream()
-                .flatMap(fault -> fault.fault().linkEffect().stream())
-                .toList();
-        Optional<EngineKind> requested = settings.engine().inContainers();
-        boolean undecided = settings.scenario().faults().isEmpty()
-                && requested.isEmpty()
-                && settings.containers().images().toxiproxy().isEmpty();
-        ClusterSpec cluster = settings.cluster();
-        return new ImageRequest(
-                cluster.target(),
-                cluster.faultSupport(),
-                needsFrames(settings.scenario()) || undecided ? Optional.of(EngineKind.EMBEDDED) : requested,
-                effects.stream().anyMatch(LinkEffect::needsLiveCounters),
-                settings.containers().images());
-    }
 
-    private static ScenarioException refusal(RunSettings settings, String reason) {
-        return new ScenarioException(settings.scenario().name(), "cannot be run in containers: " + reason);
-    }
 }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The proxy implementation behind the links of a run. */
+/** What injects the faults on bytes. Sunder's own engine is part of every link, for the trace and the faults on messages. */
 public sealed interface LinkEngine {
     /**
      * Creates a mesh on this engine for a cluster of local processes.
@@ -46,7 +46,7 @@ public sealed interface LinkEngine {
                 .orElseThrow(() -> new RunException("the run's schedule names an unknown engine '" + text + "'"));
     }
 
-    /** Uses the embedded engine for local processes, and in containers Toxiproxy if it supports the faults. */
+    /** Uses the embedded engine alone for local processes, and in containers also Toxiproxy, if its image can be had. */
     record Auto() implements LinkEngine {
         @Override
         public String text() {
@@ -105,7 +105,7 @@ public sealed interface LinkEngine {
 
         @Override
         public LinkMesh mesh(long seed) {
-            return LinkMesh.program(path);
+            return LinkMesh.throughToxiproxy(path, seed);
         }
     }
 
@@ -118,7 +118,7 @@ public sealed interface LinkEngine {
 
         @Override
         public LinkMesh mesh(long seed) {
-            return LinkMesh.connect(EngineAddress.withoutToken(api));
+            return LinkMesh.throughToxiproxy(api, seed);
         }
     }
 }

@@ -171,7 +171,7 @@ public record RunSettings(
             SimulatedRun.requireSupported(this);
         } else {
             SimulatedRun.requireNotNeeded(scenario);
-            ContainerPlan.requireEngineSupported(this);
+            
         }
         RunWorkload.requireWorkloadSupported(scenario);
         new TargetFit(scenario).require();
@@ -234,20 +234,4 @@ public record RunSettings(
         return scenario.withTarget(Target.parse(scenario.target()).toString());
     }
 
-    /** Returns a copy with the embedded engine, which records a trace, unless an engine or a Toxiproxy image was chosen. */
-    public RunSettings preferringEmbeddedEngine() {
-        boolean chosen = !(engine instanceof LinkEngine.Auto)
-                || containers.images().toxiproxy().isPresent();
-        return chosen
-                ? this
-                : new RunSettings(
-                        scenario,
-                        text,
-                        store,
-                        new LinkEngine.Embedded(),
-                        readyTimeout,
-                        containers,
-                        jvmOptions,
-                        simulation);
-    }
 }

@@ -86,7 +86,7 @@ final class TestBed implements AutoCloseable {
 
     private void startOrClose() {
         try {
-            requireKafkaAware();
+            
             requireNotStopped();
             start();
             workAroundApiVersions();
@@ -108,15 +108,6 @@ final class TestBed implements AutoCloseable {
         }
     }
 
-    /** Rejects unsupported faults before the nodes start, rather than returning an unknown verdict after a full run. */
-    private void requireKafkaAware() {
-        for (FaultSpec fault : run.scenario().faults()) {
-            if (fault.fault().linkEffect().orElse(null) instanceof FrameEffect && !mesh.supportsKafkaFrames()) {
-                throw new LinkException(TargetFit.describe(fault) + " acts on Kafka frames, which only the embedded"
-                        + " link engine supports; run it without --toxiproxy");
-            }
-        }
-    }
 
     private static TestBed inContainers(RunContext run, ContainerPlan plan) {
         ClusterSpec spec = run.settings().cluster();
@@ -127,8 +118,8 @@ final class TestBed implements AutoCloseable {
         run.stop().onForce(cluster::close);
         try {
             LinkMesh mesh = run.scenario().instances() > 0
-                    ? LinkMesh.connectWithInstances(cluster.engines(), cluster.engineSockets(), seed)
-                    : LinkMesh.connect(cluster.engines(), cluster.engineSockets());
+                    ? LinkMesh.connectWithInstances(cluster.engines(), cluster.toxiproxy(), seed)
+                    : LinkMesh.connect(cluster.engines(), cluster.toxiproxy());
             return new TestBed(run, mesh, cluster, Optional.of(plan.images().nodes()));
         } catch (RuntimeException e) {
             cluster.close();

@@ -103,13 +103,13 @@ final class Engine {
             if (!existing.differs(spec.listen(), spec.upstream())) {
                 return existing;
             }
-            existing.stop();
+            existing.close();
         }
         return put(spec);
     }
 
     void remove(String name) throws ApiException {
-        proxy(name).stop();
+        proxy(name).close();
         proxies.remove(name);
     }
 
@@ -117,7 +117,7 @@ final class Engine {
     void removeAll() {
         for (Proxy proxy : proxies.values()) {
             try {
-                proxy.stop();
+                proxy.close();
             } catch (ApiException ignored) {
                 // Its sockets are closed when the event loops shut down next.
             }

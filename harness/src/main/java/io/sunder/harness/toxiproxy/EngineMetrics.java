@@ -73,16 +73,7 @@ public record EngineMetrics(List<Sample> samples) {
         return text.toString();
     }
 
-    public boolean isEmpty() {
-        return samples.isEmpty();
-    }
 
-    /** Returns whether counters are updated while connections are open. Toxiproxy updates them only on close. */
-    public boolean countsLive(String proxy) {
-        return samples.stream()
-                .anyMatch(
-                        sample -> sample.name().equals("sunder_proxy_connections_open") && sample.has("proxy", proxy));
-    }
 
     /**
      * Returns the bytes received.

@@ -1,4 +1,5 @@
 package io.sunder.harness.toxiproxy;
+import java.util.Optional;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -27,8 +28,9 @@ final class Flow {
     private final FlowTap tap;
     private final ArrivalGate gate = new ArrivalGate(this, this::enterStages);
     private final List<ToxicStage> stages = new ArrayList<>();
-    private boolean ended;
-    private boolean terminated;
+    private Optional<DetourStage> detour = Optional.empty();
+private boolean ended;
+private boolean terminated;
     private boolean finished;
     private boolean advancing;
 
@@ -60,6 +62,21 @@ final class Flow {
         this.frameQueue = new FrameQueue(this);
         this.frames = new FrameStage(this, protocolState, direction == Stream.UPSTREAM, frameQueue);
         frameQueue.setNext(sink);
+    }
+
+    /** Sends the bytes through a real Toxiproxy before they reach the sink. Must precede the first bytes. */
+    void takeDetour(DuplexChannel entry, DuplexChannel exit, Flow opposite) {
+        DetourStage stage = new DetourStage(this, entry, exit);
+        stage.setNext(sink);
+        exit.pipeline().addLast(stage.exitHandler(opposite));
+        detour = Optional.of(stage);
+        link();
+    }
+
+    /** Resets the receiver's socket. */
+    void resetSink() {
+        ProxiedConnection.setLinger(sink.channel, 0);
+        ProxiedConnection.close(sink.channel);
     }
 
     ProxiedConnection connection() {
@@ -134,9 +151,7 @@ final class Flow {
             return;
         }
         advancing = true;
-        try {
-            for (int i = stages.size() - 1; i >= 0; i--) {
-                stages.get(i).stage().pump();
+        try { detour.ifPresent(DetourStage::pump); for (int i = stages.size() - 1; i >= 0; i--) { stages.get(i).stage().pump();
             }
             frameQueue.pump();
         } finally {
@@ -171,8 +186,9 @@ final class Flow {
         }
         frames.reconcile(stages.stream()
                 .filter(each -> each.acts() && each.toxic().actsOnFrames())
-                .map(each -> FrameRule.of(each.toxic()))
-                .toList());
+                .map(each -> FrameRule.of(each.toxic())).toList());
+detour.ifPresent(stage -> stage.reconcile(toxics));
+tap.expectTransit(detour.isPresent() && toxics.isEmpty());
         advance();
     }
 
@@ -194,7 +210,7 @@ final class Flow {
     }
 
     private void link() {
-        FlowStage following = sink;
+        FlowStage following = detour.isPresent() ? detour.get() : sink;
         for (int i = stages.size() - 1; i >= 0; i--) {
             FlowStage stage = stages.get(i).stage();
             stage.setNext(following);

@@ -23,6 +23,11 @@ final class FlowTap {
     private final ArrayDeque<Arrived> unreported = new ArrayDeque<>();
 
     private final ArrayDeque<Held> held = new ArrayDeque<>();
+    
+    /** The selected frames that are passing through a real Toxiproxy without toxics. */
+    private final ArrayDeque<Arrived> inTransit = new ArrayDeque<>();
+
+    private boolean expectsTransit;
     private long received;
     private long receivedBeforeChunk;
     private long forwarded;
@@ -82,8 +87,18 @@ final class FlowTap {
             unreported.clear();
         }
         for (Arrived frame = unreported.poll(); frame != null; frame = unreported.poll()) {
-            report(frame, frame.index >= firstDiscarded ? Handling.DROPPED : Handling.HELD);
+            if (expectsTransit && frame.index < firstDiscarded) { inTransit.add(frame); } else { reportKept(frame); } } }
+
+    /** Sets whether frames reach the sink a moment after the stages have handled them. They do not count as held for that. */
+    void expectTransit(boolean expected) {
+        expectsTransit = expected;
+        while (!expected && !inTransit.isEmpty() && connection.isActive()) {
+            reportKept(inTransit.remove());
         }
+    }
+
+    private void reportKept(Arrived frame) {
+        report(frame, frame.index >= firstDiscarded ? Handling.DROPPED : Handling.HELD);
     }
 
     /** Called before a chunk is written to the sink. */
@@ -122,6 +137,7 @@ final class FlowTap {
     /** Called when the sink can take no more bytes. */
     void sinkClosed() {
         discardingFrom(forwarded);
+expectTransit(false);
         for (Held frame = held.poll(); frame != null && connection.isActive(); frame = held.poll()) {
             connection.release(frame.frame(), Handling.DROPPED);
         }
@@ -178,7 +194,7 @@ final class FlowTap {
         public void complete(int size, ByteBuffer copy) {
             if (!held.isEmpty() && held.element().index() == forwarded) {
                 connection.release(held.remove().frame(), Handling.FORWARDED);
-            } else if (!unreported.isEmpty() && unreported.element().index == forwarded) {
+            } else if (!inTransit.isEmpty() && inTransit.element().index == forwarded) { report(inTransit.remove(), Handling.FORWARDED); } else if (!unreported.isEmpty() && unreported.element().index == forwarded) {
                 report(unreported.remove(), Handling.FORWARDED);
             }
             forwarded++;

@@ -1,4 +1,5 @@
 package io.sunder.harness.toxiproxy;
+import java.nio.channels.SocketChannel;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -37,7 +38,10 @@ final class ProxiedConnection {
     /** The upstream and the downstream flow; empty until the connection is established. */
     private List<Flow> flows = List.of();
 
-    private Optional<ConnectionTap> tap = Optional.empty();
+    /** The sockets of a real Toxiproxy that stand for the client and for the server; empty without a detour. */
+private List<DuplexChannel> detour = List.of();
+
+private Optional<ConnectionTap> tap = Optional.empty();
     private boolean counted;
     private boolean closing;
     private boolean resetPending;
@@ -85,12 +89,25 @@ final class ProxiedConnection {
         ChannelFuture connecting = bootstrap.connect(address);
         server = connecting.channel();
         connecting.addListener(done -> {
-            if (done.isSuccess()) {
-                establish((DuplexChannel) connecting.channel());
-            } else {
-                refuse();
-            }
-        });
+            DuplexChannel channel = (DuplexChannel) connecting.channel();
+            if (!done.isSuccess()) { refuse(); } else if (proxy.detour().isEmpty()) { establish(channel); } else {
+                var unused = proxy.detour().get().open().thenAcceptAsync(ends -> establish(channel, ends), client.eventLoop());
+            } }); }
+
+    private void establish(DuplexChannel upstream, Optional<Detour.Ends> ends) {
+        if (ends.isEmpty()) {
+            refuse();
+            return;
+        }
+        detour = List.of(register(ends.get().clientSide()), register(ends.get().serverSide()));
+        establish(upstream);
+    }
+
+    private DuplexChannel register(SocketChannel socket) {
+        NioSocketChannel channel = new NioSocketChannel(socket);
+        channel.config().setAutoRead(false).setAllowHalfClosure(true).setTcpNoDelay(true);
+        ChannelFuture unused = client.eventLoop().register(channel);
+        return channel;
     }
 
     /** Aborts a pending upstream connection attempt when the client disconnects. */
@@ -110,8 +127,7 @@ final class ProxiedConnection {
 
     private void establish(DuplexChannel upstream) {
         if (!client.isActive()) {
-            close(upstream);
-            return;
+            close(upstream); detour.forEach(ProxiedConnection::close); return;
         }
         ProtocolState protocolState = new ProtocolState();
         ConnectionTap created = new ConnectionTap(proxy.capture(), proxy.name(), protocolState);
@@ -121,6 +137,7 @@ final class ProxiedConnection {
         Flow toClient =
                 new Flow(this, upstream, client, counters, random.split(), Stream.DOWNSTREAM, protocolState, created);
         flows = List.of(toServer, toClient);
+if (!detour.isEmpty()) { toServer.takeDetour(detour.get(0), detour.get(1), toClient); toClient.takeDetour(detour.get(1), detour.get(0), toServer); }
         counted = true;
         counters.opened.increment();
         client.pipeline().addLast(new Relay(toServer, toClient));
@@ -145,7 +162,7 @@ final class ProxiedConnection {
         }
     }
 
-    private static void setLinger(Channel channel, int seconds) {
+    static void setLinger(Channel channel, int seconds) {
         try {
             channel.config().setOption(ChannelOption.SO_LINGER, seconds);
         } catch (ChannelException closedMeanwhile) {
@@ -214,6 +231,8 @@ final class ProxiedConnection {
             counters.closed.increment();
         }
         flows.forEach(Flow::sinkClosed);
+closing = true;
+detour.forEach(ProxiedConnection::close);
         tap.ifPresent(ConnectionTap::closed);
         listener.forget(this);
     }

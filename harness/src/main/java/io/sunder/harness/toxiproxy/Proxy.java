@@ -1,11 +1,14 @@
 package io.sunder.harness.toxiproxy;
+import java.net.InetSocketAddress;
+import java.io.IOException;
+import java.util.Optional;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A named proxy with its addresses and toxics. All methods except {@link #toxics} run on the control thread. */
+/** A named proxy with its addresses and toxics. All methods except {@link #toxics} and {@link #detour} run on the control thread. */
 final class Proxy {
     private final Engine engine;
     private final String name;
@@ -14,6 +17,7 @@ final class Proxy {
     private @Nullable ProxyListener listener;
     private long toxicCount;
     private volatile List<Toxic> toxics = List.of();
+private volatile Optional<Detour> detour = Optional.empty();
 
     Proxy(Engine engine, String name, String listen, String upstream) {
         this.engine = engine;
@@ -46,6 +50,37 @@ final class Proxy {
     /** Returns the active toxics: upstream before downstream, each in creation order. */
     List<Toxic> toxics() {
         return toxics;
+    }
+
+    Optional<Detour> detour() {
+        return detour;
+    }
+
+    /** Routes new connections through a real Toxiproxy, and returns the address at which they must come back. */
+    HostPort takeDetour(String toxiproxy) throws ApiException {
+        if (detour.isPresent()) {
+            throw new ApiException(409, "the proxy already has a detour");
+        }
+        HostPort via = HostPort.parse(toxiproxy);
+        InetSocketAddress returns = new HostPort(HostPort.parse(listen).host(), 0).bindAddress(engine.bindScope());
+        try {
+            detour = Optional.of(new Detour(new InetSocketAddress(via.host(), via.port()), returns));
+        } catch (IOException e) {
+            throw new ApiException(500, "listen tcp " + HostPort.of(returns) + ": " + e.getMessage());
+        }
+        return detour.get().address();
+    }
+
+    /** Disables the proxy for good. */
+    void close() throws ApiException {
+        stop();
+        try {
+            if (detour.isPresent()) {
+                detour.get().close();
+            }
+        } catch (IOException e) {
+            throw new ApiException(500, "close tcp: " + e.getMessage());
+        }
     }
 
     /** Returns whether the proxy's addresses differ from the given ones. */

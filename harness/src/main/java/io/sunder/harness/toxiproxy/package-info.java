@@ -8,7 +8,8 @@
  *
  * <p>{@link io.sunder.harness.toxiproxy.ToxiproxyApi} lists the API calls, and
  * {@link io.sunder.harness.toxiproxy.Toxic} the toxic types. A {@link io.sunder.harness.toxiproxy.FrameRule} acts on
- * individual Kafka frames, before all byte-level toxics.
+ * individual Kafka frames, before all byte-level toxics. With a {@link io.sunder.harness.toxiproxy.Detour}, a real
+ * Toxiproxy is the last stage of each flow.
  */
 @NullMarked
 package io.sunder.harness.toxiproxy;

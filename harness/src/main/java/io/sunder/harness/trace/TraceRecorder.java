@@ -121,10 +121,6 @@ public final class TraceRecorder implements AutoCloseable {
             List<CaptureSource> sources = mesh.capture(
                     new FrameCapture.Selection(proxies.keySet(), traffic.apiKeys(hasInstances)),
                     new FrameCapture.Context(nanoTime, marker, listener, new FeedPreview()));
-            if (sources.isEmpty()) {
-                stopReason = "the links use a real Toxiproxy, which cannot read Kafka frames; use --toxiproxy embedded";
-                return;
-            }
             hasRemoteEngines = sources.size() > 1;
             decoder = Optional.of(traffic);
             merger = Optional.of(new CaptureMerger(sources, nanoTime, marker, this::accept));

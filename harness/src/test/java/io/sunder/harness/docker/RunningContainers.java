@@ -27,7 +27,7 @@ public record RunningContainers(DockerDaemon daemon, DockerCluster cluster, Link
                 spec.target(), spec.faultSupport(), Optional.empty(), true, ImageSettings.of(System.getenv()));
         Images images = ImageFinder.pulling(daemon, System.out::println).find(request, System.out::println);
         DockerCluster cluster = DockerCluster.create(daemon, spec, images, runDirectory, 7, System.out::println);
-        LinkMesh mesh = LinkMesh.connect(cluster.engines(), cluster.engineSockets());
+        LinkMesh mesh = LinkMesh.connect(cluster.engines(), cluster.toxiproxy());
         mesh.add(cluster.links());
         return new RunningContainers(daemon, cluster, mesh);
     }

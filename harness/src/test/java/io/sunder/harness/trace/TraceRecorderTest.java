@@ -133,7 +133,7 @@ class TraceRecorderTest {
     private void startWithRemoteEngines() throws IOException {
         ToxiproxyServer ofFollower = closing(ToxiproxyServer.start(new InetSocketAddress(LOOPBACK, 0), 1));
         ToxiproxyServer ofClients = closing(ToxiproxyServer.start(new InetSocketAddress(LOOPBACK, 0), 1));
-        start(LinkMesh.connect(Map.of("2", ofFollower.address(), "client", ofClients.address()), Map.of()));
+        start(LinkMesh.connect(Map.of("2", ofFollower.address(), "client", ofClients.address()), Optional.empty()));
     }
 
     private void begin(long limitBytes) {

@@ -67,7 +67,7 @@ final class TestSettings {
                         new Containers(
                                 RuntimeKind.of(parameter.apply("sunder.runtime").orElse(annotation.runtime())),
                                 ImageSettings.of(Map.of(), scenario.cluster().images(), System.getenv())))
-                .preferringEmbeddedEngine();
+                ;
     }
 
     private static Scenario withClientTopics(Scenario scenario, SunderTest annotation, String test) {
