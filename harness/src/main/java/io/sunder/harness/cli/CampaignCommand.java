@@ -119,7 +119,7 @@ final class CampaignCommand implements Callable<Integer> {
         }
         CommandSpec run = command.parent().subcommands().get("run").getCommandSpec();
         Campaign campaign = new Campaign(sources, seeds, directory)
-                .jobs(jobs.count(runtime.kind))
+                .jobs(jobs.count(runtime.kind()))
                 .budget(budget)
                 .shard(shard)
                 .baseline(baseline.read())
@@ -130,7 +130,7 @@ final class CampaignCommand implements Callable<Integer> {
 
         try (Console console = verbosity.open();
                 GracefulShutdown shutdown = new GracefulShutdown()) {
-            if (runtime.kind == RunSettings.RuntimeKind.SIMULATION) {
+            if (runtime.kind() == RunSettings.RuntimeKind.SIMULATION) {
                 SimulatedRun.prepare(console);
             }
             CampaignReport report = campaign.run(
@@ -143,7 +143,7 @@ final class CampaignCommand implements Callable<Integer> {
 
     private RunSettings settings(String source, String text, Path store) {
         Scenario scenario = overrides.applyTo(overrides.parse(source, text));
-        RunSettings settings = runtime.settings(scenario, text, store, new LinkEngine.Auto(), Map.of());
+        RunSettings settings = runtime.settings(scenario, text, store);
         try {
             settings.cluster();
         } catch (IllegalArgumentException e) {

@@ -26,8 +26,6 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Converts command-line arguments to values. Errors say what was expected; picocli's own would name Java types. */
 public final class Converters {
-    private static final Pattern ADDRESS = Pattern.compile("([A-Za-z0-9.-]+):(\\d{1,5})");
-    private static final int MAX_PORT = 65_535;
 
     private Converters() {}
 
@@ -42,7 +40,7 @@ public final class Converters {
         command.registerConverter(RuntimeKind.class, of(RuntimeKind::of));
         command.registerConverter(NemesisKind.class, of(Converters::nemesis));
         command.registerConverter(AnomalySelector.class, of(Converters::anomaly));
-        command.registerConverter(LinkEngine.class, of(Converters::linkEngine));
+        command.registerConverter(LinkEngine.class, of(LinkEngine::parse));
         command.registerConverter(Seeds.class, of(Seeds::parse));
         command.registerConverter(WorkShard.class, of(WorkShard::parse));
     }
@@ -85,24 +83,6 @@ public final class Converters {
         return AnomalySelector.named(text).orElseThrow(() -> new IllegalArgumentException(AnomalyNames.unknown(text)));
     }
 
-    private static LinkEngine linkEngine(String text) {
-        if (text.equals("embedded")) {
-            return new LinkEngine.Embedded();
-        }
-        if (text.equals("container")) {
-            return new LinkEngine.Container();
-        }
-        if (isProgram(text)) {
-            return new LinkEngine.Program(Path.of(text).toAbsolutePath());
-        }
-        Matcher address = ADDRESS.matcher(text);
-        if (address.matches() && Integer.parseInt(address.group(2)) <= MAX_PORT) {
-            return new LinkEngine.Running(
-                    InetSocketAddress.createUnresolved(address.group(1), Integer.parseInt(address.group(2))));
-        }
-        throw new IllegalArgumentException("'" + text + "' is not an executable toxiproxy-server,"
-                + " an address such as 127.0.0.1:8474, 'embedded' or 'container'");
-    }
 
     /** Returns whether the text is the path of an executable file. */
     static boolean isProgram(String text) {

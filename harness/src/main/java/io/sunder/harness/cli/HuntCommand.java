@@ -137,13 +137,8 @@ final class HuntCommand implements Callable<Integer> {
             description = "Run shard K of N, such as 3/10; 'sunder merge' joins the shards.")
     private Optional<WorkShard> shard = Optional.empty();
 
-    @Option(
-            names = "--runtime",
-            paramLabel = "RUNTIME",
-            description =
-                    "Where nodes run: simulation (each episode in virtual time, replayed exactly by its seed; needs a JDK 25)"
-                            + " or process; with a scenario, also docker or auto. Default: simulation if it is possible.")
-    private Optional<RuntimeKind> runtime = Optional.empty();
+    @Mixin
+    private RuntimeOptions runtime = new RuntimeOptions();
 
     @Mixin
     private TrustOption trust = new TrustOption();
@@ -155,7 +150,7 @@ final class HuntCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         try (Console console = verbosity.open()) {
             Optional<Scenario> base = scenario.map(this::read);
-            HuntSettings settings = runtime.map(chosen -> settings(chosen, base))
+            HuntSettings settings = runtime.choice().runtime().map(chosen -> settings(chosen, base))
                     .orElseGet(() -> DefaultRuntime.choose(chosen -> settings(chosen, base), console));
             if (settings.runtime() == RuntimeKind.SIMULATION) {
                 SimulatedRun.prepare(console);
@@ -196,9 +191,7 @@ final class HuntCommand implements Callable<Integer> {
                 first,
                 folder,
                 shard,
-                chosen,
-                base);
-    }
+                runtime.choice().on(chosen), base); }
 
     private int hunt(HuntSettings settings, Console console) throws InterruptedException {
         try (GracefulShutdown shutdown = new GracefulShutdown();

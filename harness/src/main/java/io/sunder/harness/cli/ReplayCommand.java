@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "Repeats a run, and reports how often the same anomalies appear.",
             "It uses the run's schedule.yaml: the same target, defects and settings, replicas on the same brokers, and",
             "the faults that were injected. The rate comes with a 95 %% confidence interval.",
-            "A simulated run is replayed exactly, from its scenario.yaml and seed. With --runtime process, it is tried on",
+            "A simulated run is replayed exactly, from its scenario.yaml and seed. With --runtime process or docker, it is tried on",
             "real nodes instead, and its report then says whether they have confirmed it.",
             ""
         },
@@ -168,16 +168,13 @@ final class ReplayCommand implements Callable<Integer> {
         @Mixin
         private TrustOption trust = new TrustOption();
 
-        @Option(
-                names = "--runtime",
-                paramLabel = "RUNTIME",
-                description = "Where nodes run: process, docker, auto or simulation (default: as in the run).")
-        private Optional<RuntimeKind> runtime = Optional.empty();
+        @Mixin
+        RuntimeOptions runtime = new RuntimeOptions();
 
         SavedRun open() {
             SavedRun saved =
                     SavedRun.open(run, store.directory, trust.policy()).withProperties(NameValue.map(properties));
-            return runtime.map(saved::on).orElse(saved);
+            return saved.with(runtime.choice());
         }
 
         /** Prepares the runtime, and says how the trials will differ from the run. */

@@ -76,27 +76,10 @@ final class RunCommand implements Callable<Integer> {
     private RunOptions options = new RunOptions();
 
     @Option(
-            names = "--toxiproxy",
-            paramLabel = "PATH|HOST:PORT|embedded|container",
-            description = "The link engine: a toxiproxy-server executable that the run starts and stops, a Toxiproxy"
-                    + " that is already running on this machine (with -proxy-metrics), the embedded engine, or Toxiproxy's"
-                    + " image (with --runtime docker). Default: embedded; in containers, Toxiproxy if it supports all of"
-                    + " the scenario's faults, otherwise embedded.")
-    private LinkEngine toxiproxy = new LinkEngine.Auto();
-
-    @Option(
             names = "--keep-data",
             description =
                     "Keep and dump the brokers' log segments in full, whatever their size. On an existing cluster, keep the run's topics.")
     private boolean keepData;
-
-    @Option(
-            names = "--image",
-            paramLabel = "KIND=IMAGE",
-            description =
-                    "The image for kafka, target-broker or toxiproxy, with --runtime docker; may be repeated. Default: the"
-                            + " published images, or those built by 'sunder setup images'.")
-    private List<NameValue> images = new ArrayList<>();
 
     @Option(
             names = "--print",
@@ -124,7 +107,7 @@ final class RunCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Baseline known = baseline.read();
-        requireEngineFitsRuntime();
+        
         if (watch) {
             return watch(known);
         }
@@ -147,7 +130,7 @@ final class RunCommand implements Callable<Integer> {
     private ResolvedScenario resolve(String text) {
         Scenario asWritten = options.overrides.parse(scenario, text);
         RunSettings settings =
-                options.settings(options.applyTo(asWritten), asRun(text), toxiproxy, NameValue.map(images));
+                options.settings(options.applyTo(asWritten), asRun(text));
         return new ResolvedScenario(text, asWritten, debug.applyTo(settings));
     }
 
@@ -205,19 +188,6 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    private void requireEngineFitsRuntime() {
-        boolean server = toxiproxy instanceof LinkEngine.Program || toxiproxy instanceof LinkEngine.Running;
-        if (options.runtime.kind == RunSettings.RuntimeKind.PROCESS && toxiproxy instanceof LinkEngine.Container) {
-            throw new UsageException(
-                    "--toxiproxy container requires nodes in containers; add --runtime docker, or give a"
-                            + " toxiproxy-server executable");
-        }
-        if (options.runtime.kind.mayUseContainers() && server) {
-            throw new UsageException(
-                    "--toxiproxy names a server on this machine, which containers cannot reach; give its image with"
-                            + " --image toxiproxy=IMAGE");
-        }
-    }
 
     /** Runs the scenario. The output and the exit code are produced here, before the shutdown hook may halt the JVM. */
     private int execute(

@@ -29,10 +29,11 @@ final class RunOptions {
     }
 
     /** Returns the settings of a run, or throws a usage error if its cluster or images are invalid. */
-    RunSettings settings(Scenario scenario, String text, LinkEngine engine, Map<String, String> images) {
+    RunSettings settings(Scenario scenario, String text) {
         return UsageException.wrapInvalid(() -> {
-            RunSettings settings = runtime.settings(scenario, text, store.directory, engine, images);
-            settings.cluster();
+            RunSettings settings = runtime.settings(scenario, text, store.directory);
+            settings.engine().requireFits(settings.containers().runtime());
+settings.cluster();
             return settings;
         });
     }

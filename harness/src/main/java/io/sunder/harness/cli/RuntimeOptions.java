@@ -1,4 +1,10 @@
 package io.sunder.harness.cli;
+import io.sunder.harness.trial.UsageException;
+import io.sunder.harness.cli.Converters.NameValue;
+import io.sunder.harness.run.RuntimeChoice;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.run.LinkEngine;
@@ -13,22 +19,49 @@ import picocli.CommandLine.Option;
 /** The options that select how a cluster is started. */
 final class RuntimeOptions {
     @Option(
-            names = "--ready-timeout",
-            paramLabel = "TIME",
-            description = "How long a cluster or an application may take to start (default: 60s).")
-    private Duration readyTimeout = RunSettings.DEFAULT_READY_TIMEOUT;
-
-    @Option(
             names = "--runtime",
             paramLabel = "RUNTIME",
             description = "Where nodes run: process (local processes), docker (containers), auto (containers if"
                     + " Docker is reachable and has the images, otherwise processes), or simulation (one JVM in virtual"
-                    + " time, which a seed replays exactly; needs a JDK 25). Default: process.")
-    RuntimeKind kind = RuntimeKind.PROCESS;
+                    + " time, which a seed replays exactly; needs a JDK 25). Default: process; for hunt, simulation if it is"
+                    + " possible; for replay and shrink, as in the run.")
+    private Optional<RuntimeKind> runtime = Optional.empty();
 
-    /** Returns the settings of a run, or throws {@link IllegalArgumentException} if its images are invalid. */
-    RunSettings settings(Scenario scenario, String text, Path store, LinkEngine engine, Map<String, String> images) {
-        ImageSettings all = ImageSettings.of(images, scenario.cluster().images(), System.getenv());
-        return new RunSettings(scenario, text, store, engine, readyTimeout, new RunSettings.Containers(kind, all));
+    @Option(
+            names = "--toxiproxy",
+            paramLabel = "PATH|HOST:PORT|embedded|container",
+            description = "What injects the faults on bytes: a toxiproxy-server executable, a Toxiproxy that is running on"
+                    + " this machine, Sunder's own engine, or Toxiproxy's image. Default: embedded; in containers, container"
+                    + " if its image can be had.")
+    private Optional<LinkEngine> engine = Optional.empty();
+
+    @Option(
+            names = "--image",
+            paramLabel = "KIND=IMAGE",
+            description =
+                    "The image for kafka, target-broker or toxiproxy, with --runtime docker; may be repeated. Default: the"
+                            + " published images, or those built by 'sunder setup images'.")
+    private List<NameValue> images = new ArrayList<>();
+
+    @Option(
+            names = "--ready-timeout",
+            paramLabel = "TIME",
+            description = "How long a cluster or an application may take to start (default: 60s; for hunt, 2m).")
+    private Optional<Duration> readyTimeout = Optional.empty();
+
+    /** Throws a {@link UsageException} if an image is invalid, or if the engine does not fit a runtime that was named. */
+    RuntimeChoice choice() {
+        Map<String, String> named = NameValue.map(images);
+        var unused = UsageException.wrapInvalid(() -> ImageSettings.of(named, Map.of(), Map.of()));
+        engine.ifPresent(chosen -> runtime.ifPresent(chosen::requireFits));
+        return new RuntimeChoice(runtime, engine, named, readyTimeout);
+    }
+
+    RuntimeKind kind() {
+        return choice().kind();
+    }
+
+    RunSettings settings(Scenario scenario, String text, Path store) {
+        return choice().settings(scenario, text, store, RunSettings.DEFAULT_READY_TIMEOUT);
     }
 }

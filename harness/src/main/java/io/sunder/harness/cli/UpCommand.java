@@ -63,7 +63,7 @@ final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (options.runtime.kind == RunSettings.RuntimeKind.SIMULATION) {
+        if (options.runtime.kind() == RunSettings.RuntimeKind.SIMULATION) {
             throw new UsageException(
                     "'sunder up' cannot use --runtime simulation, because your programs cannot connect to"
                             + " a simulated cluster; use --runtime process or docker");
@@ -90,9 +90,7 @@ final class UpCommand implements Callable<Integer> {
                         new UpListener(options.applyTo(written), program, console, stop, Clock.system())) {
             RunSettings settings = options.settings(
                             listener.scenario(),
-                            ScenarioWriter.text(listener.scenario()),
-                            new LinkEngine.Auto(),
-                            Map.of())
+                            ScenarioWriter.text(listener.scenario()))
                     ;
             console.print(
                     "scenario  " + written.name() + " on " + settings.cluster().target() + ", seed "

@@ -1,4 +1,5 @@
 package io.sunder.harness.hunt;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
 
 import io.sunder.harness.campaign.CampaignDirectory;
 import io.sunder.harness.campaign.ShardFile;
@@ -118,7 +119,7 @@ public final class Hunt implements AutoCloseable {
         directory.register(shardFile, "");
         directory.results().classify(settings.baseline());
 
-        coverage = settings.base().isPresent() ? Optional.empty() : Coverage.of(settings.target(), path);
+        coverage = settings.base().isPresent() || settings.runtime().mayUseContainers() ? Optional.empty() : Coverage.of(settings.target(), path);
 
         HuntState state = saved.orElse(HuntState.EMPTY);
         earlierSeconds = state.seconds();
@@ -171,7 +172,7 @@ public final class Hunt implements AutoCloseable {
             throws InterruptedException, IOException {
         this.stopCondition = stopCondition;
         this.listener = listener;
-        boolean fresh = settings.isSimulated() || settings.base().isPresent();
+        boolean fresh = settings.runtime() != RuntimeKind.PROCESS || settings.base().isPresent();
         return run(() -> fresh ? new FreshClusterExecutor(runs) : new ReusedClusterExecutor(runs));
     }
 

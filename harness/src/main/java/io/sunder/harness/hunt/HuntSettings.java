@@ -1,4 +1,5 @@
 package io.sunder.harness.hunt;
+import io.sunder.harness.run.RuntimeChoice;
 
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.campaign.WorkShard;
@@ -41,8 +42,7 @@ import java.util.TreeMap;
  * @param firstOnly whether to end at the first violation, without shrinking it
  * @param directory receives the results and the summaries
  * @param shard this machine's share of the episodes, if the hunt runs on several machines
- * @param runtime local processes, which are reused for many episodes, or one simulation for each episode; with a
- *     base, also containers
+ * @param choice the runtime. Local processes are reused for many episodes; otherwise each has its own cluster
  * @param base the scenario whose cluster, topics and workload every episode keeps, each on a new cluster; without one,
  *     they are random
  */
@@ -59,8 +59,7 @@ public record HuntSettings(
         boolean firstOnly,
         Path directory,
         Optional<WorkShard> shard,
-        RuntimeKind runtime,
-        Optional<Scenario> base) {
+        RuntimeChoice choice, Optional<Scenario> base) {
     /** The part of the description that marks a simulated hunt. */
     static final String SIMULATED = ", runtime simulation";
 
@@ -69,11 +68,9 @@ public record HuntSettings(
     /** Normalizes the target, and adds the properties that switch the defects on. */
     public HuntSettings {
         UsageException.requireAtLeast(1, "--jobs", jobs);
-        if (runtime.mayUseContainers() && base.isEmpty()) {
-            throw new UsageException(
-                    "without a scenario, a hunt runs on processes or in simulation, not with --runtime "
-                            + YamlValue.keyword(runtime));
-        }
+        if (choice.kind() != RuntimeKind.SIMULATION) {
+ choice.engine().ifPresent(engine -> engine.requireFits(choice.kind()));
+}
         if (!defects.isEmpty() && !target.equals(DefectCatalogue.targetWith(defects))) {
             throw new UsageException("--defect needs --target " + DefectCatalogue.targetWith(defects));
         }
@@ -125,30 +122,21 @@ public record HuntSettings(
                 baseline,
                 firstOnly,
                 directory,
-                shard,
-                runtime,
-                Optional.empty());
+                shard, RuntimeChoice.NONE.on(runtime), Optional.empty());
+    }
+
+    /** Returns where the nodes run. */
+    public RuntimeKind runtime() {
+        return choice.kind();
     }
 
     boolean isSimulated() {
-        return runtime == RuntimeKind.SIMULATION;
+        return runtime() == RuntimeKind.SIMULATION;
     }
 
     /** Returns how an episode is run. */
     RunSettings episode(Scenario scenario, List<String> jvmOptions) {
-        return new RunSettings(
-                scenario,
-                "",
-                directory.resolve(Hunt.CLUSTERS),
-                new LinkEngine.Embedded(),
-                READY_TIMEOUT,
-                new Containers(
-                        runtime,
-                        runtime.mayUseContainers()
-                                ? ImageSettings.of(Map.of(), scenario.cluster().images(), System.getenv())
-                                : ImageSettings.none()),
-                jvmOptions,
-                SimulationOptions.DEFAULT);
+        return choice.settings(scenario, "", directory.resolve(Hunt.CLUSTERS), READY_TIMEOUT).withJvmOptions(jvmOptions);
     }
 
     /** Describes the settings that must not change when a hunt resumes. Omits secrets, and so the details of faults. */

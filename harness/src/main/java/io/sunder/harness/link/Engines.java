@@ -73,7 +73,7 @@ record Engines(List<EngineApi> all, Function<LinkId, EngineApi> selector, Option
 
     /** Returns the Toxiproxy of a link. One in a container cannot reach an engine in this process. */
     Optional<RealToxiproxy> toxiproxyOf(LinkId link) {
-        return toxiproxy.filter(server -> server.host().isLoopbackAddress() == of(link).isInProcess());
+        return toxiproxy.filter(server -> server.host().isLoopbackAddress() || !of(link).isInProcess());
     }
 
     /** Returns whether any proxy runs in another process, and so can die. */

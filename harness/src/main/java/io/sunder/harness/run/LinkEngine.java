@@ -1,4 +1,7 @@
 package io.sunder.harness.run;
+import io.sunder.harness.trial.UsageException;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
+import java.io.File;
 
 import io.sunder.harness.docker.Images.EngineKind;
 import io.sunder.harness.link.LinkException;
@@ -21,6 +24,38 @@ public sealed interface LinkEngine {
     /** Returns the engine that a cluster in containers must use, or empty if either will do. */
     default Optional<EngineKind> inContainers() {
         return Optional.empty();
+    }
+
+    /** Throws a {@link UsageException} if nodes on a runtime cannot use this engine. */
+    default void requireFits(RuntimeKind runtime) {
+        if (runtime == RuntimeKind.PROCESS && this instanceof Container) {
+            throw new UsageException("--toxiproxy container requires nodes in containers; add --runtime docker, or give a"
+                    + " toxiproxy-server executable");
+        }
+        if (runtime.mayUseContainers() && (this instanceof Program || this instanceof Running)) {
+            throw new UsageException("--toxiproxy names a server on this machine, which containers cannot reach; give its"
+                    + " image with --image toxiproxy=IMAGE");
+        }
+    }
+
+    /**
+     * Parses the value of {@code --toxiproxy}.
+     *
+     * @throws IllegalArgumentException with a user-facing message if it names no engine
+     */
+    static LinkEngine parse(String text) {
+        if (text.equals("embedded") || text.equals("container")) {
+            return of(text);
+        }
+        File program = new File(text);
+        if (program.isFile() && program.canExecute()) {
+            return new Program(program.toPath().toAbsolutePath());
+        }
+        if (text.matches("[A-Za-z0-9.-]+:\\d{1,5}") && Integer.parseInt(text.replaceFirst(".*:", "")) <= 0xFFFF) {
+            return of("running " + text);
+        }
+        throw new IllegalArgumentException("'" + text + "' is not an executable toxiproxy-server,"
+                + " an address such as 127.0.0.1:8474, 'embedded' or 'container'");
     }
 
     /** Returns the text that is stored in {@code schedule.yaml} and parsed by {@link #of}. */
@@ -86,8 +121,7 @@ public sealed interface LinkEngine {
 
         @Override
         public LinkMesh mesh(long seed) {
-            throw new LinkException("--toxiproxy container requires nodes in containers; add --runtime docker, or"
-                    + " give the path of a toxiproxy-server executable");
+            throw new IllegalStateException("the nodes are not in containers");
         }
 
         @Override

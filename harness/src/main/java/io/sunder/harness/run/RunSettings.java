@@ -122,6 +122,11 @@ public record RunSettings(
         return new RunSettings(scenario, text, store, engine, readyTimeout, containers, jvmOptions, simulation);
     }
 
+    /** Returns these settings with additional options for the nodes' JVMs. */
+    public RunSettings withJvmOptions(List<String> options) {
+        return new RunSettings(scenario, text, store, engine, readyTimeout, containers, options, simulation);
+    }
+
     /** Returns these settings with other options for a simulation. */
     public RunSettings withSimulation(SimulationOptions options) {
         return new RunSettings(scenario, text, store, engine, readyTimeout, containers, jvmOptions, options);
@@ -165,8 +170,8 @@ public record RunSettings(
      *     timeout
      */
     public void requireRunnable() {
-        requireKnownProperties();
-        ApplicationFit.require(this);
+        engine.requireFits(containers.runtime());
+requireKnownProperties(); ApplicationFit.require(this);
         if (isSimulated()) {
             SimulatedRun.requireSupported(this);
         } else {

@@ -1,4 +1,5 @@
 package io.sunder.harness.run;
+import io.sunder.harness.yaml.YamlValue;
 
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.nemesis.Anchor;
@@ -147,6 +148,19 @@ public final class ScheduleFile {
                 DurationText.parse(recorded.getOrDefault("ready-timeout", ""))
                         .orElse(RunSettings.DEFAULT_READY_TIMEOUT),
                 new Containers(runtime(recorded), images(recorded, scenario)));
+    }
+
+    /** Returns the entries of {@code run} with a user's choice. Another runtime than the run's has its default link engine. */
+    public static Map<String, String> overridden(Map<String, String> recorded, RuntimeChoice choice) {
+        Map<String, String> entries = new LinkedHashMap<>(recorded);
+        choice.runtime().filter(chosen -> chosen != runtime(recorded)).ifPresent(chosen -> {
+            entries.put("runtime", YamlValue.keyword(chosen));
+            entries.remove("toxiproxy");
+        });
+        choice.engine().ifPresent(engine -> entries.put("toxiproxy", engine.text()));
+        choice.readyTimeout().ifPresent(timeout -> entries.put("ready-timeout", DurationText.format(timeout)));
+        choice.images().forEach((kind, image) -> entries.put(kind.equals("toxiproxy") ? "toxiproxy-image" : kind, image));
+        return entries;
     }
 
     /** Returns the privileges of any replay of a recorded run. */

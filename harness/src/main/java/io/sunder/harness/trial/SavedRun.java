@@ -1,4 +1,5 @@
 package io.sunder.harness.trial;
+import io.sunder.harness.run.RuntimeChoice;
 
 import io.sunder.harness.run.Privileges;
 import io.sunder.harness.run.ReportFile;
@@ -44,7 +45,7 @@ import java.util.stream.Stream;
  */
 public record SavedRun(
         Path directory, RecordedSchedule schedule, Verdict verdict, Optional<Scenario> simulated, boolean modified) {
-    private static final String RUNTIME = "runtime";
+    
 
     public Outcome outcome() {
         return verdict.outcome();
@@ -112,18 +113,13 @@ public record SavedRun(
 
     /** Returns this run, to be repeated on a runtime. Another runtime than the run's uses its default link engine. */
     public SavedRun on(RuntimeKind runtime) {
-        if (runtime == runtime()) {
-            return this;
-        }
-        Map<String, String> settings = new HashMap<>(schedule.run());
-        settings.put(RUNTIME, YamlValue.keyword(runtime));
-        settings.remove("toxiproxy");
-        return new SavedRun(
-                directory,
-                new RecordedSchedule(schedule.concrete(), schedule.planned(), settings),
-                verdict,
-                simulated,
-                modified);
+        return with(RuntimeChoice.NONE.on(runtime));
+    }
+
+    /** Returns this run, to be repeated as it was run, except for what the user has chosen. */
+    public SavedRun with(RuntimeChoice choice) {
+        Map<String, String> settings = ScheduleFile.overridden(schedule.run(), choice);
+        return new SavedRun(directory, new RecordedSchedule(schedule.concrete(), schedule.planned(), settings), verdict, simulated, modified);
     }
 
     /** Returns the ids of the faults that the runtime cannot inject. */

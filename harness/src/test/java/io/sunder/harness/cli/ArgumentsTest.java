@@ -170,12 +170,18 @@ class ArgumentsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--print", "--store ~store"})
-    void toxiproxyIsRefusedForFaultsOnFramesBeforeARunExists(String option) {
-        Invocation.of(folder, "run alter-partition-held --runtime docker --toxiproxy container " + option)
-                .expect(ExitCode.USAGE, "a fault acts on Kafka frames");
+    @CsvSource({"run --print", "run --store ~store", "campaign quickstart --folder ~store", "hunt --folder ~store", "up --store ~store"})
+    void everyCommandRefusesAnEngineThatDoesNotFitTheRuntime(String command) {
+        Invocation.of(folder, command + " --runtime process --toxiproxy container")
+                .expect(ExitCode.USAGE, "--toxiproxy container requires nodes in containers");
 
         assertFalse(Files.exists(folder.resolve("store")));
+    }
+
+    @Test
+    void faultsOnFramesRunWithToxiproxy() {
+        Invocation.of(folder, "run alter-partition-held --runtime docker --toxiproxy container --print")
+                .expect(ExitCode.VALID, "name: alter-partition-held");
     }
 
     @Test

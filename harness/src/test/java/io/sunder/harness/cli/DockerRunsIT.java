@@ -74,7 +74,7 @@ class DockerRunsIT {
     }
 
     @Test
-    void theEnginesOfAllContainersGiveOneTraceAndToxiproxyGivesNone() throws IOException, InterruptedException {
+    void theEnginesOfAllContainersGiveOneTraceWithAndWithoutToxiproxy() throws IOException, InterruptedException {
         String replicated =
                 ONE_NODE.formatted("8s").replace("brokers: 1", "brokers: 3").replace("factor: 1", "factor: 3");
         Files.writeString(folder.resolve("small.yaml"), replicated);
@@ -96,10 +96,7 @@ class DockerRunsIT {
         }
 
         RecordedTraces.assertComplete(folder.resolve("embedded/latest"));
-        String summary = TraceFile.of(folder.resolve("container/latest/history.jsonl.zst"))
-                .summary()
-                .describe();
-        assertTrue(summary.startsWith("no trace: the links use a real Toxiproxy"), summary);
+        RecordedTraces.assertComplete(folder.resolve("container/latest"));
     }
 
     @Test
@@ -170,16 +167,6 @@ class DockerRunsIT {
         assertFalse(ended.output().contains("\tat "), ended.output());
     }
 
-    @Test
-    void kafkaFramesAreRefusedOnARealToxiproxyBeforeAnythingIsStarted() throws IOException, InterruptedException {
-        try (SunderProcess sunder = SunderProcess.start(
-                folder, "run", "alter-partition-held", "--runtime", "docker", "--toxiproxy", "container")) {
-            Ended ended = sunder.await(Duration.ofMinutes(1));
-            assertEquals(ExitCode.USAGE, ended.exitCode(), ended.output());
-            assertTrue(ended.output().contains("only the embedded link engine supports"), ended.output());
-            assertEquals(Set.of(), containersOf(sunder));
-        }
-    }
 
     private Set<String> containersOf(SunderProcess sunder) {
         Set<String> names = new TreeSet<>();

@@ -24,7 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs the quickstart on each runtime and link engine: all faults must have a witness, and the verdict must be valid.
- * With a real Toxiproxy, stalls are witnessed by socket statistics, which need {@code ss} and, in containers, root.
  * {@link ControlRunsIT} covers local processes with the embedded engine.
  */
 @Tag("docker")
@@ -34,35 +33,14 @@ class RuntimesAgreeIT {
     private static final Set<String> FAULTS =
             Set.of("lost-responses", "stalled-fetches", "leader-cut-off", "then-killed", "leader-paused");
 
-    /**
-     * The quickstart's faults without overlap: on a busy machine, reading socket statistics takes longer than the
-     * leader lives. Socket timeouts are long, because the statistics disappear when a fetcher closes a stalled
-     * connection.
-     */
-    private static final String SEQUENTIAL_FAULTS = """
-            name: in-turn
-            target: target-broker
-            topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
-            workload: {name: log, producers: 2, consumers: 2}
-            properties: {replica.socket.timeout.ms: 20000, controller.socket.timeout.ms: 20000}
-            min-acknowledged: 50
-            time-limit: 28s
-            faults:
-              - {id: lost-responses, at: 2s, blackhole: {from: follower(orders-0), to: leader(orders-0), direction: response}, for: 3s}
-              - {id: stalled-fetches, after: {fault: lost-responses, delay: 2s}, stall: {from: follower(orders-1), to: leader(orders-1)}, for: 3s}
-              - {id: leader-cut-off, at: 13s, isolate: leader(orders-0), for: 5s}
-              - {id: leader-paused, at: 20s, pause: leader(orders-1), for: 2s}
-              - {id: then-killed, at: 24s, kill: leader(orders-0), restart-after: 1s}
-            """;
-
     @TempDir
     private Path folder;
 
     @ParameterizedTest(name = "{0}, {1}")
-    @CsvSource({"process, program, in-turn.yaml", "auto, embedded, quickstart.yaml", "docker, container, in-turn.yaml"})
-    void theQuickstartHasTheSameResult(String runtime, String engine, String scenario)
+    @CsvSource({"process, program", "auto, embedded", "docker, container"})
+    void theQuickstartHasTheSameResult(String runtime, String engine)
             throws IOException, InterruptedException {
-        Files.writeString(folder.resolve("in-turn.yaml"), SEQUENTIAL_FAULTS);
+        
         // Throughput depends on the load of the machine.
         Files.writeString(
                 folder.resolve("quickstart.yaml"),
@@ -70,12 +48,10 @@ class RuntimesAgreeIT {
                         .orElseThrow()
                         .replace("min-acknowledged: 1000", "min-acknowledged: 100"));
         List<String> arguments =
-                new ArrayList<>(List.of("run", scenario, "--rate=80", "--runtime", runtime, "--ready-timeout", "3m"));
+                new ArrayList<>(List.of("run", "quickstart.yaml", "--rate=80", "--runtime", runtime, "--ready-timeout", "3m"));
         arguments.addAll(List.of("--toxiproxy", engine.equals("program") ? program() : engine));
         if (engine.equals("container")) {
             program();
-            Assumptions.assumeTrue(
-                    "root".equals(System.getProperty("user.name")), "only root sees the sockets in a container");
         }
         Ended ended = SunderProcess.run(folder, LIMIT, arguments.toArray(String[]::new));
 

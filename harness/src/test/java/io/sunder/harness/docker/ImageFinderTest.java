@@ -65,7 +65,7 @@ class ImageFinderTest {
     private Images find(String target, Optional<EngineKind> engine, Map<String, String> named) {
         ImageSettings settings = ImageSettings.of(named, Map.of(), Map.of());
         return ImageFinder.pulling(fake.daemon(0), lines::add)
-                .find(new ImageRequest(Target.parse(target), FaultSupport.none(), engine, false, settings), lines::add);
+                .find(new ImageRequest(Target.parse(target), FaultSupport.none(), engine, settings), lines::add);
     }
 
     @Test
@@ -132,7 +132,7 @@ class ImageFinderTest {
     void theEmbeddedEngineReplacesAToxiproxyThatCannotBePulledUnlessItWasRequested() {
         failures.put(Images.TOXIPROXY, new Reply(500, "{\"message\":\"denied\"}"));
 
-        assertThat(find("kafka", Optional.empty(), Map.of()).engine()).isEqualTo(EngineKind.EMBEDDED);
+        assertThat(find("kafka", Optional.empty(), Map.of()).toxiproxy()).isEmpty();
         assertThat(lines).last().asString().contains("the links use the embedded engine", "denied");
         assertThatThrownBy(() -> find("kafka", Optional.of(EngineKind.TOXIPROXY), Map.of()))
                 .hasMessageContaining("denied");
@@ -150,7 +150,7 @@ class ImageFinderTest {
     void locallyBuiltImagesNeedNoRegistry() {
         present.add("sunder/kafka:4.4.0");
 
-        assertThat(find("kafka", Optional.empty(), Map.of()).links()).isEqualTo("sunder/kafka:4.4.0");
+        assertThat(find("kafka", Optional.empty(), Map.of()).engine()).isEqualTo("sunder/kafka:4.4.0");
         assertThat(pulls).isEmpty();
     }
 
@@ -161,9 +161,9 @@ class ImageFinderTest {
 
         assertThatThrownBy(() -> finder.find(request, lines::add)).hasMessage("the image " + KAFKA + " is not present");
         present.add(KAFKA);
-        assertThat(finder.find(request, lines::add).engine()).isEqualTo(EngineKind.EMBEDDED);
+        assertThat(finder.find(request, lines::add).toxiproxy()).isEmpty();
         present.add(Images.TOXIPROXY);
-        assertThat(finder.find(request, lines::add).engine()).isEqualTo(EngineKind.TOXIPROXY);
+        assertThat(finder.find(request, lines::add).toxiproxy()).contains(Images.TOXIPROXY);
         assertThat(pulls).isEmpty();
     }
 }

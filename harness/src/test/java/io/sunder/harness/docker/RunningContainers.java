@@ -24,7 +24,7 @@ public record RunningContainers(DockerDaemon daemon, DockerCluster cluster, Link
         DockerDaemon daemon = DockerDaemon.connect();
         ClusterSpec spec = wanted.withReadyTimeout(Duration.ofMinutes(3));
         ImageRequest request = new ImageRequest(
-                spec.target(), spec.faultSupport(), Optional.empty(), true, ImageSettings.of(System.getenv()));
+                spec.target(), spec.faultSupport(), Optional.empty(), ImageSettings.of(System.getenv()));
         Images images = ImageFinder.pulling(daemon, System.out::println).find(request, System.out::println);
         DockerCluster cluster = DockerCluster.create(daemon, spec, images, runDirectory, 7, System.out::println);
         LinkMesh mesh = LinkMesh.connect(cluster.engines(), cluster.toxiproxy());

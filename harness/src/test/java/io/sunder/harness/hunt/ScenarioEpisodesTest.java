@@ -1,4 +1,5 @@
 package io.sunder.harness.hunt;
+import io.sunder.harness.run.RuntimeChoice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -68,8 +69,7 @@ class ScenarioEpisodesTest {
                 false,
                 folder,
                 Optional.empty(),
-                runtime,
-                Optional.of(ScenarioFile.parse("base", text)));
+                RuntimeChoice.NONE.on(runtime), Optional.of(ScenarioFile.parse("base", text)));
     }
 
     private List<Scenario> episodes(String text) {

@@ -70,18 +70,17 @@ class ApplicationDiagnosisTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-            ~~                         | ~~                | container | needs the embedded link engine
-            ~~                         | trace-limit-mb: 0 | auto      | remove 'trace-limit-mb: 0'
-            ~, directory: /no/such~    | ~~                | auto      | /no/such does not exist
-            ~, input: {file: no.txt}~  | ~~                | auto      | no.txt cannot be read
+            ~~                         | trace-limit-mb: 0 | remove 'trace-limit-mb: 0'
+            ~, directory: /no/such~    | ~~                | /no/such does not exist
+            ~, input: {file: no.txt}~  | ~~                | no.txt cannot be read
             """)
-    void aRunThatCannotWorkIsRejectedBeforeItStarts(String setting, String key, String engine, String error) {
+    void aRunThatCannotWorkIsRejectedBeforeItStarts(String setting, String key, String error) {
         String text = YAML.formatted(setting) + key;
         RunSettings settings = new RunSettings(
                 ScenarioFile.parse("s.yaml", text),
                 text,
                 Path.of("store"),
-                LinkEngine.of(engine),
+                new LinkEngine.Auto(),
                 RunSettings.DEFAULT_READY_TIMEOUT);
 
         assertThatThrownBy(settings::requireRunnable)

@@ -27,13 +27,6 @@ class EngineMetricsTest {
         assertEquals(0, metrics.sent("a", "upstream"));
     }
 
-    @Test
-    void detectsEnginesThatCountOpenConnections() {
-        assertFalse(EngineMetrics.parse(TEXT).countsLive("a"));
-        assertTrue(EngineMetrics.parse("sunder_proxy_connections_open{proxy=\"a\"} 0\n")
-                .countsLive("a"));
-        assertTrue(EngineMetrics.parse("").isEmpty());
-    }
 
     @Test
     void prometheusTextRoundTrips() {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>An annotation on a method replaces the one on its class entirely. The JUnit configuration parameters
  * {@code sunder.target}, {@code sunder.runtime}, {@code sunder.seed} and {@code sunder.store} override the annotation.
+ * {@code sunder.toxiproxy} is the option {@code --toxiproxy}.
  */
 @Documented
 @Inherited

@@ -1,4 +1,5 @@
 package io.sunder.harness.junit;
+import io.sunder.harness.run.RuntimeChoice;
 
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.run.LinkEngine;
@@ -58,16 +59,15 @@ final class TestSettings {
         Scenario scenario = withClientTopics(read, annotation, test)
                 .withTarget(Target.parse(target).toString())
                 .withSeed(seed);
-        return new RunSettings(
-                        scenario,
+RuntimeChoice choice = new RuntimeChoice(
+                Optional.of(RuntimeKind.of(parameter.apply("sunder.runtime").orElse(annotation.runtime()))),
+                parameter.apply("sunder.toxiproxy").map(LinkEngine::parse),
+                Map.of(),
+                Optional.empty());
+        return choice.settings(scenario,
                         "# as run by the test " + test + ", seed " + seed + "\n" + text,
                         Path.of(parameter.apply("sunder.store").orElseGet(TestSettings::store)),
-                        new LinkEngine.Auto(),
-                        READY_TIMEOUT,
-                        new Containers(
-                                RuntimeKind.of(parameter.apply("sunder.runtime").orElse(annotation.runtime())),
-                                ImageSettings.of(Map.of(), scenario.cluster().images(), System.getenv())))
-                ;
+                        READY_TIMEOUT);
     }
 
     private static Scenario withClientTopics(Scenario scenario, SunderTest annotation, String test) {
