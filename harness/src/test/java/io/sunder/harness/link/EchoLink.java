@@ -37,6 +37,11 @@ final class EchoLink implements AutoCloseable {
         mesh.add(List.of(new LinkEndpoint(ID, new InetSocketAddress("127.0.9.1", 0), server.address())));
     }
 
+    /** Returns a mesh with the real Toxiproxy. Skips the test if the environment names none. */
+    static LinkMesh meshWithToxiproxy() {
+        return LinkMesh.throughToxiproxy(EngineUnderTest.program(), 1);
+    }
+
     /** Opens a connection through the link, with a read timeout. */
     Socket connect() throws IOException {
         Socket socket = new Socket();

@@ -38,14 +38,17 @@ final class EngineUnderTest implements AutoCloseable {
             server = embedded;
             api = embedded.address();
         } else {
-            String program = System.getenv(VARIABLE);
-            Assumptions.assumeTrue(
-                    program != null && !program.isBlank(),
-                    "the environment variable " + VARIABLE + " names no toxiproxy-server; .ci/toxiproxy builds one");
-            ToxiproxyProcess process = ToxiproxyProcess.start(Path.of(program));
+            ToxiproxyProcess process = ToxiproxyProcess.start(program());
             server = process;
             api = process.api();
         }
+    }
+
+    /** Returns the real server, or skips the test. */
+    static Path program() {
+        String program = System.getenv().getOrDefault(VARIABLE, "");
+        Assumptions.assumeFalse(program.isBlank(), "the environment variable " + VARIABLE + " names no toxiproxy-server; .ci/toxiproxy builds one");
+        return Path.of(program);
     }
 
     String upstreamAddress() {

@@ -27,14 +27,17 @@ class LosslessEffectsTest {
 
     @BeforeEach
     void establish() throws IOException {
-        link = new EchoLink();
+        link = new EchoLink(mesh());
         established = link.establish();
+    }
+
+    LinkMesh mesh() {
+        return LinkMesh.embedded();
     }
 
     @AfterEach
     void close() throws IOException {
-        established.close();
-        link.close();
+        if (link != null) { established.close(); link.close(); }
     }
 
     private static int directionCount(Direction direction) {

@@ -24,14 +24,17 @@ class LossyEffectsTest {
 
     @BeforeEach
     void establish() throws IOException {
-        link = new EchoLink();
+        link = new EchoLink(mesh());
         established = link.establish();
+    }
+
+    LinkMesh mesh() {
+        return LinkMesh.embedded();
     }
 
     @AfterEach
     void close() throws IOException {
-        established.close();
-        link.close();
+        if (link != null) { established.close(); link.close(); }
     }
 
     @Test

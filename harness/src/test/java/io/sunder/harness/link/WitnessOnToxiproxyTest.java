@@ -1,4 +1,11 @@
 package io.sunder.harness.link;
+import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import eu.rekawek.toxiproxy.model.toxic.Latency;
+import eu.rekawek.toxiproxy.Proxy;
+import eu.rekawek.toxiproxy.ToxiproxyClient;
+import java.net.URI;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -19,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The real Toxiproxy has no counters for open connections, so most witnesses come from the operating system. */
+/** The engine sees both sides of the real Toxiproxy, which gives the witnesses. */
 class WitnessOnToxiproxyTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration QUIET_PERIOD = Duration.ofMillis(700);
@@ -29,12 +36,7 @@ class WitnessOnToxiproxyTest {
 
     @BeforeEach
     void open() {
-        String program = System.getenv(EngineUnderTest.VARIABLE);
-        Assumptions.assumeTrue(
-                program != null && !program.isBlank(),
-                "the environment variable " + EngineUnderTest.VARIABLE + " names no toxiproxy-server");
-        Assumptions.assumeTrue(EngineSockets.linesOf(List.of("ss", "-V"), "").isPresent(), "there is no ss (iproute2)");
-        link = new EchoLink(LinkMesh.program(Path.of(program)));
+link = new EchoLink(EchoLink.meshWithToxiproxy());
     }
 
     @AfterEach
@@ -53,20 +55,6 @@ class WitnessOnToxiproxyTest {
                 forwardingEffects(), Stream.of(new Stall(), new Blackhole(), new SlowClose(Duration.ofMillis(50))));
     }
 
-    @ParameterizedTest
-    @EnumSource(Direction.class)
-    void aStallReportsTheHeldBytesOfAnOpenConnection(Direction direction) throws IOException {
-        try (Socket socket = link.establish()) {
-            AppliedEffect stall = link.apply(new Stall(), direction);
-            EchoLink.send(socket, "a dozen byte");
-
-            assertThat(awaitWitness(stall)).isEqualTo("12 bytes held");
-            stall.heal();
-
-            EchoLink.expect(socket, "a dozen byte");
-            assertThat(stall.witness()).contains("12 bytes held");
-        }
-    }
 
     @Test
     void aStallReportsTheBytesOfASenderThatGaveUp() throws IOException {
@@ -78,36 +66,39 @@ class WitnessOnToxiproxyTest {
         assertThat(awaitWitness(stall)).isEqualTo("12 bytes held");
     }
 
+
+
     @Test
-    void aBlackholeHasAWitnessBeforeAnyConnectionCloses() throws IOException {
-        try (Socket socket = link.establish()) {
-            AppliedEffect blackhole = link.apply(new Blackhole(), Direction.RESPONSE);
-            EchoLink.send(socket, "a dozen byte");
+    void toxiproxysOwnApiShowsTheToxicsWhileAnEffectIsActive() throws IOException {
+        URI api = link.mesh.engines().get(1);
+        ToxiproxyClient toxiproxy = new ToxiproxyClient(api.getHost(), api.getPort());
+        assertThat(toxiproxy.version()).doesNotContain("sunder");
 
-            assertThat(awaitWitness(blackhole)).isEqualTo("12 bytes dropped");
-        }
-    }
+        AppliedEffect delay = link.apply(new Delay(Duration.ofMillis(50), Duration.ofMillis(7)), Direction.RESPONSE);
+        AppliedEffect cut = link.apply(new Cut(), Direction.BOTH);
 
-    @ParameterizedTest
-    @MethodSource("forwardingEffects")
-    void bytesThatPassAnEffectAreItsWitness(LinkEffect effect) throws IOException {
-        try (Socket socket = link.establish()) {
-            AppliedEffect applied = link.apply(effect, Direction.RESPONSE);
-
-            await().atMost(TIMEOUT).pollInterval(POLL_INTERVAL).until(() -> {
-                EchoLink.roundTrip(socket, "a dozen byte");
-                return applied.witness().isPresent();
-            });
-        }
+        Proxy proxy = toxiproxy.getProxy(EchoLink.PROXY);
+        Latency latency = proxy.toxics().get("delay-0-downstream", Latency.class);
+        assertThat(List.of(latency.getLatency(), latency.getJitter())).containsExactly(50L, 7L);
+        assertThat(proxy.isEnabled()).isFalse();
+        delay.heal();
+        cut.heal();
+        assertThat(proxy.toxics().getAll()).isEmpty();
+        assertThat(toxiproxy.getProxy(EchoLink.PROXY).isEnabled()).isTrue();
     }
 
     @Test
-    void aSlowCloseReportsTheStreamsThatEnded() throws IOException {
-        Socket socket = link.establish();
-        AppliedEffect slow = link.apply(new SlowClose(Duration.ofMillis(50)), Direction.REQUEST);
-        socket.close();
-
-        assertThat(awaitWitness(slow)).isEqualTo("the ends of streams that had carried 11 bytes delayed by 50 ms");
+    void connectionsThatOpenAtOnceAreNotConfused() {
+        IntStream.range(0, 60)
+                .mapToObj(i -> CompletableFuture.runAsync(() -> {
+                    try (Socket socket = link.connect()) {
+                        EchoLink.roundTrip(socket, "connection " + i);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                }, EchoLink.BACKGROUND))
+                .toList()
+                .forEach(CompletableFuture::join);
     }
 
     @ParameterizedTest
@@ -152,7 +143,7 @@ class WitnessOnToxiproxyTest {
     void anEffectWhoseToxicsWereRemovedHasNoWitness() throws IOException {
         try (Socket socket = link.establish()) {
             AppliedEffect delay = link.apply(new Delay(Duration.ofMillis(5)), Direction.BOTH);
-            link.mesh.link(EchoLink.ID).remove(Set.of("delay-0-upstream", "delay-0-downstream"));
+            link.mesh.link(EchoLink.ID).toxiproxy().orElseThrow().remove(Set.of("delay-0-upstream", "delay-0-downstream"));
 
             await().during(QUIET_PERIOD)
                     .atMost(TIMEOUT)

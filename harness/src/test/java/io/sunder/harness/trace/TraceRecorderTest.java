@@ -1,4 +1,6 @@
 package io.sunder.harness.trace;
+import io.sunder.harness.link.Limit;
+import org.junit.jupiter.api.Assumptions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -515,5 +517,35 @@ class TraceRecorderTest {
 
         assertThat(wire.server().getInputStream().read()).isEqualTo(-1);
         assertThat(finish()).containsExactly(PRODUCE.replace("client", "instance-1") + " DROPPED");
+    }
+
+    @Test
+    void aMessageIsDeliveredOnlyOnceItHasLeftToxiproxy() throws IOException {
+        start(LinkMesh.throughToxiproxy(realToxiproxy(), 1));
+        begin(NO_LIMIT);
+        Wire wire = connect(CLIENT);
+        wire.request(produce());
+
+        AppliedEffect stall = mesh.apply(CLIENT, new Stall(), Direction.REQUEST);
+        byte[] held = produce();
+        wire.client.getOutputStream().write(held);
+        await().until(() -> stall.witness().isPresent());
+        stall.heal();
+        assertThat(wire.server.getInputStream().readNBytes(held.length)).isEqualTo(held);
+
+        mesh.apply(CLIENT, new Limit(held.length - 1), Direction.REQUEST);
+        wire.client.getOutputStream().write(produce());
+        assertThat(wire.server.getInputStream().readAllBytes()).hasSize(held.length - 1);
+        assertThat(wire.client.getInputStream().read()).isEqualTo(-1);
+
+        assertThat(finish()).startsWith(PRODUCE, PRODUCE + " HELD");
+        assertThat(entries.stream().filter(TraceEntry.Release.class::isInstance).map(entry -> ((TraceEntry.Release) entry).handling()))
+                .containsExactly(TraceMessage.Handling.FORWARDED, TraceMessage.Handling.DROPPED);
+    }
+
+    private static Path realToxiproxy() {
+        String program = System.getenv().getOrDefault("SUNDER_TOXIPROXY", "");
+        Assumptions.assumeFalse(program.isBlank(), "the environment variable SUNDER_TOXIPROXY names no toxiproxy-server");
+        return Path.of(program);
     }
 }

@@ -1,0 +1,9 @@
+package io.sunder.harness.link;
+
+/** The peers see the same, and the witnesses say the same, if the real Toxiproxy injects the effects. */
+class LossyEffectsOnToxiproxyTest extends LossyEffectsTest {
+    @Override
+    LinkMesh mesh() {
+        return EchoLink.meshWithToxiproxy();
+    }
+}
