@@ -101,14 +101,11 @@ final class LinkEffects {
                                     "{link: 2-to-1, kilobytes-per-second: 20}",
                                     List.of(key(
                                                     "kilobytes-per-second",
-                                                    ScalarSyntax.integer(1, MAX_BYTES)
-                                                            .advising(
-                                                                    "0",
-                                                                    "a throttle cannot be 0; to let no bytes pass, use the fault 'stall'"),
-                                                    "The limit for each connection.")
+                                                    ScalarSyntax.integer(0, MAX_BYTES),
+                                                    "The limit for each connection. With 0, the fault is a stall.")
                                             .required()
                                             .withSynonyms("rate", "bandwidth")),
-                                    entries -> new Throttle(entries.number("kilobytes-per-second")))
+                                    LinkEffects::throttle)
                             .withSynonyms("bandwidth"),
                     Throttle.class,
                     throttle -> YamlMapping.of("kilobytes-per-second", throttle.kilobytesPerSecond())),
@@ -246,5 +243,11 @@ final class LinkEffects {
         if (effect instanceof Cut) {
             throw entries.required("effect").error("cut blocks both directions; stall or blackhole was expected");
         }
+    }
+
+    /** Toxiproxy's users stop a link with a bandwidth of 0. That toxic drops no bytes, and closes no connection. */
+    private static LinkEffect throttle(YamlEntries entries) {
+        long rate = entries.number("kilobytes-per-second");
+        return rate == 0 ? new Stall() : new Throttle(rate);
     }
 }

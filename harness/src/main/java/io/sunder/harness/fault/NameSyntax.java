@@ -24,7 +24,7 @@ public final class NameSyntax {
     private static final String SELECTOR = "(?:not\\()*(?:" + ID
             + "|(?:" + keywords(Stream.of(PartitionRole.values()).map(YamlValue::keyword)) + ")\\(" + PARTITION_NAME
             + "\\)|(?:" + keywords(Stream.of(CoordinatorRole.values()).map(CoordinatorRole::keyword))
-            + "|service|event)\\([^()]+\\)|"
+            + "|rack|service|event)\\([^()]+\\)|"
             + keywords(Stream.of(ClusterRole.values()).map(YamlValue::keyword)) + ")\\)*";
 
     /** One node, by its id, its name or its role. */

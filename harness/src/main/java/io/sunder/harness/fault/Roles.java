@@ -67,4 +67,9 @@ public interface Roles {
     default OptionalInt service(String name) {
         return OptionalInt.empty();
     }
+
+    /** Returns the brokers of a rack, in ascending order. */
+    default List<Integer> rack(String name) {
+        return List.of();
+    }
 }

@@ -24,13 +24,13 @@ public sealed interface Selector
                 Selector.OtherThan,
                 Selector.ByPartitionRole,
                 Selector.ByCoordinator,
-                Selector.ByService,
+                Selector.ByService, Selector.ByRack,
                 Selector.ByClusterRole,
                 InstanceSelector,
                 EventSelector {
     /** The forms that {@link #parse} accepts, for messages and help. */
     String FORMS = "a node (2, broker-2), leader(TOPIC-PARTITION), follower(..), followers(..), isr-follower(..),"
-            + " last-in-isr(..), coordinator(GROUP), txn-coordinator(ID), service(NAME), event(ROLE), not(..), controller,"
+            + " last-in-isr(..), coordinator(GROUP), txn-coordinator(ID), rack(NAME), service(NAME), event(ROLE), not(..), controller,"
             + " standby-controller, controller-majority, any, minority or majority";
 
     /**
@@ -295,6 +295,19 @@ public sealed interface Selector
         }
     }
 
+    /** Selects all brokers whose {@code broker.rack} has this value. */
+    record ByRack(String name) implements Selector {
+        @Override
+        public List<Integer> resolve(Roles roles, RandomGenerator random) {
+            return roles.rack(name);
+        }
+
+        @Override
+        public String toString() {
+            return "rack(" + name + ")";
+        }
+    }
+
     /** Selects by role in the cluster. */
     record ByClusterRole(ClusterRole role) implements Selector {
         @Override
@@ -384,7 +397,8 @@ public sealed interface Selector
     }
 
     private static Optional<Selector> parseCall(String role, String name) {
-        if (role.equals("service")) {
+        if (role.equals("rack")) { return Optional.of(new ByRack(name)); }
+if (role.equals("service")) {
             return Optional.of(new ByService(name));
         }
         if (role.equals(InstanceSelector.KEYWORD)) {

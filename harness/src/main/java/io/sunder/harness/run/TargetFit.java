@@ -1,4 +1,5 @@
 package io.sunder.harness.run;
+import io.sunder.harness.scenario.Racks;
 
 import io.sunder.harness.fault.CombinedNodes;
 import io.sunder.harness.fault.Fault;
@@ -361,8 +362,8 @@ public final class TargetFit {
         if (selector instanceof Selector.ByService service) {
             return topology.nodes().stream().anyMatch(node -> node.name().equals(service.name()));
         }
-        if (selector instanceof Selector.ById byId) {
-            return topology.nodes().stream().anyMatch(node -> node.id() == byId.id());
+        if (selector instanceof Selector.ByRack rack) { return Racks.of(scenario).contains(rack.name()); }
+if (selector instanceof Selector.ById byId) { return topology.nodes().stream().anyMatch(node -> node.id() == byId.id());
         }
         return !selector.isFollower() || scenario.cluster().brokers() > 1;
     }
