@@ -8,6 +8,8 @@ inputs:
     description: Name of the cache and the artifact; must be unique for each job. The default is the command.
   target:
     description: kafka (the default), kafka:VERSION, kafka-home:DIR, or any other target
+  runtime:
+    description: docker, process or simulation. The default is process for a campaign, and simulation for a hunt.
   scenarios:
     description: Scenarios of a campaign, as files, directories or library names. The default is seven library scenarios.
   seeds:
@@ -43,6 +45,23 @@ runs:
         path: .sunder/${{ inputs.name || inputs.command }}
         key: sunder/${{ inputs.name || inputs.command }}/${{ github.run_id }}-${{ github.run_attempt }}
         restore-keys: sunder/${{ inputs.name || inputs.command }}/
+    - id: source
+      shell: bash
+      run: |
+        home=$(cd "$GITHUB_ACTION_PATH/../.." && pwd)
+        echo "home=$home" >>"$GITHUB_OUTPUT"
+        echo "commit=$(git -C "$home" rev-parse HEAD 2>/dev/null || echo "$GITHUB_RUN_ID")" >>"$GITHUB_OUTPUT"
+    - id: build
+      uses: actions/cache/restore@v5
+      with:
+        path: |
+          ${{ steps.source.outputs.home }}/harness/target/sunder
+          ${{ steps.source.outputs.home }}/target-broker/target/broker
+        key: sunder-build/${{ steps.source.outputs.commit }}
+    # The checkout is newer than the cached build of the same commit.
+    - if: steps.build.outputs.cache-hit == 'true'
+      shell: bash
+      run: touch "$GITHUB_ACTION_PATH/../../harness/target/sunder/built"
     - id: sunder
       name: Run Sunder
       shell: bash
@@ -51,6 +70,7 @@ runs:
         ARGUMENTS: ${{ inputs.arguments }}
         SUNDER_NAME: ${{ inputs.name }}
         SUNDER_TARGET: ${{ inputs.target }}
+        SUNDER_RUNTIME: ${{ inputs.runtime }}
         SUNDER_SCENARIOS: ${{ inputs.scenarios }}
         SUNDER_SEEDS: ${{ inputs.seeds }}
         SUNDER_BUDGET: ${{ inputs.budget }}
@@ -69,6 +89,13 @@ runs:
       with:
         path: ~/.m2/repository
         key: ${{ steps.downloads.outputs.cache-primary-key }}
+    - if: steps.build.outputs.cache-hit != 'true' && fromJSON(steps.sunder.outputs.code || '255') <= 2
+      uses: actions/cache/save@v5
+      with:
+        path: |
+          ${{ steps.source.outputs.home }}/harness/target/sunder
+          ${{ steps.source.outputs.home }}/target-broker/target/broker
+        key: ${{ steps.build.outputs.cache-primary-key }}
     - if: always()
       uses: actions/upload-artifact@v6
       with:

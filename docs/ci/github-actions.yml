@@ -1,4 +1,4 @@
-# A campaign and a hunt every night. Copy to .github/workflows/sunder.yml of your repository. The inputs are in action.yml.
+# A campaign in containers and a simulated hunt every night. Copy to .github/workflows/sunder.yml of your repository. The inputs are in action.yml.
 name: sunder
 on:
   schedule:
@@ -15,7 +15,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: [campaign, hunt]
+        include:
+          - {command: campaign, runtime: docker}
+          - {command: hunt, runtime: simulation}
     runs-on: ubuntu-latest
     # The two-hour budget, plus time to build, finish the last run, and shrink the findings of a hunt.
     timeout-minutes: 180
@@ -39,5 +41,7 @@ jobs:
       - uses: ./sunder-source/docs/ci
         with:
           command: ${{ matrix.command }}
-          # A release, such as kafka:4.3.1. For your own build, unpack it before this step and write kafka-home:DIR.
+          runtime: ${{ matrix.runtime }}
+          # A release, such as kafka:4.3.1. For your own build, unpack it before this step and write kafka-home:DIR,
+          # with the runtime process.
           target: kafka

@@ -1,4 +1,5 @@
 package io.sunder.harness.summary;
+import java.util.Set;
 
 import io.sunder.harness.trial.Proportion;
 import io.sunder.harness.trial.TrialResult;
@@ -15,8 +16,9 @@ import java.util.stream.Stream;
  * @param with the name of the earlier campaign
  * @param rows the scenarios that failed in either campaign, sorted by name
  * @param otherSettings one line for each difference between the programs or the settings of the campaigns
+ * @param earlierTickets the known findings of the earlier campaign
  */
-public record Comparison(String with, List<ComparisonRow> rows, List<String> otherSettings) {
+public record Comparison(String with, List<ComparisonRow> rows, List<String> otherSettings, Set<String> earlierTickets) {
     private static final double SIGNIFICANCE_LEVEL = 0.05;
 
     private static final String MARKDOWN_HEADING = """
@@ -26,7 +28,7 @@ public record Comparison(String with, List<ComparisonRow> rows, List<String> oth
 
     public Comparison {
         rows = List.copyOf(rows);
-        otherSettings = List.copyOf(otherSettings);
+        otherSettings = List.copyOf(otherSettings); earlierTickets = Set.copyOf(earlierTickets);
     }
 
     /**
@@ -104,7 +106,8 @@ public record Comparison(String with, List<ComparisonRow> rows, List<String> oth
                 .toList();
         List<String> differences = new ArrayList<>(TestedSummary.differences(earlier, now));
         differences.addAll(otherSettings);
-        return new Comparison(with, rows, differences);
+        Set<String> tickets = earlier.stream().flatMap(result -> result.findings().groups().stream()).flatMap(group -> group.ticket().stream()).collect(Collectors.toSet());
+return new Comparison(with, rows, differences, tickets);
     }
 
     private static ComparisonRow row(ScenarioResults earlier, ScenarioResults now) {

@@ -41,6 +41,11 @@ public record FindingSummary(List<FindingSection> sections) {
 
     /** Groups results to which the baseline has been applied: new findings by cause, and known ones by ticket. */
     public static FindingSummary of(List<TrialResult> results, Baseline baseline) {
+        return of(results, baseline, Set.of());
+    }
+
+    /** Like {@link #of(List, Baseline)}, and lists those tickets of an earlier campaign that no result has. */
+    static FindingSummary of(List<TrialResult> results, Baseline baseline, Set<String> earlierTickets) {
         Map<FindingCause, List<Sighting>> fresh = new LinkedHashMap<>();
         Map<String, List<Sighting>> known = new TreeMap<>();
         for (TrialResult result : results) {
@@ -53,13 +58,7 @@ public record FindingSummary(List<FindingSection> sections) {
                                 .add(new Sighting(result, group)));
             }
         }
-        List<String> absent = baseline.entries().stream()
-                .filter(entry -> !known.containsKey(entry.ticket())
-                        && results.stream()
-                                .anyMatch(result -> entry.appliesTo(result.key().scenario(), result.provenance())))
-                .map(BaselineEntry::ticket)
-                .distinct()
-                .toList();
+        List<String> absent = earlierTickets.stream().filter(ticket -> !known.containsKey(ticket)).sorted().toList();
         GuaranteeSummary guarantees = new GuaranteeSummary(results);
         return new FindingSummary(Stream.of(
                         section("new", "New findings", fresh.values().stream().map(all -> describeNew(all, baseline))),

@@ -78,21 +78,17 @@ class BaselineCommandTest {
         sunder("merge ~night --folder ~all --baseline kafka")
                 .expect(
                         ExitCode.INVALID,
-                        "new        duplicate 1, in 1 run (quickstart seed 2); facts: appended-with-same-sequence",
-                        "no longer seen  KAFKA-12207, KAFKA-9199");
+                        "new        duplicate 1, in 1 run (quickstart seed 2); facts: appended-with-same-sequence");
         assertThat(folder.resolve("all/summary.html"))
                 .content()
                 .containsSubsequence(
                         "New findings",
                         "appended-with-same-sequence",
                         "Known findings",
-                        "matches KAFKA-15591",
-                        "No longer seen",
-                        "KAFKA-9199")
-                .doesNotContain("KAFKA-18991");
+                        "matches KAFKA-15591").doesNotContain("No longer seen");
         assertThat(folder.resolve("all/junit.xml"))
                 .content()
-                .contains("failures=\"1\"", "new: 1 duplicate in orders-0", "no longer seen");
+                .contains("failures=\"1\"", "new: 1 duplicate in orders-0");
 
         String add = "baseline add ~run2 --ticket OURS-1 --file ~known.yaml";
         sunder(add)
@@ -112,7 +108,7 @@ class BaselineCommandTest {
     }
 
     @Test
-    void theStepSummaryHasTheThreeGroups() throws IOException {
+    void theStepSummaryHasTheNewAndTheKnownFindings() throws IOException {
         night(new SyntheticRun(SyntheticRun.KNOWN_AND_NEW));
         CampaignReport report = new Merge(List.of(folder.resolve("night")))
                 .into(folder.resolve("all"), Optional.empty(), Baseline.kafka(), hunt -> {
@@ -123,7 +119,14 @@ class BaselineCommandTest {
 
         assertThat(Files.readString(folder.resolve("step.md")))
                 .containsSubsequence(
-                        "### New findings", "### Known findings", "matches KAFKA-15591", "### No longer seen");
+                        "### New findings", "### Known findings", "matches KAFKA-15591");
+    }
+
+    @Test
+    void onlyWhatAnEarlierNightMatchedIsNoLongerSeen() {
+        night(new SyntheticRun(SyntheticRun.KAFKA_15591));
+
+        sunder(CAMPAIGN.replace("~night", "~next") + " --baseline kafka --compare ~night").expect(ExitCode.UNKNOWN, "no longer seen  KAFKA-15591\n");
     }
 
     @Test
