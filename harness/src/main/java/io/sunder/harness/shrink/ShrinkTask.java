@@ -1,4 +1,9 @@
 package io.sunder.harness.shrink;
+import java.util.ArrayList;
+import io.sunder.harness.trial.Symptom;
+import io.sunder.harness.trial.Trial;
+import io.sunder.simulator.SimulatorJdk;
+import io.sunder.harness.yaml.ScenarioException;
 
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
@@ -47,6 +52,28 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
 
     boolean isSimulated() {
         return run.runtime() == RuntimeKind.SIMULATION;
+    }
+
+    /** Returns this task in simulation, unless its scenario or this machine rules that out. */
+    public Optional<ShrinkTask> inSimulation() {
+        ShrinkTask simulated = new ShrinkTask(run.on(RuntimeKind.SIMULATION), anomaly, exact, times, jobs);
+        try {
+            simulated.run.trial(simulated.original(), run.directory()).settings().requireRunnable();
+        } catch (ScenarioException | UsageException e) {
+            return Optional.empty();
+        }
+        return SimulatorJdk.find().map(jdk -> simulated);
+    }
+
+    /** Runs a scenario on this task's runtime until it shows the anomaly, at most {@link #times} times. Keeps that run. */
+    public Proportion confirm(Scenario scenario, TrialRunner runner, ShrinkDirectory directory) throws InterruptedException {
+        Trial trial = run.trial(ShrinkDirectory.renamed(scenario), new RunStore(directory.path()).root());
+        Symptom symptom = run.symptom(anomaly);
+        List<TrialResult> results = new ArrayList<>();
+        for (int i = 0; i < times && !runner.isStopped() && symptom.rate(results).hits() == 0; i++) {
+            runner.sample(trial, runner.executor()).map(result -> symptom.isShownBy(result) ? result : result.deleteRun()).ifPresent(results::add);
+        }
+        return symptom.rate(results);
     }
 
     /** Returns the scenario to start from. */

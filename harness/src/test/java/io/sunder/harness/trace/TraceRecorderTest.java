@@ -1,4 +1,5 @@
 package io.sunder.harness.trace;
+import io.sunder.histories.trace.MessageDelivery;
 import io.sunder.harness.link.Limit;
 import org.junit.jupiter.api.Assumptions;
 
@@ -539,7 +540,7 @@ class TraceRecorderTest {
         assertThat(wire.client.getInputStream().read()).isEqualTo(-1);
 
         assertThat(finish()).startsWith(PRODUCE, PRODUCE + " HELD");
-        assertThat(entries.stream().filter(TraceEntry.Release.class::isInstance).map(entry -> ((TraceEntry.Release) entry).handling()))
+        assertThat(entries.stream().filter(MessageDelivery.class::isInstance).map(entry -> ((MessageDelivery) entry).handling()))
                 .containsExactly(TraceMessage.Handling.FORWARDED, TraceMessage.Handling.DROPPED);
     }
 
