@@ -9,7 +9,6 @@ import io.sunder.harness.scenario.AnomalyNames;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.histories.verdict.AnomalySelector;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -18,8 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -82,7 +79,6 @@ public final class Converters {
     static AnomalySelector anomaly(String text) {
         return AnomalySelector.named(text).orElseThrow(() -> new IllegalArgumentException(AnomalyNames.unknown(text)));
     }
-
 
     /** Returns whether the text is the path of an executable file. */
     static boolean isProgram(String text) {

@@ -150,7 +150,9 @@ final class HuntCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         try (Console console = verbosity.open()) {
             Optional<Scenario> base = scenario.map(this::read);
-            HuntSettings settings = runtime.choice().runtime().map(chosen -> settings(chosen, base))
+            HuntSettings settings = runtime.choice()
+                    .runtime()
+                    .map(chosen -> settings(chosen, base))
                     .orElseGet(() -> DefaultRuntime.choose(chosen -> settings(chosen, base), console));
             if (settings.runtime() == RuntimeKind.SIMULATION) {
                 SimulatedRun.prepare(console);
@@ -191,7 +193,9 @@ final class HuntCommand implements Callable<Integer> {
                 first,
                 folder,
                 shard,
-                runtime.choice().on(chosen), base); }
+                runtime.choice().on(chosen),
+                base);
+    }
 
     private int hunt(HuntSettings settings, Console console) throws InterruptedException {
         try (GracefulShutdown shutdown = new GracefulShutdown();

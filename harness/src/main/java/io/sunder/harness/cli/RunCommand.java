@@ -1,11 +1,9 @@
 package io.sunder.harness.cli;
 
 import io.sunder.harness.baseline.Baseline;
-import io.sunder.harness.cli.Converters.NameValue;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.Interruption;
 import io.sunder.harness.run.Interruption.StoppedException;
-import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.run.SimulatedRun;
@@ -30,7 +28,6 @@ import io.sunder.workloads.client.Clock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -107,7 +104,7 @@ final class RunCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Baseline known = baseline.read();
-        
+
         if (watch) {
             return watch(known);
         }
@@ -129,8 +126,7 @@ final class RunCommand implements Callable<Integer> {
 
     private ResolvedScenario resolve(String text) {
         Scenario asWritten = options.overrides.parse(scenario, text);
-        RunSettings settings =
-                options.settings(options.applyTo(asWritten), asRun(text));
+        RunSettings settings = options.settings(options.applyTo(asWritten), asRun(text));
         return new ResolvedScenario(text, asWritten, debug.applyTo(settings));
     }
 
@@ -187,7 +183,6 @@ final class RunCommand implements Callable<Integer> {
             return false; // the text is valid only with the options, such as more brokers
         }
     }
-
 
     /** Runs the scenario. The output and the exit code are produced here, before the shutdown hook may halt the JVM. */
     private int execute(

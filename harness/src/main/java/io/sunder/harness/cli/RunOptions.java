@@ -1,10 +1,8 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.trial.UsageException;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,7 +31,7 @@ final class RunOptions {
         return UsageException.wrapInvalid(() -> {
             RunSettings settings = runtime.settings(scenario, text, store.directory);
             settings.engine().requireFits(settings.containers().runtime());
-settings.cluster();
+            settings.cluster();
             return settings;
         });
     }

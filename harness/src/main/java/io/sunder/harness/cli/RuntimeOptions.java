@@ -1,19 +1,19 @@
 package io.sunder.harness.cli;
-import io.sunder.harness.trial.UsageException;
-import io.sunder.harness.cli.Converters.NameValue;
-import io.sunder.harness.run.RuntimeChoice;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
+import io.sunder.harness.cli.Converters.NameValue;
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.run.RuntimeChoice;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.trial.UsageException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options that select how a cluster is started. */
@@ -30,9 +30,10 @@ final class RuntimeOptions {
     @Option(
             names = "--toxiproxy",
             paramLabel = "PATH|HOST:PORT|embedded|container",
-            description = "What injects the faults on bytes: a toxiproxy-server executable, a Toxiproxy that is running on"
-                    + " this machine, Sunder's own engine, or Toxiproxy's image. Default: embedded; in containers, container"
-                    + " if its image can be had.")
+            description =
+                    "What injects the faults on bytes: a toxiproxy-server executable, a Toxiproxy that is running on"
+                            + " this machine, Sunder's own engine, or Toxiproxy's image. Default: embedded; in containers, container"
+                            + " if its image can be had.")
     private Optional<LinkEngine> engine = Optional.empty();
 
     @Option(

@@ -48,7 +48,7 @@ import picocli.CommandLine.Option;
             "RUN is a run directory, or its name in the store. A smaller scenario is kept if its rate is not lower than",
             "the original's (Fisher's exact test, one-sided, level 0.5). In simulation, it is kept if it shows the",
             "anomaly, and the result is a scenario with a seed that replays exactly. A run in containers is shrunk in",
-"simulation if it shows its anomaly there, and the result is then confirmed in containers.",
+            "simulation if it shows its anomaly there, and the result is then confirmed in containers.",
             "Exit code: 0 the scenario is minimal; 2 the budget was used up, the command was stopped, or the anomaly was",
             "           not reproduced; 254 no such run, or the run has no anomaly; 255 harness error."
         })
@@ -90,12 +90,15 @@ final class ShrinkCommand implements Callable<Integer> {
             options.prepare(task.run(), console);
             TrialRunner runner = new TrialRunner(shutdown.runs());
             TimeBudget time = new TimeBudget(budget);
-            Optional<ShrinkTask> simulated = task.run().runtime().mayUseContainers() && options.runtime.choice().runtime().isEmpty()
-                    ? task.inSimulation() : Optional.empty();
+            Optional<ShrinkTask> simulated = task.run().runtime().mayUseContainers()
+                            && options.runtime.choice().runtime().isEmpty()
+                    ? task.inSimulation()
+                    : Optional.empty();
             if (simulated.isPresent()) {
                 console.print("          in simulation first; '--runtime docker' searches in containers");
                 SimulatedRun.prepare(console);
-                ShrinkDirectory sibling = new ShrinkDirectory(directory.path().resolveSibling(directory.path().getFileName() + "-simulated"));
+                ShrinkDirectory sibling = new ShrinkDirectory(
+                        directory.path().resolveSibling(directory.path().getFileName() + "-simulated"));
                 ShrinkReport report = shrink(simulated.get(), runner, sibling, time, console);
                 if (report.history().isPresent()) {
                     console.progress("confirming the result in containers");
@@ -108,27 +111,35 @@ final class ShrinkCommand implements Callable<Integer> {
         }
     }
 
-    private ShrinkReport shrink(ShrinkTask task, TrialRunner runner, ShrinkDirectory directory, TimeBudget time, Console console)
+    private ShrinkReport shrink(
+            ShrinkTask task, TrialRunner runner, ShrinkDirectory directory, TimeBudget time, Console console)
             throws InterruptedException {
         console.progress("running the first trial");
         return task.shrink(runner, directory, fresh.enabled, time, new ShrinkProgress(console));
     }
 
     /** Prints the result, and returns the exit code. {@code inContainers} is how often a simulated result showed there. */
-    private static int conclude(ShrinkReport report, ShrinkDirectory directory, Optional<Proportion> inContainers, Console console) {
+    private static int conclude(
+            ShrinkReport report, ShrinkDirectory directory, Optional<Proportion> inContainers, Console console) {
         console.print("");
         console.print(report.summary());
         report.history().ifPresent(history -> console.print("history    " + history));
-        Optional<String> unfinished = inContainers.filter(rate -> rate.hits() == 0)
-                .map(rate -> "the smallest scenario shows it only in simulation; '--runtime docker' searches in containers")
+        Optional<String> unfinished = inContainers
+                .filter(rate -> rate.hits() == 0)
+                .map(rate ->
+                        "the smallest scenario shows it only in simulation; '--runtime docker' searches in containers")
                 .or(report.result()::unfinished);
         TerminalSummary summary = summary(report, unfinished, directory);
-        inContainers.ifPresent(rate -> summary.add(Rank.ESSENTIAL, "evidence", "shown in " + rate.hits() + " of " + rate.trials() + " runs in containers"));
+        inContainers.ifPresent(rate -> summary.add(
+                Rank.ESSENTIAL,
+                "evidence",
+                "shown in " + rate.hits() + " of " + rate.trials() + " runs in containers"));
         console.conclude(summary);
         return unfinished.isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN;
     }
 
-    private static TerminalSummary summary(ShrinkReport report, Optional<String> unfinished, ShrinkDirectory directory) {
+    private static TerminalSummary summary(
+            ShrinkReport report, Optional<String> unfinished, ShrinkDirectory directory) {
         ShrinkResult result = report.result();
         TerminalSummary summary = unfinished
                 .map(reason -> new TerminalSummary(Colour.YELLOW, "UNFINISHED", reason))

@@ -3,7 +3,6 @@ package io.sunder.harness.cli;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.run.Interruption;
 import io.sunder.harness.run.Interruption.StoppedException;
-import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.scenario.Scenario;
@@ -18,7 +17,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -88,10 +86,7 @@ final class UpCommand implements Callable<Integer> {
                 GracefulShutdown shutdown = new GracefulShutdown(stop);
                 UpListener listener =
                         new UpListener(options.applyTo(written), program, console, stop, Clock.system())) {
-            RunSettings settings = options.settings(
-                            listener.scenario(),
-                            ScenarioWriter.text(listener.scenario()))
-                    ;
+            RunSettings settings = options.settings(listener.scenario(), ScenarioWriter.text(listener.scenario()));
             console.print(
                     "scenario  " + written.name() + " on " + settings.cluster().target() + ", seed "
                             + settings.scenario().seed());

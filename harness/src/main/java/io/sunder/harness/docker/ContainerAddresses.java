@@ -27,7 +27,7 @@ final class ContainerAddresses extends Addresses {
         this.subnet = subnet;
         this.hostAddressOfPort = hostAddressOfPort;
         // Fail early if the network is too small.
-toxiproxy();
+        toxiproxy();
     }
 
     @Override

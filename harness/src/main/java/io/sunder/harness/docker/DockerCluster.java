@@ -1,5 +1,4 @@
 package io.sunder.harness.docker;
-import io.sunder.harness.link.RealToxiproxy;
 
 import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.cluster.BrokerCluster;
@@ -8,7 +7,7 @@ import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.MeshCheck;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.RemoteStore;
-import io.sunder.harness.link.EngineSockets;
+import io.sunder.harness.link.RealToxiproxy;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.KafkaConfiguration;
@@ -35,16 +34,19 @@ public final class DockerCluster extends BrokerCluster {
     private final RunNetwork network;
     private final Map<String, EngineContainer> engines;
     private final Optional<RealToxiproxy> toxiproxy;
-private final List<NodeContainer> containers;
+    private final List<NodeContainer> containers;
 
     private DockerCluster(
             ClusterSpec spec,
             Addresses addresses,
             RunNetwork network,
-            Map<String, EngineContainer> engines, Optional<RealToxiproxy> toxiproxy, List<NodeContainer> containers) {
+            Map<String, EngineContainer> engines,
+            Optional<RealToxiproxy> toxiproxy,
+            List<NodeContainer> containers) {
         super(spec, addresses, containers);
         this.network = network;
-        this.engines = engines; this.toxiproxy = toxiproxy;
+        this.engines = engines;
+        this.toxiproxy = toxiproxy;
         this.containers = containers;
     }
 
@@ -77,7 +79,8 @@ private final List<NodeContainer> containers;
                     spec.topology(),
                     port -> engines.get(Addresses.CLIENT).hostAddress(port));
             startEngines(network, addresses, images, seed, engines);
-            Optional<RealToxiproxy> toxiproxy = images.toxiproxy().map(image -> startToxiproxy(network, image, addresses.toxiproxy()));
+            Optional<RealToxiproxy> toxiproxy =
+                    images.toxiproxy().map(image -> startToxiproxy(network, image, addresses.toxiproxy()));
             progress.step("creating the nodes' containers");
             if (RemoteStore.isUsed(spec.properties())) {
                 String volume = ContainerSetup.remoteStoreVolume(network);

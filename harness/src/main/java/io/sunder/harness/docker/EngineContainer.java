@@ -1,12 +1,9 @@
 package io.sunder.harness.docker;
-import java.util.function.Consumer;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
 import io.sunder.harness.cluster.Deadline;
-import io.sunder.harness.docker.Images.EngineKind;
-import io.sunder.harness.link.EngineSockets;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.toxiproxy.EngineAddress;
@@ -18,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Sunder's link engine or the real Toxiproxy, in a container. It runs for the entire run, so its port mappings are stable.
@@ -27,10 +25,7 @@ import java.util.Map;
  * @param api the API address; the real Toxiproxy has no token
  */
 record EngineContainer(
-        DockerDaemon daemon,
-        String id,
-        Map<Integer, InetSocketAddress> hostAddresses,
-        EngineAddress api) {
+        DockerDaemon daemon, String id, Map<Integer, InetSocketAddress> hostAddresses, EngineAddress api) {
     private static final int API_PORT = 8474;
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -70,7 +65,8 @@ record EngineContainer(
         return start(network.daemon(), command, List.of(API_PORT), "", files -> {});
     }
 
-    private static CreateContainerCmd command(RunNetwork network, String image, String name, InetAddress address, List<Integer> ports) {
+    private static CreateContainerCmd command(
+            RunNetwork network, String image, String name, InetAddress address, List<Integer> ports) {
         HostConfig host = HostConfig.newHostConfig()
                 .withNetworkMode(network.id())
                 .withSysctls(FAST_CONNECT_FAILURE)
@@ -80,8 +76,16 @@ record EngineContainer(
                 .withExposedPorts(ports.stream().map(ExposedPort::tcp).toList());
     }
 
-    private static EngineContainer start(DockerDaemon daemon, CreateContainerCmd command, List<Integer> ports, String token, Consumer<ContainerFiles> install) {
-        String id = daemon.call("create container " + command.getName() + " from image " + command.getImage(), docker -> command).getId();
+    private static EngineContainer start(
+            DockerDaemon daemon,
+            CreateContainerCmd command,
+            List<Integer> ports,
+            String token,
+            Consumer<ContainerFiles> install) {
+        String id = daemon.call(
+                        "create container " + command.getName() + " from image " + command.getImage(),
+                        docker -> command)
+                .getId();
         install.accept(new ContainerFiles(daemon, id));
         daemon.call("start container " + command.getName(), docker -> docker.startContainerCmd(id));
         Map<Integer, InetSocketAddress> hostAddresses = daemon.publishedHost().awaitMapped(daemon, id, ports);

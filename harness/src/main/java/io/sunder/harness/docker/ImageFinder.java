@@ -72,7 +72,9 @@ public final class ImageFinder {
         for (Target other : request.support().additionalTargets()) {
             others.put(other, copiesJars ? nodes : choose(imagesOf(other.jvm().orElseThrow()), clocks));
         }
-String engine = target.jvm().isPresent() ? nodes : javaImages(request.settings()).get(0);
+        String engine = target.jvm().isPresent()
+                ? nodes
+                : javaImages(request.settings()).get(0);
         return new Images(nodes, jars, others, engine, toxiproxy(request, nodes, notes));
     }
 
@@ -146,7 +148,8 @@ String engine = target.jvm().isPresent() ? nodes : javaImages(request.settings()
             return Optional.empty();
         }
         boolean required = request.engine().isPresent();
-        return request.settings().toxiproxy()
+        return request.settings()
+                .toxiproxy()
                 .or(() -> presentToxiproxy(request.settings()))
                 .or(() -> required ? Optional.of(Images.TOXIPROXY) : Optional.empty())
                 .map(name -> ensurePresent(name, "toxiproxy"))

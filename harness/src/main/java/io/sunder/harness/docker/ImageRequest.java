@@ -12,12 +12,8 @@ import java.util.Optional;
  * @param engine the required link engine; empty for either
  * @param settings the images that the user names
  */
-public record ImageRequest(
-        Target target,
-        FaultSupport support,
-        Optional<EngineKind> engine,
-        
-        ImageSettings settings) {
+public record ImageRequest(Target target, FaultSupport support, Optional<EngineKind> engine, ImageSettings settings) {
+
     /** Returns the request of a run without faults. */
     public static ImageRequest of(Target target, ImageSettings settings) {
         return new ImageRequest(target, FaultSupport.none(), Optional.empty(), settings);

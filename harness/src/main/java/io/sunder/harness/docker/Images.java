@@ -1,10 +1,10 @@
 package io.sunder.harness.docker;
-import java.util.Optional;
 
 import io.sunder.harness.target.Target;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The images of a run. All are present on the daemon.

@@ -246,7 +246,7 @@ final class LinkEffects {
     }
 
     /** Toxiproxy's users stop a link with a bandwidth of 0. That toxic drops no bytes, and closes no connection. */
-    private static LinkEffect throttle(YamlEntries entries) {
+    private static LinkEffect throttle(Entries entries) {
         long rate = entries.number("kilobytes-per-second");
         return rate == 0 ? new Stall() : new Throttle(rate);
     }

@@ -24,7 +24,8 @@ public sealed interface Selector
                 Selector.OtherThan,
                 Selector.ByPartitionRole,
                 Selector.ByCoordinator,
-                Selector.ByService, Selector.ByRack,
+                Selector.ByService,
+                Selector.ByRack,
                 Selector.ByClusterRole,
                 InstanceSelector,
                 EventSelector {
@@ -397,8 +398,10 @@ public sealed interface Selector
     }
 
     private static Optional<Selector> parseCall(String role, String name) {
-        if (role.equals("rack")) { return Optional.of(new ByRack(name)); }
-if (role.equals("service")) {
+        if (role.equals("rack")) {
+            return Optional.of(new ByRack(name));
+        }
+        if (role.equals("service")) {
             return Optional.of(new ByService(name));
         }
         if (role.equals(InstanceSelector.KEYWORD)) {

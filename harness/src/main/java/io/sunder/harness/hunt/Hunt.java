@@ -1,5 +1,4 @@
 package io.sunder.harness.hunt;
-import io.sunder.harness.run.RunSettings.RuntimeKind;
 
 import io.sunder.harness.campaign.CampaignDirectory;
 import io.sunder.harness.campaign.ShardFile;
@@ -13,6 +12,7 @@ import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.RunSettings;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.run.SimulationOptions;
 import io.sunder.harness.run.SimulationOptions.FollowUp;
 import io.sunder.harness.summary.CampaignPlan;
@@ -119,7 +119,9 @@ public final class Hunt implements AutoCloseable {
         directory.register(shardFile, "");
         directory.results().classify(settings.baseline());
 
-        coverage = settings.base().isPresent() || settings.runtime().mayUseContainers() ? Optional.empty() : Coverage.of(settings.target(), path);
+        coverage = settings.base().isPresent() || settings.runtime().mayUseContainers()
+                ? Optional.empty()
+                : Coverage.of(settings.target(), path);
 
         HuntState state = saved.orElse(HuntState.EMPTY);
         earlierSeconds = state.seconds();
@@ -172,7 +174,8 @@ public final class Hunt implements AutoCloseable {
             throws InterruptedException, IOException {
         this.stopCondition = stopCondition;
         this.listener = listener;
-        boolean fresh = settings.runtime() != RuntimeKind.PROCESS || settings.base().isPresent();
+        boolean fresh =
+                settings.runtime() != RuntimeKind.PROCESS || settings.base().isPresent();
         return run(() -> fresh ? new FreshClusterExecutor(runs) : new ReusedClusterExecutor(runs));
     }
 

@@ -1,16 +1,12 @@
 package io.sunder.harness.hunt;
-import io.sunder.harness.run.RuntimeChoice;
 
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.cluster.ClusterSpec;
-import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.hunt.feature.FeatureChoice;
-import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
-import io.sunder.harness.run.RunSettings.Containers;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
-import io.sunder.harness.run.SimulationOptions;
+import io.sunder.harness.run.RuntimeChoice;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -20,7 +16,6 @@ import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.TestedBuild;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.SecretSettings;
-import io.sunder.harness.yaml.YamlValue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +54,8 @@ public record HuntSettings(
         boolean firstOnly,
         Path directory,
         Optional<WorkShard> shard,
-        RuntimeChoice choice, Optional<Scenario> base) {
+        RuntimeChoice choice,
+        Optional<Scenario> base) {
     /** The part of the description that marks a simulated hunt. */
     static final String SIMULATED = ", runtime simulation";
 
@@ -69,8 +65,8 @@ public record HuntSettings(
     public HuntSettings {
         UsageException.requireAtLeast(1, "--jobs", jobs);
         if (choice.kind() != RuntimeKind.SIMULATION) {
- choice.engine().ifPresent(engine -> engine.requireFits(choice.kind()));
-}
+            choice.engine().ifPresent(engine -> engine.requireFits(choice.kind()));
+        }
         if (!defects.isEmpty() && !target.equals(DefectCatalogue.targetWith(defects))) {
             throw new UsageException("--defect needs --target " + DefectCatalogue.targetWith(defects));
         }
@@ -122,7 +118,9 @@ public record HuntSettings(
                 baseline,
                 firstOnly,
                 directory,
-                shard, RuntimeChoice.NONE.on(runtime), Optional.empty());
+                shard,
+                RuntimeChoice.NONE.on(runtime),
+                Optional.empty());
     }
 
     /** Returns where the nodes run. */
@@ -136,7 +134,8 @@ public record HuntSettings(
 
     /** Returns how an episode is run. */
     RunSettings episode(Scenario scenario, List<String> jvmOptions) {
-        return choice.settings(scenario, "", directory.resolve(Hunt.CLUSTERS), READY_TIMEOUT).withJvmOptions(jvmOptions);
+        return choice.settings(scenario, "", directory.resolve(Hunt.CLUSTERS), READY_TIMEOUT)
+                .withJvmOptions(jvmOptions);
     }
 
     /** Describes the settings that must not change when a hunt resumes. Omits secrets, and so the details of faults. */

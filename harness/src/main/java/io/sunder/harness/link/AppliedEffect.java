@@ -2,7 +2,6 @@ package io.sunder.harness.link;
 
 import io.sunder.harness.toxiproxy.EngineMetrics;
 import java.io.IOException;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,15 +15,14 @@ public final class AppliedEffect implements AutoCloseable {
     private final LinkEffect effect;
     private final Direction direction;
     private final Consumer<AppliedEffect> whenHealed;
-    
-/** The real Toxiproxy, if it injects this effect. The engine then has an observer under the name of each toxic. */
-private final Optional<RealToxiproxy.Hop> toxiproxy;
 
-private final Set<String> toxics = new LinkedHashSet<>();
-    
+    /** The real Toxiproxy, if it injects this effect. The engine then has an observer under the name of each toxic. */
+    private final Optional<RealToxiproxy.Hop> toxiproxy;
+
+    private final Set<String> toxics = new LinkedHashSet<>();
+
     private EngineMetrics afterApply = EngineMetrics.NONE;
-    
-    
+
     private boolean disabling;
     private boolean healed;
     private Optional<String> witnessAtHeal = Optional.empty();
@@ -34,7 +32,8 @@ private final Set<String> toxics = new LinkedHashSet<>();
         this.effect = effect;
         this.direction = direction;
         this.whenHealed = whenHealed;
-this.toxiproxy = link.toxiproxy().filter(hop -> effect.observer(direction).isPresent());
+        this.toxiproxy =
+                link.toxiproxy().filter(hop -> effect.observer(direction).isPresent());
     }
 
     /** Applies the effect. If this fails, {@link #heal} undoes the completed part. */
@@ -48,7 +47,9 @@ this.toxiproxy = link.toxiproxy().filter(hop -> effect.observer(direction).isPre
                 if (toxiproxy.isPresent()) {
                     link.add(prefix + stream, stream, effect.observer(direction).orElseThrow());
                     toxiproxy.get().add(prefix + stream, stream, effect.toxic());
-                } else { link.add(prefix + stream, stream, effect.toxic()); }
+                } else {
+                    link.add(prefix + stream, stream, effect.toxic());
+                }
             }
             if (effect.disablesProxy(direction)) {
                 disabling = true;
@@ -128,20 +129,18 @@ this.toxiproxy = link.toxiproxy().filter(hop -> effect.observer(direction).isPre
     private Optional<String> currentWitness() throws IOException {
         Optional<String> witness = effect.witness(impact(link.metrics()), direction);
         // Someone may have removed the toxics through Toxiproxy's API.
-        return witness.isPresent() && toxiproxy.isPresent() && !toxiproxy.get().hasAll(toxics) ? Optional.empty() : witness;
+        return witness.isPresent() && toxiproxy.isPresent() && !toxiproxy.get().hasAll(toxics)
+                ? Optional.empty()
+                : witness;
     }
-
-
-
 
     private Impact impact(EngineMetrics now) {
         return new Impact(
                 enteredBytes(now),
-                toxicCounter(now, "held_bytes") ,
+                toxicCounter(now, "held_bytes"),
                 toxicCounter(now, "affected_connections_total"),
                 disabling ? link.connectionsCut(now) : 0,
                 linkCounter(now::sent) - linkCounter(afterApply::sent),
-                
                 new Impact.Frames(
                         toxicCounter(now, "frames_affected_total"),
                         toxicCounter(now, "frames_abandoned_total"),

@@ -23,7 +23,6 @@ public record Blackhole() implements LinkEffect {
         return true;
     }
 
-
     @Override
     public Optional<String> witness(Impact impact, Direction direction) {
         return Impact.ifAny(impact.enteredBytes(), impact.enteredBytes() + " bytes dropped");

@@ -43,6 +43,8 @@ public record Cut() implements LinkEffect {
     private static Optional<String> oneWayCut(Impact impact, Direction direction) {
         String directionName = direction.name().toLowerCase(Locale.ROOT);
         long connections = impact.affectedConnections();
-        return Impact.ifAny(connections, Impact.connections(connections) + " reset at the first " + directionName + " bytes, none passed");
+        return Impact.ifAny(
+                connections,
+                Impact.connections(connections) + " reset at the first " + directionName + " bytes, none passed");
     }
 }

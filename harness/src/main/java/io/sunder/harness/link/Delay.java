@@ -36,7 +36,6 @@ public record Delay(Duration latency, Duration jitter) implements LinkEffect {
         return new LinkToxic("latency", Map.of("latency", latency.toMillis(), "jitter", jitter.toMillis()));
     }
 
-
     @Override
     public Optional<String> witness(Impact impact, Direction direction) {
         String spread = jitter.isZero() ? "" : " +/- " + jitter.toMillis();

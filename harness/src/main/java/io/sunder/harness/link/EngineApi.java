@@ -25,22 +25,23 @@ final class EngineApi {
     private static final int NOT_FOUND = 404;
 
     private final EngineAddress address;
-    
+
     private final Optional<ToxiproxyServer> inProcess;
     private final ToxiproxyClient client;
 
     /** Creates a client of an engine in another process. */
-    EngineApi(EngineAddress address) { this(address, Optional.empty());
+    EngineApi(EngineAddress address) {
+        this(address, Optional.empty());
     }
 
     /** Creates a client of an engine in this process. */
     EngineApi(ToxiproxyServer inProcess) {
-        this(inProcess.address(),  Optional.of(inProcess));
+        this(inProcess.address(), Optional.of(inProcess));
     }
 
     private EngineApi(EngineAddress address, Optional<ToxiproxyServer> inProcess) {
         this.address = address;
-        
+
         this.inProcess = inProcess;
         this.client = address.client();
     }
@@ -53,19 +54,20 @@ final class EngineApi {
         return client;
     }
 
+    void requireResponse() throws IOException {
+        require(send("GET", "version", ""));
+    }
 
-    void requireResponse() throws IOException { require(send("GET", "version", "")); }
-
-boolean isInProcess() {
+    boolean isInProcess() {
         return inProcess.isPresent();
     }
 
     /** Routes a proxy's connections through a real Toxiproxy's address, and returns the address that they must return to. */
     String takeDetour(String proxy, String via) throws IOException {
-        return JSON.readTree(require(send("POST", "proxies/" + proxy + "/detour", JSON.writeValueAsString(via)))).asString();
+        return JSON.readTree(require(send("POST", "proxies/" + proxy + "/detour", JSON.writeValueAsString(via))))
+                .asString();
     }
 
-    
     EngineMetrics metrics() throws IOException {
         if (inProcess.isPresent()) {
             return inProcess.get().metrics();

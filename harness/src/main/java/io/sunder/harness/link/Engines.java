@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * @param toxiproxy the server through which the engines send the links
  * @param owned stops what the mesh has started
  */
-record Engines(List<EngineApi> all, Function<LinkId, EngineApi> selector, Optional<RealToxiproxy> toxiproxy, Closeable owned) {
+record Engines(
+        List<EngineApi> all, Function<LinkId, EngineApi> selector, Optional<RealToxiproxy> toxiproxy, Closeable owned) {
     /** Uses an existing engine. */
     static Engines one(EngineAddress api) {
         EngineApi engine = new EngineApi(api);
@@ -31,7 +32,8 @@ record Engines(List<EngineApi> all, Function<LinkId, EngineApi> selector, Option
     /** Starts an engine in this process. */
     static Engines embedded(long seed) {
         try {
-            ToxiproxyServer server = ToxiproxyServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), seed);
+            ToxiproxyServer server =
+                    ToxiproxyServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), seed);
             EngineApi engine = new EngineApi(server);
             return new Engines(List.of(engine), link -> engine, Optional.empty(), server::close);
         } catch (IOException e) {

@@ -140,13 +140,13 @@ public record FrameEffect(
         return new LinkToxic("kafka_" + kind(), attributes);
     }
 
-        @Override
+    @Override
     public Optional<LinkToxic> observer(Direction direction) {
         return Optional.empty();
     }
 
-@Override
-public Optional<String> witness(Impact impact, Direction direction) {
+    @Override
+    public Optional<String> witness(Impact impact, Direction direction) {
         Impact.Frames frames = impact.frames();
         if (frames.affected() == 0) {
             return Optional.empty();

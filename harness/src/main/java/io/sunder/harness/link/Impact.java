@@ -18,7 +18,7 @@ public record Impact(
         long affectedConnections,
         long cutConnections,
         long forwardedBytes,
-        
+
         Frames frames) {
 
     /**
@@ -29,7 +29,6 @@ public record Impact(
      * @param maxWaitMs the longest time that a frame has waited so far
      */
     public record Frames(long affected, long abandoned, long maxWaitMs) {}
-
 
     /** Returns the witness text if the count is positive. */
     static Optional<String> ifAny(long number, String witness) {

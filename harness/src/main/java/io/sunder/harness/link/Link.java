@@ -1,10 +1,9 @@
 package io.sunder.harness.link;
+import java.util.Optional;
 
 import eu.rekawek.toxiproxy.Proxy;
 import io.sunder.harness.toxiproxy.EngineMetrics;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 
 /** One link of the mesh and its proxy. Callers must hold this object's lock to change it. */
@@ -12,13 +11,14 @@ final class Link {
     private final LinkEndpoint endpoint;
     private final Proxy proxy;
     private final EngineApi engine;
-private final Optional<RealToxiproxy.Hop> toxiproxy;
+    private final Optional<RealToxiproxy.Hop> toxiproxy;
 
     private EngineMetrics beforeCut = EngineMetrics.NONE;
     private int cuts;
     private int effects;
 
-    Link(LinkEndpoint endpoint, Proxy proxy, EngineApi engine, Optional<RealToxiproxy.Hop> toxiproxy) { this.toxiproxy = toxiproxy;
+    Link(LinkEndpoint endpoint, Proxy proxy, EngineApi engine, Optional<RealToxiproxy.Hop> toxiproxy) {
+        this.toxiproxy = toxiproxy;
         this.endpoint = endpoint;
         this.proxy = proxy;
         this.engine = engine;
@@ -47,10 +47,6 @@ private final Optional<RealToxiproxy.Hop> toxiproxy;
         return engine.metrics();
     }
 
-
-
-
-
     Optional<RealToxiproxy.Hop> toxiproxy() {
         return toxiproxy;
     }
@@ -69,7 +65,9 @@ private final Optional<RealToxiproxy.Hop> toxiproxy;
         cuts++;
         if (cuts == 1) {
             beforeCut = before;
-if (toxiproxy.isPresent()) { toxiproxy.get().setEnabled(false); }
+            if (toxiproxy.isPresent()) {
+                toxiproxy.get().setEnabled(false);
+            }
 
             proxy.disable();
         }
@@ -78,8 +76,10 @@ if (toxiproxy.isPresent()) { toxiproxy.get().setEnabled(false); }
     /** Enables the proxy unless another cut is still active. */
     void enable() throws IOException {
         if (cuts == 1) {
-            if (toxiproxy.isPresent()) { toxiproxy.get().setEnabled(true); }
-proxy.enable();
+            if (toxiproxy.isPresent()) {
+                toxiproxy.get().setEnabled(true);
+            }
+            proxy.enable();
             if (!engine.client().getProxy(name()).isEnabled()) {
                 throw new IOException("the engine still reports the proxy " + name() + " as disabled");
             }

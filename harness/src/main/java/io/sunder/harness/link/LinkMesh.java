@@ -1,6 +1,4 @@
 package io.sunder.harness.link;
-import java.util.stream.Stream;
-import java.util.Optional;
 
 import eu.rekawek.toxiproxy.Proxy;
 import io.sunder.harness.toxiproxy.CaptureSource;
@@ -15,12 +13,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Creates links and applies effects to them through the Toxiproxy HTTP API. Methods throw
@@ -59,7 +59,8 @@ public final class LinkMesh implements AutoCloseable {
     public static LinkMesh throughToxiproxy(Path program, long seed) {
         try {
             ToxiproxyProcess process = ToxiproxyProcess.start(program);
-            return new LinkMesh(Engines.embedded(seed).through(RealToxiproxy.local(process.api().socket()), process));
+            return new LinkMesh(Engines.embedded(seed)
+                    .through(RealToxiproxy.local(process.api().socket()), process));
         } catch (IOException e) {
             throw new LinkException("cannot start " + program + " as a toxiproxy-server", e);
         }
@@ -76,7 +77,8 @@ public final class LinkMesh implements AutoCloseable {
     }
 
     /** Like {@link #connect(Map, Optional)}, with an engine in this process for the links of instances. */
-    public static LinkMesh connectWithInstances(Map<String, EngineAddress> apis, Optional<RealToxiproxy> toxiproxy, long seed) {
+    public static LinkMesh connectWithInstances(
+            Map<String, EngineAddress> apis, Optional<RealToxiproxy> toxiproxy, long seed) {
         Engines existing = reachable(Engines.each(apis, toxiproxy));
         return new LinkMesh(Engines.embedded(seed).forInstancesBefore(existing));
     }
@@ -124,8 +126,13 @@ public final class LinkMesh implements AutoCloseable {
             int port = Integer.parseInt(listen.substring(listen.lastIndexOf(':') + 1));
             InetSocketAddress bound = new InetSocketAddress(requested.listen().getHostString(), port);
             Optional<RealToxiproxy> toxiproxy = engines.toxiproxyOf(requested.id());
-            return new Link(new LinkEndpoint(requested.id(), bound, requested.upstream()), proxy, engine,
-                toxiproxy.isPresent() ? Optional.of(toxiproxy.get().join(proxy.getName(), engine)) : Optional.empty());
+            return new Link(
+                    new LinkEndpoint(requested.id(), bound, requested.upstream()),
+                    proxy,
+                    engine,
+                    toxiproxy.isPresent()
+                            ? Optional.of(toxiproxy.get().join(proxy.getName(), engine))
+                            : Optional.empty());
         } catch (IOException e) {
             throw new LinkException(
                     "cannot create link " + requested.id() + " from " + requested.listen() + " to "
@@ -155,8 +162,11 @@ public final class LinkMesh implements AutoCloseable {
     /** Returns the URL of each engine's API, and last that of the real Toxiproxy. They grant control of the links. */
     public List<URI> engines() {
         return Stream.concat(
-                        engines.all().stream().map(engine -> engine.address().root()).sorted(),
-                        engines.toxiproxy().stream().map(server -> server.address().root()))
+                        engines.all().stream()
+                                .map(engine -> engine.address().root())
+                                .sorted(),
+                        engines.toxiproxy().stream()
+                                .map(server -> server.address().root()))
                 .toList();
     }
 
@@ -267,7 +277,6 @@ public final class LinkMesh implements AutoCloseable {
         }
         return sources;
     }
-
 
     private static void healOrSuppress(AppliedEffect applied, LinkException failure) {
         try {

@@ -18,7 +18,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 
 /**
  * A Toxiproxy server, which injects the faults on bytes. Sunder's engine sends the connections of each link through one of
@@ -78,8 +77,9 @@ public record RealToxiproxy(InetSocketAddress api, InetAddress host) {
                             latency.setJitter(value.applyAsLong("jitter"));
                         }
                     }
-                    case "slicer" -> toxics.slicer(name, direction, value.applyAsLong("average_size"), value.applyAsLong("delay"))
-                            .setSizeVariation(value.applyAsLong("size_variation"));
+                    case "slicer" ->
+                        toxics.slicer(name, direction, value.applyAsLong("average_size"), value.applyAsLong("delay"))
+                                .setSizeVariation(value.applyAsLong("size_variation"));
                     case "bandwidth" -> toxics.bandwidth(name, direction, value.applyAsLong("rate"));
                     case "slow_close" -> toxics.slowClose(name, direction, value.applyAsLong("delay"));
                     case "timeout" -> toxics.timeout(name, direction, value.applyAsLong("timeout"));

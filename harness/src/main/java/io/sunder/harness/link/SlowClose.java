@@ -31,13 +31,13 @@ public record SlowClose(Duration delay) implements LinkEffect {
         return new LinkToxic("slow_close", Map.of("delay", delay.toMillis()));
     }
 
-        @Override
+    @Override
     public Optional<LinkToxic> observer(Direction direction) {
         return LinkToxic.observer(Map.of("delays_end", true));
     }
 
-@Override
-public Optional<String> witness(Impact impact, Direction direction) {
+    @Override
+    public Optional<String> witness(Impact impact, Direction direction) {
         long ends = impact.affectedConnections();
         String subject = ends == 1 ? "the end of 1 stream" : "the ends of " + ends + " streams";
         return Impact.ifAny(ends, subject + " delayed by " + delay.toMillis() + " ms");

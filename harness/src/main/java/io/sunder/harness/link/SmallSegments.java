@@ -46,7 +46,6 @@ public record SmallSegments(int averageBytes, int variationBytes, Duration pause
                         "delay", TimeUnit.NANOSECONDS.toMicros(pause.toNanos())));
     }
 
-
     @Override
     public Optional<String> witness(Impact impact, Direction direction) {
         long passed = impact.enteredBytes() - impact.heldBytes();

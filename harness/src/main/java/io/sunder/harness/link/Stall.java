@@ -27,7 +27,6 @@ public record Stall() implements LinkEffect {
         return true;
     }
 
-
     @Override
     public Optional<String> witness(Impact impact, Direction direction) {
         return Impact.ifAny(impact.enteredBytes(), impact.enteredBytes() + " bytes held");

@@ -25,7 +25,6 @@ public record Throttle(long kilobytesPerSecond) implements LinkEffect {
         return new LinkToxic("bandwidth", Map.of("rate", kilobytesPerSecond));
     }
 
-
     @Override
     public Optional<String> witness(Impact impact, Direction direction) {
         long passed = impact.enteredBytes() - impact.heldBytes();

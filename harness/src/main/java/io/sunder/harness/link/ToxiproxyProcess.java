@@ -1,8 +1,8 @@
 package io.sunder.harness.link;
-import java.io.Closeable;
 
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import io.sunder.harness.toxiproxy.EngineAddress;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -42,8 +42,7 @@ public final class ToxiproxyProcess implements Closeable {
         try (ServerSocket free = new ServerSocket(0, 1, host)) {
             port = free.getLocalPort();
         }
-        Process process =
-                startGuarded(program, List.of("-host", host.getHostAddress(), "-port", "" + port));
+        Process process = startGuarded(program, List.of("-host", host.getHostAddress(), "-port", "" + port));
         ToxiproxyProcess started =
                 new ToxiproxyProcess(process, EngineAddress.withoutToken(new InetSocketAddress(host, port)));
         try {
@@ -79,7 +78,6 @@ public final class ToxiproxyProcess implements Closeable {
             throw new IOException("interrupted while waiting for toxiproxy-server", e);
         }
     }
-
 
     public EngineAddress api() {
         return api;

@@ -5,15 +5,10 @@ import io.sunder.harness.docker.DockerDaemon;
 import io.sunder.harness.docker.ImageFinder;
 import io.sunder.harness.docker.ImageRequest;
 import io.sunder.harness.docker.Images;
-import io.sunder.harness.docker.Images.EngineKind;
 import io.sunder.harness.docker.UnsupportedImageException;
-import io.sunder.harness.link.FrameEffect;
-import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.report.Console;
-import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.yaml.ScenarioException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -63,7 +58,11 @@ record ContainerPlan(DockerDaemon daemon, Images images) {
     private static ContainerPlan connect(
             RunSettings settings, Function<DockerDaemon, ImageFinder> finder, String reason, Console console) {
         ClusterSpec cluster = settings.cluster();
-ImageRequest request = new ImageRequest(cluster.target(), cluster.faultSupport(), settings.engine().inContainers(), settings.containers().images());
+        ImageRequest request = new ImageRequest(
+                cluster.target(),
+                cluster.faultSupport(),
+                settings.engine().inContainers(),
+                settings.containers().images());
         DockerDaemon daemon = DockerDaemon.connect();
         Images images = finder.apply(daemon).find(request, console::note);
         console.print("runtime   docker: " + daemon.version() + ", " + images.describe() + reason);
@@ -73,8 +72,4 @@ ImageRequest request = new ImageRequest(cluster.target(), cluster.faultSupport()
         }
         return new ContainerPlan(daemon, images);
     }
-
-
-
-
 }

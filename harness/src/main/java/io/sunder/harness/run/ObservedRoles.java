@@ -35,7 +35,7 @@ final class ObservedRoles implements Roles {
     private final List<Node> nodes;
     private final Supplier<List<Instance>> instances;
     private final boolean followersServeClients;
-private final List<String> racks;
+    private final List<String> racks;
 
     ObservedRoles(
             TestBed bed,
@@ -52,11 +52,15 @@ private final List<String> racks;
         this.admin = admin;
         this.nodes = bed.cluster().nodes();
         this.instances = bed::instances;
-        this.followersServeClients = Racks.allowFollowerReads(scenario); this.racks = Racks.of(scenario); }
+        this.followersServeClients = Racks.allowFollowerReads(scenario);
+        this.racks = Racks.of(scenario);
+    }
 
     @Override
     public List<Integer> rack(String name) {
-        return brokers().stream().filter(broker -> racks.get(broker - 1).equals(name)).toList();
+        return brokers().stream()
+                .filter(broker -> racks.get(broker - 1).equals(name))
+                .toList();
     }
 
     @Override

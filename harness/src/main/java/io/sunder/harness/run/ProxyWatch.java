@@ -56,7 +56,8 @@ final class ProxyWatch {
     /** Asks twice, because a request also times out if the harness is suspended. */
     private synchronized void poll() {
         if (!over && problem().isPresent()) {
-            failure = problem().map(cause -> new RunException("a proxy of the links has died: " + cause.getMessage(), cause));
+            failure = problem()
+                    .map(cause -> new RunException("a proxy of the links has died: " + cause.getMessage(), cause));
             failure.ifPresent(died -> {
                 over = true;
                 journal.note(NoteKind.STOPPED, List.of(String.valueOf(died.getMessage())));

@@ -171,12 +171,12 @@ public record RunSettings(
      */
     public void requireRunnable() {
         engine.requireFits(containers.runtime());
-requireKnownProperties(); ApplicationFit.require(this);
+        requireKnownProperties();
+        ApplicationFit.require(this);
         if (isSimulated()) {
             SimulatedRun.requireSupported(this);
         } else {
             SimulatedRun.requireNotNeeded(scenario);
-            
         }
         RunWorkload.requireWorkloadSupported(scenario);
         new TargetFit(scenario).require();
@@ -238,5 +238,4 @@ requireKnownProperties(); ApplicationFit.require(this);
     private static Scenario withNormalizedTarget(Scenario scenario) {
         return scenario.withTarget(Target.parse(scenario.target()).toString());
     }
-
 }

@@ -15,9 +15,13 @@ import java.util.Optional;
  * @param images by {@code kafka}, {@code target-broker} or {@code toxiproxy}
  */
 public record RuntimeChoice(
-        Optional<RuntimeKind> runtime, Optional<LinkEngine> engine, Map<String, String> images, Optional<Duration> readyTimeout) {
+        Optional<RuntimeKind> runtime,
+        Optional<LinkEngine> engine,
+        Map<String, String> images,
+        Optional<Duration> readyTimeout) {
     /** Leaves everything to the defaults. */
-    public static final RuntimeChoice NONE = new RuntimeChoice(Optional.empty(), Optional.empty(), Map.of(), Optional.empty());
+    public static final RuntimeChoice NONE =
+            new RuntimeChoice(Optional.empty(), Optional.empty(), Map.of(), Optional.empty());
 
     public RuntimeChoice {
         images = Map.copyOf(images);
@@ -45,6 +49,7 @@ public record RuntimeChoice(
                 store,
                 engine.orElseGet(LinkEngine.Auto::new),
                 readyTimeout.orElse(defaultReadyTimeout),
-                new Containers(kind(), ImageSettings.of(images, scenario.cluster().images(), System.getenv())));
+                new Containers(
+                        kind(), ImageSettings.of(images, scenario.cluster().images(), System.getenv())));
     }
 }

@@ -240,8 +240,9 @@ public final class ScenarioRun {
                 ContractObserver contracts = ContractObserver.start(initial, bed, topics, observer, journal, allTopics);
                 Runnable pollController = () -> controller.poll(journal, recorded, contracts);
                 ServerLogs logs = recordClusterState(bed, observer, pollController, journal, directory);
-                WorkloadPhase phase = new WorkloadPhase(context(directory), bed, admin, observer, controller, contracts, journal, listener);
-new ProxyWatch(bed.mesh(), journal).during(observer, () -> phase.execute(clients, nodes, topics));
+                WorkloadPhase phase = new WorkloadPhase(
+                        context(directory), bed, admin, observer, controller, contracts, journal, listener);
+                new ProxyWatch(bed.mesh(), journal).during(observer, () -> phase.execute(clients, nodes, topics));
                 pollController.run();
                 conclusion(directory).saveEvidence("the nodes' last log lines", () -> logs.poll(journal.elapsed()));
                 if (target.jvm().isPresent()) {

@@ -1,5 +1,4 @@
 package io.sunder.harness.run;
-import io.sunder.harness.yaml.YamlValue;
 
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.nemesis.Anchor;
@@ -13,6 +12,7 @@ import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.YamlMapping;
+import io.sunder.harness.yaml.YamlValue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -159,7 +159,8 @@ public final class ScheduleFile {
         });
         choice.engine().ifPresent(engine -> entries.put("toxiproxy", engine.text()));
         choice.readyTimeout().ifPresent(timeout -> entries.put("ready-timeout", DurationText.format(timeout)));
-        choice.images().forEach((kind, image) -> entries.put(kind.equals("toxiproxy") ? "toxiproxy-image" : kind, image));
+        choice.images()
+                .forEach((kind, image) -> entries.put(kind.equals("toxiproxy") ? "toxiproxy-image" : kind, image));
         return entries;
     }
 

@@ -1,5 +1,4 @@
 package io.sunder.harness.run;
-import io.sunder.harness.scenario.Racks;
 
 import io.sunder.harness.fault.CombinedNodes;
 import io.sunder.harness.fault.Fault;
@@ -7,6 +6,7 @@ import io.sunder.harness.fault.Selector;
 import io.sunder.harness.nemesis.Anchor;
 import io.sunder.harness.nemesis.EventCondition;
 import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.TopicSpec;
@@ -362,8 +362,11 @@ public final class TargetFit {
         if (selector instanceof Selector.ByService service) {
             return topology.nodes().stream().anyMatch(node -> node.name().equals(service.name()));
         }
-        if (selector instanceof Selector.ByRack rack) { return Racks.of(scenario).contains(rack.name()); }
-if (selector instanceof Selector.ById byId) { return topology.nodes().stream().anyMatch(node -> node.id() == byId.id());
+        if (selector instanceof Selector.ByRack rack) {
+            return Racks.of(scenario).contains(rack.name());
+        }
+        if (selector instanceof Selector.ById byId) {
+            return topology.nodes().stream().anyMatch(node -> node.id() == byId.id());
         }
         return !selector.isFollower() || scenario.cluster().brokers() > 1;
     }

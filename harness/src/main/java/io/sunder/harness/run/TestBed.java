@@ -12,7 +12,6 @@ import io.sunder.harness.docker.DockerCluster;
 import io.sunder.harness.evidence.ServerLogs.LogPositions;
 import io.sunder.harness.link.Delay;
 import io.sunder.harness.link.Direction;
-import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.LinkException;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
@@ -86,7 +85,7 @@ final class TestBed implements AutoCloseable {
 
     private void startOrClose() {
         try {
-            
+
             requireNotStopped();
             start();
             workAroundApiVersions();
@@ -107,7 +106,6 @@ final class TestBed implements AutoCloseable {
             throw new StoppedException();
         }
     }
-
 
     private static TestBed inContainers(RunContext run, ContainerPlan plan) {
         ClusterSpec spec = run.settings().cluster();

@@ -1,9 +1,4 @@
 package io.sunder.harness.shrink;
-import java.util.ArrayList;
-import io.sunder.harness.trial.Symptom;
-import io.sunder.harness.trial.Trial;
-import io.sunder.simulator.SimulatorJdk;
-import io.sunder.harness.yaml.ScenarioException;
 
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
@@ -14,17 +9,22 @@ import io.sunder.harness.trial.DirectoryLock;
 import io.sunder.harness.trial.Proportion;
 import io.sunder.harness.trial.RunStore;
 import io.sunder.harness.trial.SavedRun;
+import io.sunder.harness.trial.Symptom;
 import io.sunder.harness.trial.TestedBuild;
 import io.sunder.harness.trial.TimeBudget;
+import io.sunder.harness.trial.Trial;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.UsageException;
+import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.Cause;
+import io.sunder.simulator.SimulatorJdk;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +58,11 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
     public Optional<ShrinkTask> inSimulation() {
         ShrinkTask simulated = new ShrinkTask(run.on(RuntimeKind.SIMULATION), anomaly, exact, times, jobs);
         try {
-            simulated.run.trial(simulated.original(), run.directory()).settings().requireRunnable();
+            simulated
+                    .run
+                    .trial(simulated.original(), run.directory())
+                    .settings()
+                    .requireRunnable();
         } catch (ScenarioException | UsageException e) {
             return Optional.empty();
         }
@@ -66,12 +70,17 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
     }
 
     /** Runs a scenario on this task's runtime until it shows the anomaly, at most {@link #times} times. Keeps that run. */
-    public Proportion confirm(Scenario scenario, TrialRunner runner, ShrinkDirectory directory) throws InterruptedException {
+    public Proportion confirm(Scenario scenario, TrialRunner runner, ShrinkDirectory directory)
+            throws InterruptedException {
         Trial trial = run.trial(ShrinkDirectory.renamed(scenario), new RunStore(directory.path()).root());
         Symptom symptom = run.symptom(anomaly);
         List<TrialResult> results = new ArrayList<>();
-        for (int i = 0; i < times && !runner.isStopped() && symptom.rate(results).hits() == 0; i++) {
-            runner.sample(trial, runner.executor()).map(result -> symptom.isShownBy(result) ? result : result.deleteRun()).ifPresent(results::add);
+        for (int i = 0;
+                i < times && !runner.isStopped() && symptom.rate(results).hits() == 0;
+                i++) {
+            runner.sample(trial, runner.executor())
+                    .map(result -> symptom.isShownBy(result) ? result : result.deleteRun())
+                    .ifPresent(results::add);
         }
         return symptom.rate(results);
     }

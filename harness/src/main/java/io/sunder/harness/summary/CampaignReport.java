@@ -100,7 +100,8 @@ public record CampaignReport(
 
     /** Returns the findings as new, known and no longer seen. */
     public FindingSummary findings() {
-        return FindingSummary.of(results, baseline, comparison.map(Comparison::earlierTickets).orElse(Set.of()));
+        return FindingSummary.of(
+                results, baseline, comparison.map(Comparison::earlierTickets).orElse(Set.of()));
     }
 
     public CampaignReport withRemarks(List<String> remarks) {

@@ -1,5 +1,4 @@
 package io.sunder.harness.summary;
-import java.util.Set;
 
 import io.sunder.harness.trial.Proportion;
 import io.sunder.harness.trial.TrialResult;
@@ -7,6 +6,7 @@ import io.sunder.harness.trial.TrialResult.Category;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * @param otherSettings one line for each difference between the programs or the settings of the campaigns
  * @param earlierTickets the known findings of the earlier campaign
  */
-public record Comparison(String with, List<ComparisonRow> rows, List<String> otherSettings, Set<String> earlierTickets) {
+public record Comparison(
+        String with, List<ComparisonRow> rows, List<String> otherSettings, Set<String> earlierTickets) {
     private static final double SIGNIFICANCE_LEVEL = 0.05;
 
     private static final String MARKDOWN_HEADING = """
@@ -28,7 +29,8 @@ public record Comparison(String with, List<ComparisonRow> rows, List<String> oth
 
     public Comparison {
         rows = List.copyOf(rows);
-        otherSettings = List.copyOf(otherSettings); earlierTickets = Set.copyOf(earlierTickets);
+        otherSettings = List.copyOf(otherSettings);
+        earlierTickets = Set.copyOf(earlierTickets);
     }
 
     /**
@@ -106,8 +108,11 @@ public record Comparison(String with, List<ComparisonRow> rows, List<String> oth
                 .toList();
         List<String> differences = new ArrayList<>(TestedSummary.differences(earlier, now));
         differences.addAll(otherSettings);
-        Set<String> tickets = earlier.stream().flatMap(result -> result.findings().groups().stream()).flatMap(group -> group.ticket().stream()).collect(Collectors.toSet());
-return new Comparison(with, rows, differences, tickets);
+        Set<String> tickets = earlier.stream()
+                .flatMap(result -> result.findings().groups().stream())
+                .flatMap(group -> group.ticket().stream())
+                .collect(Collectors.toSet());
+        return new Comparison(with, rows, differences, tickets);
     }
 
     private static ComparisonRow row(ScenarioResults earlier, ScenarioResults now) {

@@ -1,7 +1,6 @@
 package io.sunder.harness.summary;
 
 import io.sunder.harness.baseline.Baseline;
-import io.sunder.harness.baseline.BaselineEntry;
 import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.harness.signature.Fact;
 import io.sunder.harness.signature.Signature;
@@ -58,7 +57,10 @@ public record FindingSummary(List<FindingSection> sections) {
                                 .add(new Sighting(result, group)));
             }
         }
-        List<String> absent = earlierTickets.stream().filter(ticket -> !known.containsKey(ticket)).sorted().toList();
+        List<String> absent = earlierTickets.stream()
+                .filter(ticket -> !known.containsKey(ticket))
+                .sorted()
+                .toList();
         GuaranteeSummary guarantees = new GuaranteeSummary(results);
         return new FindingSummary(Stream.of(
                         section("new", "New findings", fresh.values().stream().map(all -> describeNew(all, baseline))),

@@ -126,8 +126,8 @@ final class DetourStage extends FlowStage {
         }
         countUpTo(enteredBytes);
         for (Observation each : observations.values()) {
-            long passed = Math.min(returnedBytes + bytes, each.countedPosition)
-                    - Math.max(returnedBytes, each.startPosition);
+            long passed =
+                    Math.min(returnedBytes + bytes, each.countedPosition) - Math.max(returnedBytes, each.startPosition);
             each.meter.held.add(-Math.max(0, passed));
         }
         returnedBytes += bytes;

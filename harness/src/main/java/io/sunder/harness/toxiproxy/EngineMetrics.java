@@ -73,8 +73,6 @@ public record EngineMetrics(List<Sample> samples) {
         return text.toString();
     }
 
-
-
     /**
      * Returns the bytes received.
      *

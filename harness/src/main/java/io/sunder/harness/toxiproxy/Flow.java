@@ -1,5 +1,4 @@
 package io.sunder.harness.toxiproxy;
-import java.util.Optional;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -9,6 +8,7 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.util.concurrent.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -29,8 +29,8 @@ final class Flow {
     private final ArrivalGate gate = new ArrivalGate(this, this::enterStages);
     private final List<ToxicStage> stages = new ArrayList<>();
     private Optional<DetourStage> detour = Optional.empty();
-private boolean ended;
-private boolean terminated;
+    private boolean ended;
+    private boolean terminated;
     private boolean finished;
     private boolean advancing;
 
@@ -151,7 +151,10 @@ private boolean terminated;
             return;
         }
         advancing = true;
-        try { detour.ifPresent(DetourStage::pump); for (int i = stages.size() - 1; i >= 0; i--) { stages.get(i).stage().pump();
+        try {
+            detour.ifPresent(DetourStage::pump);
+            for (int i = stages.size() - 1; i >= 0; i--) {
+                stages.get(i).stage().pump();
             }
             frameQueue.pump();
         } finally {
@@ -186,9 +189,10 @@ private boolean terminated;
         }
         frames.reconcile(stages.stream()
                 .filter(each -> each.acts() && each.toxic().actsOnFrames())
-                .map(each -> FrameRule.of(each.toxic())).toList());
-detour.ifPresent(stage -> stage.reconcile(toxics));
-tap.expectTransit(detour.isPresent() && toxics.isEmpty());
+                .map(each -> FrameRule.of(each.toxic()))
+                .toList());
+        detour.ifPresent(stage -> stage.reconcile(toxics));
+        tap.expectTransit(detour.isPresent() && toxics.isEmpty());
         advance();
     }
 

@@ -23,7 +23,7 @@ final class FlowTap {
     private final ArrayDeque<Arrived> unreported = new ArrayDeque<>();
 
     private final ArrayDeque<Held> held = new ArrayDeque<>();
-    
+
     /** The selected frames that are passing through a real Toxiproxy without toxics. */
     private final ArrayDeque<Arrived> inTransit = new ArrayDeque<>();
 
@@ -87,7 +87,13 @@ final class FlowTap {
             unreported.clear();
         }
         for (Arrived frame = unreported.poll(); frame != null; frame = unreported.poll()) {
-            if (expectsTransit && frame.index < firstDiscarded) { inTransit.add(frame); } else { reportKept(frame); } } }
+            if (expectsTransit && frame.index < firstDiscarded) {
+                inTransit.add(frame);
+            } else {
+                reportKept(frame);
+            }
+        }
+    }
 
     /** Sets whether frames reach the sink a moment after the stages have handled them. They do not count as held for that. */
     void expectTransit(boolean expected) {
@@ -137,7 +143,7 @@ final class FlowTap {
     /** Called when the sink can take no more bytes. */
     void sinkClosed() {
         discardingFrom(forwarded);
-expectTransit(false);
+        expectTransit(false);
         for (Held frame = held.poll(); frame != null && connection.isActive(); frame = held.poll()) {
             connection.release(frame.frame(), Handling.DROPPED);
         }
@@ -194,7 +200,9 @@ expectTransit(false);
         public void complete(int size, ByteBuffer copy) {
             if (!held.isEmpty() && held.element().index() == forwarded) {
                 connection.release(held.remove().frame(), Handling.FORWARDED);
-            } else if (!inTransit.isEmpty() && inTransit.element().index == forwarded) { report(inTransit.remove(), Handling.FORWARDED); } else if (!unreported.isEmpty() && unreported.element().index == forwarded) {
+            } else if (!inTransit.isEmpty() && inTransit.element().index == forwarded) {
+                report(inTransit.remove(), Handling.FORWARDED);
+            } else if (!unreported.isEmpty() && unreported.element().index == forwarded) {
                 report(unreported.remove(), Handling.FORWARDED);
             }
             forwarded++;

@@ -1,5 +1,4 @@
 package io.sunder.harness.toxiproxy;
-import java.nio.channels.SocketChannel;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -16,6 +15,7 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -39,9 +39,9 @@ final class ProxiedConnection {
     private List<Flow> flows = List.of();
 
     /** The sockets of a real Toxiproxy that stand for the client and for the server; empty without a detour. */
-private List<DuplexChannel> detour = List.of();
+    private List<DuplexChannel> detour = List.of();
 
-private Optional<ConnectionTap> tap = Optional.empty();
+    private Optional<ConnectionTap> tap = Optional.empty();
     private boolean counted;
     private boolean closing;
     private boolean resetPending;
@@ -90,9 +90,18 @@ private Optional<ConnectionTap> tap = Optional.empty();
         server = connecting.channel();
         connecting.addListener(done -> {
             DuplexChannel channel = (DuplexChannel) connecting.channel();
-            if (!done.isSuccess()) { refuse(); } else if (proxy.detour().isEmpty()) { establish(channel); } else {
-                var unused = proxy.detour().get().open().thenAcceptAsync(ends -> establish(channel, ends), client.eventLoop());
-            } }); }
+            if (!done.isSuccess()) {
+                refuse();
+            } else if (proxy.detour().isEmpty()) {
+                establish(channel);
+            } else {
+                var unused = proxy.detour()
+                        .get()
+                        .open()
+                        .thenAcceptAsync(ends -> establish(channel, ends), client.eventLoop());
+            }
+        });
+    }
 
     private void establish(DuplexChannel upstream, Optional<Detour.Ends> ends) {
         if (ends.isEmpty()) {
@@ -127,7 +136,9 @@ private Optional<ConnectionTap> tap = Optional.empty();
 
     private void establish(DuplexChannel upstream) {
         if (!client.isActive()) {
-            close(upstream); detour.forEach(ProxiedConnection::close); return;
+            close(upstream);
+            detour.forEach(ProxiedConnection::close);
+            return;
         }
         ProtocolState protocolState = new ProtocolState();
         ConnectionTap created = new ConnectionTap(proxy.capture(), proxy.name(), protocolState);
@@ -137,7 +148,10 @@ private Optional<ConnectionTap> tap = Optional.empty();
         Flow toClient =
                 new Flow(this, upstream, client, counters, random.split(), Stream.DOWNSTREAM, protocolState, created);
         flows = List.of(toServer, toClient);
-if (!detour.isEmpty()) { toServer.takeDetour(detour.get(0), detour.get(1), toClient); toClient.takeDetour(detour.get(1), detour.get(0), toServer); }
+        if (!detour.isEmpty()) {
+            toServer.takeDetour(detour.get(0), detour.get(1), toClient);
+            toClient.takeDetour(detour.get(1), detour.get(0), toServer);
+        }
         counted = true;
         counters.opened.increment();
         client.pipeline().addLast(new Relay(toServer, toClient));
@@ -231,8 +245,8 @@ if (!detour.isEmpty()) { toServer.takeDetour(detour.get(0), detour.get(1), toCli
             counters.closed.increment();
         }
         flows.forEach(Flow::sinkClosed);
-closing = true;
-detour.forEach(ProxiedConnection::close);
+        closing = true;
+        detour.forEach(ProxiedConnection::close);
         tap.ifPresent(ConnectionTap::closed);
         listener.forget(this);
     }

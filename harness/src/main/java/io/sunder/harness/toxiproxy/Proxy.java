@@ -1,11 +1,11 @@
 package io.sunder.harness.toxiproxy;
-import java.net.InetSocketAddress;
-import java.io.IOException;
-import java.util.Optional;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A named proxy with its addresses and toxics. All methods except {@link #toxics} and {@link #detour} run on the control thread. */
@@ -17,7 +17,7 @@ final class Proxy {
     private @Nullable ProxyListener listener;
     private long toxicCount;
     private volatile List<Toxic> toxics = List.of();
-private volatile Optional<Detour> detour = Optional.empty();
+    private volatile Optional<Detour> detour = Optional.empty();
 
     Proxy(Engine engine, String name, String listen, String upstream) {
         this.engine = engine;

@@ -34,7 +34,8 @@ final class ToxiproxyApi {
             "populate",
             "proxies",
             "proxies/*",
-            "proxies/*/detour", "proxies/*/toxics",
+            "proxies/*/detour",
+            "proxies/*/toxics",
             "proxies/*/toxics/*");
 
     private final Engine engine;
@@ -115,8 +116,13 @@ final class ToxiproxyApi {
             case "GET proxies/*" -> Response.json(200, ProxyJson.of(engine.proxy(proxy)));
             case "POST proxies/*", "PATCH proxies/*" -> updateProxy(engine.proxy(proxy), body);
             case "DELETE proxies/*" -> deleteProxy(proxy);
-            case "POST proxies/*/detour" -> Response.json(200, engine.proxy(proxy).takeDetour(ApiJson.read(body).asString("")).toString());
-case "GET proxies/*/toxics" ->
+            case "POST proxies/*/detour" ->
+                Response.json(
+                        200,
+                        engine.proxy(proxy)
+                                .takeDetour(ApiJson.read(body).asString(""))
+                                .toString());
+            case "GET proxies/*/toxics" ->
                 Response.json(200, toJson(engine.proxy(proxy).toxics()));
             case "POST proxies/*/toxics" -> createToxic(engine.proxy(proxy), body);
             case "GET proxies/*/toxics/*" ->

@@ -1,11 +1,11 @@
 package io.sunder.harness.trial;
-import io.sunder.harness.run.RuntimeChoice;
 
 import io.sunder.harness.run.Privileges;
 import io.sunder.harness.run.ReportFile;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.run.RuntimeChoice;
 import io.sunder.harness.run.ScheduleFile;
 import io.sunder.harness.run.TrustPolicy;
 import io.sunder.harness.scenario.RecordedSchedule;
@@ -15,7 +15,6 @@ import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.simulation.Confirmation;
 import io.sunder.harness.simulation.Confirmation.ConfirmationAttempt;
 import io.sunder.harness.yaml.ScenarioException;
-import io.sunder.harness.yaml.YamlValue;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -29,7 +28,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +43,6 @@ import java.util.stream.Stream;
  */
 public record SavedRun(
         Path directory, RecordedSchedule schedule, Verdict verdict, Optional<Scenario> simulated, boolean modified) {
-    
 
     public Outcome outcome() {
         return verdict.outcome();
@@ -119,7 +116,12 @@ public record SavedRun(
     /** Returns this run, to be repeated as it was run, except for what the user has chosen. */
     public SavedRun with(RuntimeChoice choice) {
         Map<String, String> settings = ScheduleFile.overridden(schedule.run(), choice);
-        return new SavedRun(directory, new RecordedSchedule(schedule.concrete(), schedule.planned(), settings), verdict, simulated, modified);
+        return new SavedRun(
+                directory,
+                new RecordedSchedule(schedule.concrete(), schedule.planned(), settings),
+                verdict,
+                simulated,
+                modified);
     }
 
     /** Returns the ids of the faults that the runtime cannot inject. */

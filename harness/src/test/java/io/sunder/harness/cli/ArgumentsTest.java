@@ -170,7 +170,13 @@ class ArgumentsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"run --print", "run --store ~store", "campaign quickstart --folder ~store", "hunt --folder ~store", "up --store ~store"})
+    @CsvSource({
+        "run --print",
+        "run --store ~store",
+        "campaign quickstart --folder ~store",
+        "hunt --folder ~store",
+        "up --store ~store"
+    })
     void everyCommandRefusesAnEngineThatDoesNotFitTheRuntime(String command) {
         Invocation.of(folder, command + " --runtime process --toxiproxy container")
                 .expect(ExitCode.USAGE, "--toxiproxy container requires nodes in containers");

@@ -82,10 +82,8 @@ class BaselineCommandTest {
         assertThat(folder.resolve("all/summary.html"))
                 .content()
                 .containsSubsequence(
-                        "New findings",
-                        "appended-with-same-sequence",
-                        "Known findings",
-                        "matches KAFKA-15591").doesNotContain("No longer seen");
+                        "New findings", "appended-with-same-sequence", "Known findings", "matches KAFKA-15591")
+                .doesNotContain("No longer seen");
         assertThat(folder.resolve("all/junit.xml"))
                 .content()
                 .contains("failures=\"1\"", "new: 1 duplicate in orders-0");
@@ -118,15 +116,15 @@ class BaselineCommandTest {
         GitHubNotes.summarize(report, Map.of("GITHUB_STEP_SUMMARY", folder + "/step.md"));
 
         assertThat(Files.readString(folder.resolve("step.md")))
-                .containsSubsequence(
-                        "### New findings", "### Known findings", "matches KAFKA-15591");
+                .containsSubsequence("### New findings", "### Known findings", "matches KAFKA-15591");
     }
 
     @Test
     void onlyWhatAnEarlierNightMatchedIsNoLongerSeen() {
         night(new SyntheticRun(SyntheticRun.KAFKA_15591));
 
-        sunder(CAMPAIGN.replace("~night", "~next") + " --baseline kafka --compare ~night").expect(ExitCode.UNKNOWN, "no longer seen  KAFKA-15591\n");
+        sunder(CAMPAIGN.replace("~night", "~next") + " --baseline kafka --compare ~night")
+                .expect(ExitCode.UNKNOWN, "no longer seen  KAFKA-15591\n");
     }
 
     @Test

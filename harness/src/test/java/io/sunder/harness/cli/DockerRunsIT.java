@@ -14,7 +14,6 @@ import io.sunder.harness.docker.DockerDaemon;
 import io.sunder.harness.docker.Leftovers;
 import io.sunder.harness.run.RecordedTraces;
 import io.sunder.harness.target.BrokerProbe;
-import io.sunder.histories.trace.TraceFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -166,7 +165,6 @@ class DockerRunsIT {
         }
         assertFalse(ended.output().contains("\tat "), ended.output());
     }
-
 
     private Set<String> containersOf(SunderProcess sunder) {
         Set<String> names = new TreeSet<>();

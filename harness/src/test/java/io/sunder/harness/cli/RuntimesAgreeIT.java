@@ -38,17 +38,16 @@ class RuntimesAgreeIT {
 
     @ParameterizedTest(name = "{0}, {1}")
     @CsvSource({"process, program", "auto, embedded", "docker, container"})
-    void theQuickstartHasTheSameResult(String runtime, String engine)
-            throws IOException, InterruptedException {
-        
+    void theQuickstartHasTheSameResult(String runtime, String engine) throws IOException, InterruptedException {
+
         // Throughput depends on the load of the machine.
         Files.writeString(
                 folder.resolve("quickstart.yaml"),
                 ScenarioLibrary.text("quickstart")
                         .orElseThrow()
                         .replace("min-acknowledged: 1000", "min-acknowledged: 100"));
-        List<String> arguments =
-                new ArrayList<>(List.of("run", "quickstart.yaml", "--rate=80", "--runtime", runtime, "--ready-timeout", "3m"));
+        List<String> arguments = new ArrayList<>(
+                List.of("run", "quickstart.yaml", "--rate=80", "--runtime", runtime, "--ready-timeout", "3m"));
         arguments.addAll(List.of("--toxiproxy", engine.equals("program") ? program() : engine));
         if (engine.equals("container")) {
             program();

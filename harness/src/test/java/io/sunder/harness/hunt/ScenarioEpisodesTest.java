@@ -1,5 +1,4 @@
 package io.sunder.harness.hunt;
-import io.sunder.harness.run.RuntimeChoice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +12,7 @@ import io.sunder.harness.run.OngoingRuns;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.run.RuntimeChoice;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -69,7 +69,8 @@ class ScenarioEpisodesTest {
                 false,
                 folder,
                 Optional.empty(),
-                RuntimeChoice.NONE.on(runtime), Optional.of(ScenarioFile.parse("base", text)));
+                RuntimeChoice.NONE.on(runtime),
+                Optional.of(ScenarioFile.parse("base", text)));
     }
 
     private List<Scenario> episodes(String text) {

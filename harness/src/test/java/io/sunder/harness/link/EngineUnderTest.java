@@ -47,7 +47,9 @@ final class EngineUnderTest implements AutoCloseable {
     /** Returns the real server, or skips the test. */
     static Path program() {
         String program = System.getenv().getOrDefault(VARIABLE, "");
-        Assumptions.assumeFalse(program.isBlank(), "the environment variable " + VARIABLE + " names no toxiproxy-server; .ci/toxiproxy builds one");
+        Assumptions.assumeFalse(
+                program.isBlank(),
+                "the environment variable " + VARIABLE + " names no toxiproxy-server; .ci/toxiproxy builds one");
         return Path.of(program);
     }
 

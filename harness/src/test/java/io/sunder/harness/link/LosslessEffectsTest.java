@@ -37,7 +37,10 @@ class LosslessEffectsTest {
 
     @AfterEach
     void close() throws IOException {
-        if (link != null) { established.close(); link.close(); }
+        if (link != null) {
+            established.close();
+            link.close();
+        }
     }
 
     private static int directionCount(Direction direction) {

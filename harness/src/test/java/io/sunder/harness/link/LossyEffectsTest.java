@@ -34,7 +34,10 @@ class LossyEffectsTest {
 
     @AfterEach
     void close() throws IOException {
-        if (link != null) { established.close(); link.close(); }
+        if (link != null) {
+            established.close();
+            link.close();
+        }
     }
 
     @Test

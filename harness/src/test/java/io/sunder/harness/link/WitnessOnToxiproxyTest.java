@@ -1,29 +1,26 @@
 package io.sunder.harness.link;
-import java.io.UncheckedIOException;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
-import eu.rekawek.toxiproxy.model.toxic.Latency;
-import eu.rekawek.toxiproxy.Proxy;
-import eu.rekawek.toxiproxy.ToxiproxyClient;
-import java.net.URI;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import eu.rekawek.toxiproxy.Proxy;
+import eu.rekawek.toxiproxy.ToxiproxyClient;
+import eu.rekawek.toxiproxy.model.toxic.Latency;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
-import java.nio.file.Path;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The engine sees both sides of the real Toxiproxy, which gives the witnesses. */
@@ -36,7 +33,7 @@ class WitnessOnToxiproxyTest {
 
     @BeforeEach
     void open() {
-link = new EchoLink(EchoLink.meshWithToxiproxy());
+        link = new EchoLink(EchoLink.meshWithToxiproxy());
     }
 
     @AfterEach
@@ -55,7 +52,6 @@ link = new EchoLink(EchoLink.meshWithToxiproxy());
                 forwardingEffects(), Stream.of(new Stall(), new Blackhole(), new SlowClose(Duration.ofMillis(50))));
     }
 
-
     @Test
     void aStallReportsTheBytesOfASenderThatGaveUp() throws IOException {
         AppliedEffect stall = link.apply(new Stall(), Direction.BOTH);
@@ -65,8 +61,6 @@ link = new EchoLink(EchoLink.meshWithToxiproxy());
 
         assertThat(awaitWitness(stall)).isEqualTo("12 bytes held");
     }
-
-
 
     @Test
     void toxiproxysOwnApiShowsTheToxicsWhileAnEffectIsActive() throws IOException {
@@ -90,13 +84,15 @@ link = new EchoLink(EchoLink.meshWithToxiproxy());
     @Test
     void connectionsThatOpenAtOnceAreNotConfused() {
         IntStream.range(0, 60)
-                .mapToObj(i -> CompletableFuture.runAsync(() -> {
-                    try (Socket socket = link.connect()) {
-                        EchoLink.roundTrip(socket, "connection " + i);
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                }, EchoLink.BACKGROUND))
+                .mapToObj(i -> CompletableFuture.runAsync(
+                        () -> {
+                            try (Socket socket = link.connect()) {
+                                EchoLink.roundTrip(socket, "connection " + i);
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        },
+                        EchoLink.BACKGROUND))
                 .toList()
                 .forEach(CompletableFuture::join);
     }
@@ -143,7 +139,11 @@ link = new EchoLink(EchoLink.meshWithToxiproxy());
     void anEffectWhoseToxicsWereRemovedHasNoWitness() throws IOException {
         try (Socket socket = link.establish()) {
             AppliedEffect delay = link.apply(new Delay(Duration.ofMillis(5)), Direction.BOTH);
-            link.mesh.link(EchoLink.ID).toxiproxy().orElseThrow().remove(Set.of("delay-0-upstream", "delay-0-downstream"));
+            link.mesh
+                    .link(EchoLink.ID)
+                    .toxiproxy()
+                    .orElseThrow()
+                    .remove(Set.of("delay-0-upstream", "delay-0-downstream"));
 
             await().during(QUIET_PERIOD)
                     .atMost(TIMEOUT)

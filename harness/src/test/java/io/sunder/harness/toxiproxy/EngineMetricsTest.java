@@ -1,7 +1,6 @@
 package io.sunder.harness.toxiproxy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Set;
@@ -26,7 +25,6 @@ class EngineMetricsTest {
         assertEquals(5, metrics.received("b\"c", "upstream"));
         assertEquals(0, metrics.sent("a", "upstream"));
     }
-
 
     @Test
     void prometheusTextRoundTrips() {

@@ -1,7 +1,4 @@
 package io.sunder.harness.trace;
-import io.sunder.histories.trace.MessageDelivery;
-import io.sunder.harness.link.Limit;
-import org.junit.jupiter.api.Assumptions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -12,12 +9,14 @@ import io.sunder.harness.link.Blackhole;
 import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.FrameEffect.FrameFilter;
+import io.sunder.harness.link.Limit;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.link.Stall;
 import io.sunder.harness.toxiproxy.ToxiproxyServer;
 import io.sunder.histories.trace.EntryText;
+import io.sunder.histories.trace.MessageDelivery;
 import io.sunder.histories.trace.ProtocolEvent;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceFile;
@@ -62,6 +61,7 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.requests.ResponseHeader;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -540,13 +540,16 @@ class TraceRecorderTest {
         assertThat(wire.client.getInputStream().read()).isEqualTo(-1);
 
         assertThat(finish()).startsWith(PRODUCE, PRODUCE + " HELD");
-        assertThat(entries.stream().filter(MessageDelivery.class::isInstance).map(entry -> ((MessageDelivery) entry).handling()))
-                .containsExactly(TraceMessage.Handling.FORWARDED, TraceMessage.Handling.DROPPED);
+        assertThat(entries.stream()
+                        .filter(MessageDelivery.class::isInstance)
+                        .map(entry -> ((MessageDelivery) entry).delivered()))
+                .containsExactly(true, false);
     }
 
     private static Path realToxiproxy() {
         String program = System.getenv().getOrDefault("SUNDER_TOXIPROXY", "");
-        Assumptions.assumeFalse(program.isBlank(), "the environment variable SUNDER_TOXIPROXY names no toxiproxy-server");
+        Assumptions.assumeFalse(
+                program.isBlank(), "the environment variable SUNDER_TOXIPROXY names no toxiproxy-server");
         return Path.of(program);
     }
 }

@@ -1,11 +1,9 @@
 package io.sunder.harness.junit;
-import io.sunder.harness.run.RuntimeChoice;
 
-import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.run.LinkEngine;
 import io.sunder.harness.run.RunSettings;
-import io.sunder.harness.run.RunSettings.Containers;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
+import io.sunder.harness.run.RuntimeChoice;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -59,15 +57,16 @@ final class TestSettings {
         Scenario scenario = withClientTopics(read, annotation, test)
                 .withTarget(Target.parse(target).toString())
                 .withSeed(seed);
-RuntimeChoice choice = new RuntimeChoice(
+        RuntimeChoice choice = new RuntimeChoice(
                 Optional.of(RuntimeKind.of(parameter.apply("sunder.runtime").orElse(annotation.runtime()))),
                 parameter.apply("sunder.toxiproxy").map(LinkEngine::parse),
                 Map.of(),
                 Optional.empty());
-        return choice.settings(scenario,
-                        "# as run by the test " + test + ", seed " + seed + "\n" + text,
-                        Path.of(parameter.apply("sunder.store").orElseGet(TestSettings::store)),
-                        READY_TIMEOUT);
+        return choice.settings(
+                scenario,
+                "# as run by the test " + test + ", seed " + seed + "\n" + text,
+                Path.of(parameter.apply("sunder.store").orElseGet(TestSettings::store)),
+                READY_TIMEOUT);
     }
 
     private static Scenario withClientTopics(Scenario scenario, SunderTest annotation, String test) {

@@ -176,7 +176,9 @@ class TestSettingsTest {
     @Test
     void theEngineIsChosenAsOnTheCommandLine() {
         assertEquals(new LinkEngine.Auto(), of(Plain.class, PLAIN, Map.of()).engine());
-        assertEquals(new LinkEngine.Embedded(), of(Plain.class, PLAIN, Map.of("sunder.toxiproxy", "embedded")).engine());
+        assertEquals(
+                new LinkEngine.Embedded(),
+                of(Plain.class, PLAIN, Map.of("sunder.toxiproxy", "embedded")).engine());
     }
 
     private static void assertMessage(Class<?> annotated, String part) {
