@@ -1,5 +1,6 @@
 package io.sunder.harness.application;
 
+import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.cluster.ProcessSession;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.docker.ApplicationImage;
@@ -45,13 +46,13 @@ public final class ApplicationInstances implements AutoCloseable {
      * Prepares the instances without starting them.
      *
      * @param directory receives each instance's log, and the directory that they share
-     * @param bootstrap returns the bootstrap servers of the instance with a number
+     * @param access returns how the instance with a number connects
      * @throws ClusterException if the directory is not writable, or the image is unavailable
      */
     public static ApplicationInstances create(
             InstanceSpec spec,
             Path directory,
-            IntFunction<String> bootstrap,
+            IntFunction<ClientAccess> access,
             Instance.Listener listener,
             ClusterProgress progress) {
         Path data = directory.toAbsolutePath().normalize().resolve("data");
@@ -61,7 +62,7 @@ public final class ApplicationInstances implements AutoCloseable {
         for (int number = 1; number <= spec.count(); number++) {
             String name = InstanceNames.name(number);
             Path log = data.resolveSibling(name + ".log");
-            Map<String, String> environment = spec.environmentOf(number, bootstrap.apply(number), data);
+            Map<String, String> environment = spec.environmentOf(number, access.apply(number), data);
             Supplier<RunningProgram> launcher = () -> image.isPresent()
                     ? image.get().start(name, spec.command(), environment, log)
                     : ProcessSession.start(spec.command().orElseThrow(), spec.workingDirectory(), environment, log);

@@ -1,24 +1,37 @@
 package io.sunder.harness.application;
 
 import io.sunder.harness.cluster.BrokerCluster;
+import io.sunder.harness.cluster.ClientAccess;
+import io.sunder.harness.cluster.TlsGateway;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.target.Node;
 import io.sunder.histories.history.InstanceNames;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
  * The links from each instance to each broker. They lead to the brokers' direct listeners and not through the clients'
- * links, so each message passes exactly one link. They replace the addresses that the brokers advertise by their own.
- * Their engine runs in this process, also if the cluster is in containers.
+ * links, so each message passes exactly one link. They replace the addresses that the brokers advertise by their own,
+ * or by those of their {@link TlsGateway}s. Their engine runs in this process, also if the cluster is in containers.
  */
-public record InstanceLinks(BrokerCluster cluster, LinkMesh mesh) {
+public final class InstanceLinks implements AutoCloseable {
     /** Outgoing connections never use this address, so they cannot take the port of a link while it is cut. */
     private static final InetSocketAddress ANY_PORT = InetSocketAddress.createUnresolved("127.1.0.1", 0);
+
+    private final BrokerCluster cluster;
+    private final LinkMesh mesh;
+    private final Map<LinkId, TlsGateway> gateways = new ConcurrentHashMap<>();
+
+    public InstanceLinks(BrokerCluster cluster, LinkMesh mesh) {
+        this.cluster = cluster;
+        this.mesh = mesh;
+    }
 
     /** Adds the links of a number of instances to the mesh, unless the cluster does not allow links. */
     public void add(int instances) {
@@ -27,18 +40,33 @@ public record InstanceLinks(BrokerCluster cluster, LinkMesh mesh) {
             mesh.add(brokers.entrySet().stream()
                     .map(link -> new LinkEndpoint(link.getKey(), ANY_PORT, cluster.directAddress(link.getValue())))
                     .toList());
-            mesh.rewriteAdvertisedAddresses(brokers.entrySet().stream()
-                    .collect(Collectors.toMap(Map.Entry::getKey, link -> cluster.advertisedDirectly(link.getValue()))));
+            Map<LinkId, String> advertised = new HashMap<>();
+            brokers.forEach((link, broker) -> {
+                advertised.put(link, cluster.advertisedDirectly(broker));
+                InetSocketAddress listen = mesh.endpoint(link).listen();
+                cluster.credentials()
+                        .certificate()
+                        .ifPresent(certificate -> gateways.put(
+                                link,
+                                new TlsGateway(
+                                        certificate, new InetSocketAddress(listen.getHostString(), listen.getPort()))));
+            });
+            mesh.rewriteAdvertisedAddresses(advertised, this::address);
         }
     }
 
-    /** Returns {@code host:port,...} for the instance with a number. */
-    public String bootstrapServers(int number) {
-        return areAllowed()
-                ? brokersOf(number).keySet().stream()
-                        .map(link -> LinkMesh.format(mesh.endpoint(link).listen()))
-                        .collect(Collectors.joining(","))
-                : cluster.bootstrapServers();
+    /** Returns how the instance with a number connects. */
+    public ClientAccess access(int number) {
+        return new ClientAccess(
+                areAllowed()
+                        ? brokersOf(number).keySet().stream().map(this::address).collect(Collectors.joining(","))
+                        : cluster.bootstrapServers(),
+                cluster.security());
+    }
+
+    private String address(LinkId link) {
+        TlsGateway gateway = gateways.get(link);
+        return gateway == null ? LinkMesh.format(mesh.endpoint(link).listen()) : gateway.address();
     }
 
     /** An existing cluster with TLS has no links. */
@@ -53,5 +81,11 @@ public record InstanceLinks(BrokerCluster cluster, LinkMesh mesh) {
                 .forEach(broker -> brokers.put(
                         new LinkId(InstanceNames.name(number), Integer.toString(broker.id())), broker.id()));
         return brokers;
+    }
+
+    /** Closes the gateways. The links end with the mesh. */
+    @Override
+    public void close() {
+        gateways.values().forEach(TlsGateway::close);
     }
 }

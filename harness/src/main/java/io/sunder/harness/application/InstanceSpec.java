@@ -1,5 +1,6 @@
 package io.sunder.harness.application;
 
+import io.sunder.harness.cluster.ClientAccess;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,13 +31,10 @@ public record InstanceSpec(
     }
 
     /** Returns the variables of one instance. The user's variables take precedence. */
-    Map<String, String> environmentOf(int number, String bootstrap, Path data) {
-        Map<String, String> provided = Map.of(
-                "SUNDER_BOOTSTRAP", bootstrap,
-                "SUNDER_INSTANCE", Integer.toString(number),
-                "SUNDER_DATA", data.toString(),
-                "KAFKA_BOOTSTRAP_SERVERS", bootstrap,
-                "SPRING_KAFKA_BOOTSTRAP_SERVERS", bootstrap);
+    Map<String, String> environmentOf(int number, ClientAccess access, Path data) {
+        Map<String, String> provided = new HashMap<>(access.environment());
+        provided.put("SUNDER_INSTANCE", Integer.toString(number));
+        provided.put("SUNDER_DATA", data.toString());
         Map<String, String> all = new HashMap<>(provided);
         environment.forEach((name, value) -> all.put(name, expand(value, provided)));
         return all;

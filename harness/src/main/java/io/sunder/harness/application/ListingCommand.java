@@ -1,5 +1,6 @@
 package io.sunder.harness.application;
 
+import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.cluster.LogTail;
 import io.sunder.harness.cluster.OrphanGuard;
 import java.io.IOException;
@@ -34,7 +35,7 @@ public record ListingCommand(String name, String command, InstanceSpec applicati
     public record Failed(String problem, boolean permanent) implements Outcome {}
 
     /** Runs the command with some lines as its standard input. No process of it remains afterwards. */
-    public Outcome run(List<String> input, String bootstrap, BooleanSupplier stopRequested)
+    public Outcome run(List<String> input, ClientAccess access, BooleanSupplier stopRequested)
             throws InterruptedException {
         try (OrphanGuard guard = OrphanGuard.start()) {
             ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", command)
@@ -42,7 +43,7 @@ public record ListingCommand(String name, String command, InstanceSpec applicati
                     .redirectInput(Files.write(file(".in"), input).toFile())
                     .redirectOutput(file(".out").toFile())
                     .redirectError(file(".log").toFile());
-            builder.environment().putAll(application.environmentOf(0, bootstrap, data));
+            builder.environment().putAll(application.environmentOf(0, access, data));
             builder.environment().putAll(guard.environment());
             Process process = builder.start();
             try {

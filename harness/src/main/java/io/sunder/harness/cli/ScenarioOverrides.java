@@ -140,7 +140,8 @@ final class ScenarioOverrides {
                         merged,
                         settings.images(),
                         settings.features(),
-                        settings.defaults()),
+                        settings.defaults(),
+                        settings.security()),
                 knownDefects());
     }
 

@@ -5,6 +5,7 @@ import io.sunder.harness.report.Console;
 import io.sunder.harness.report.Console.Colour;
 import io.sunder.harness.report.TerminalSummary;
 import io.sunder.harness.report.TerminalSummary.Rank;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.shrink.ShrinkDirectory;
 import io.sunder.harness.shrink.ShrinkListener;
@@ -47,8 +48,8 @@ import picocli.CommandLine.Option;
             "",
             "RUN is a run directory, or its name in the store. A smaller scenario is kept if its rate is not lower than",
             "the original's (Fisher's exact test, one-sided, level 0.5). In simulation, it is kept if it shows the",
-            "anomaly, and the result is a scenario with a seed that replays exactly. A run in containers is shrunk in",
-            "simulation if it shows its anomaly there, and the result is then confirmed in containers.",
+            "anomaly, and the result is a scenario with a seed that replays exactly. A run on real nodes is shrunk in",
+            "simulation if it shows its anomaly there, and the result is then confirmed on real nodes.",
             "Exit code: 0 the scenario is minimal; 2 the budget was used up, the command was stopped, or the anomaly was",
             "           not reproduced; 254 no such run, or the run has no anomaly; 255 harness error."
         })
@@ -90,22 +91,22 @@ final class ShrinkCommand implements Callable<Integer> {
             options.prepare(task.run(), console);
             TrialRunner runner = new TrialRunner(shutdown.runs());
             TimeBudget time = new TimeBudget(budget);
-            Optional<ShrinkTask> simulated = task.run().runtime().mayUseContainers()
+            Optional<ShrinkTask> simulated = task.run().runtime() != RuntimeKind.SIMULATION
                             && options.runtime.choice().runtime().isEmpty()
                     ? task.inSimulation()
                     : Optional.empty();
             if (simulated.isPresent()) {
-                console.print("          in simulation first; '--runtime docker' searches in containers");
+                console.print("          in simulation first; with --runtime, the search stays on real nodes");
                 SimulatedRun.prepare(console);
                 ShrinkDirectory sibling = new ShrinkDirectory(
                         directory.path().resolveSibling(directory.path().getFileName() + "-simulated"));
                 ShrinkReport report = shrink(simulated.get(), runner, sibling, time, console);
                 if (report.history().isPresent()) {
-                    console.progress("confirming the result in containers");
+                    console.progress("confirming the result on real nodes");
                     Proportion rate = task.confirm(report.result().smallest().orElseThrow(), runner, sibling);
                     return conclude(report, sibling, Optional.of(rate), console);
                 }
-                console.print("          not shown in simulation; searching in containers");
+                console.print("          not shown in simulation; searching on real nodes");
             }
             return conclude(shrink(task, runner, directory, time, console), directory, Optional.empty(), console);
         }
@@ -118,22 +119,23 @@ final class ShrinkCommand implements Callable<Integer> {
         return task.shrink(runner, directory, fresh.enabled, time, new ShrinkProgress(console));
     }
 
-    /** Prints the result, and returns the exit code. {@code inContainers} is how often a simulated result showed there. */
+    /** Prints the result, and returns the exit code. {@code onRealNodes} is how often a simulated result showed there. */
     private static int conclude(
-            ShrinkReport report, ShrinkDirectory directory, Optional<Proportion> inContainers, Console console) {
+            ShrinkReport report, ShrinkDirectory directory, Optional<Proportion> onRealNodes, Console console) {
         console.print("");
         console.print(report.summary());
         report.history().ifPresent(history -> console.print("history    " + history));
-        Optional<String> unfinished = inContainers
+        Optional<String> unfinished = onRealNodes
                 .filter(rate -> rate.hits() == 0)
-                .map(rate ->
-                        "the smallest scenario shows it only in simulation; '--runtime docker' searches in containers")
+                .map(
+                        rate ->
+                                "the smallest scenario shows it only in simulation; with --runtime, the search stays on real nodes")
                 .or(report.result()::unfinished);
         TerminalSummary summary = summary(report, unfinished, directory);
-        inContainers.ifPresent(rate -> summary.add(
+        onRealNodes.ifPresent(rate -> summary.add(
                 Rank.ESSENTIAL,
                 "evidence",
-                "shown in " + rate.hits() + " of " + rate.trials() + " runs in containers"));
+                "shown in " + rate.hits() + " of " + rate.trials() + " runs on real nodes"));
         console.conclude(summary);
         return unfinished.isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN;
     }

@@ -7,6 +7,7 @@ import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.target.BootstrapTarget;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class AttachedCluster extends BrokerCluster {
      */
     public AttachedCluster(BootstrapTarget target, ClusterSpec spec, LinkMesh mesh) {
         // Only the node list of these addresses is used. Nothing listens on them.
-        super(spec, new LoopbackAddresses(2, 9092, spec.topology()), List.of());
+        super(spec, new LoopbackAddresses(2, 9092, spec.topology()), Credentials.NONE, List.of());
         this.security = spec.properties();
         this.mesh = mesh;
         this.brokers = target.brokers(security);
@@ -69,7 +70,8 @@ public final class AttachedCluster extends BrokerCluster {
     public void start() {
         if (!links().isEmpty()) {
             mesh.rewriteAdvertisedAddresses(
-                    nodes().stream().collect(Collectors.toMap(AttachedCluster::link, this::advertised)));
+                    nodes().stream().collect(Collectors.toMap(AttachedCluster::link, this::advertised)),
+                    link -> LinkMesh.format(mesh.endpoint(link).listen()));
         }
     }
 
@@ -93,7 +95,7 @@ public final class AttachedCluster extends BrokerCluster {
     }
 
     @Override
-    public Map<String, String> security() {
+    protected Map<String, String> security(Purpose listener) {
         return security;
     }
 

@@ -8,6 +8,7 @@ import io.sunder.harness.target.LogDirs;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.harness.target.Target;
+import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ import java.util.stream.Collectors;
 public abstract class BrokerCluster implements AutoCloseable {
     private final ClusterSpec spec;
     private final Addresses addresses;
+    private final Credentials credentials;
     private final Map<Integer, ClusterNode> nodes = new LinkedHashMap<>();
     private volatile Optional<Thread> shutdownHook = Optional.empty();
     private final AtomicBoolean started = new AtomicBoolean();
@@ -39,7 +41,9 @@ public abstract class BrokerCluster implements AutoCloseable {
     private volatile Optional<List<Integer>> nativeIds = Optional.empty();
 
     /** Creates a cluster of nodes that are ready to start. */
-    protected BrokerCluster(ClusterSpec spec, Addresses addresses, Collection<? extends ClusterNode> nodes) {
+    protected BrokerCluster(
+            ClusterSpec spec, Addresses addresses, Credentials credentials, Collection<? extends ClusterNode> nodes) {
+        this.credentials = credentials;
         this.spec = spec;
         this.addresses = addresses;
         nodes.forEach(node -> this.nodes.put(node.node().id(), node));
@@ -95,9 +99,23 @@ public abstract class BrokerCluster implements AutoCloseable {
                 () -> nodes().stream().filter(Node::isBroker).map(Node::id).toList());
     }
 
-    /** Returns the client properties needed for authentication and encryption. */
-    public Map<String, String> security() {
-        return Map.of();
+    /** Returns the certificate and the passwords that Sunder has generated for this cluster. */
+    public Credentials credentials() {
+        return credentials;
+    }
+
+    /** Returns the client properties for TLS and SASL at the {@link #bootstrapServers}. */
+    public final Map<String, String> security() {
+        return security(Purpose.CLIENT);
+    }
+
+    protected Map<String, String> security(Purpose listener) {
+        return credentials.clientProperties(listener);
+    }
+
+    /** Returns a broker's {@link #directAddress}, with the client properties that it needs. */
+    public BrokerEndpoint directEndpoint(int brokerId) {
+        return new BrokerEndpoint(directAddress(brokerId), security(Purpose.DIRECT));
     }
 
     /** Returns the brokers, controllers and services, in id order. */
@@ -168,7 +186,7 @@ public abstract class BrokerCluster implements AutoCloseable {
     }
 
     private Readiness readiness(Collection<ClusterNode> awaited) {
-        return new Readiness(spec.target(), awaited, broker -> addresses.addressFromHarness(broker, Purpose.DIRECT));
+        return new Readiness(spec.target(), awaited, broker -> directEndpoint(broker.id()));
     }
 
     /** Returns the process or container that runs a node, so that the caller can kill, pause or otherwise control it. */

@@ -1,9 +1,12 @@
 package io.sunder.harness.cluster;
 
 import io.sunder.harness.target.ApacheKafka;
+import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.LogDirs;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.target.NodeLayout;
 import io.sunder.harness.target.QuorumSettings;
+import io.sunder.harness.target.Security;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.target.Topology;
 import java.time.Duration;
@@ -26,6 +29,7 @@ import java.util.stream.Stream;
  * @param readyTimeout the maximum time for the cluster, or a restarted broker, to start serving requests
  * @param jvmOptions additional options for every node's JVM; they override the harness's options
  * @param faultSupport the preparations that the scheduled faults need
+ * @param security the TLS and SASL of the brokers
  */
 public record ClusterSpec(
         Target target,
@@ -34,7 +38,8 @@ public record ClusterSpec(
         Map<String, String> properties,
         Duration readyTimeout,
         List<String> jvmOptions,
-        FaultSupport faultSupport) {
+        FaultSupport faultSupport,
+        Security security) {
     /**
      * Preparations that nodes need at creation so that faults can be injected later. They have no effect on their own.
      *
@@ -103,6 +108,12 @@ public record ClusterSpec(
             }
         }
         LogDirs.of(properties);
+        for (String key : properties.keySet()) {
+            if (security.nodeProperties().containsKey(name(key))) {
+                throw new IllegalArgumentException(
+                        "the property " + key + " cannot be set together with 'security', which sets it");
+            }
+        }
         for (Target additional : faultSupport.additionalTargets()) {
             if (!additional.family().equals(target.family())) {
                 throw new IllegalArgumentException("a node of " + target + " cannot switch to " + additional
@@ -115,32 +126,48 @@ public record ClusterSpec(
 
     /** Returns the default specification: three brokers and one controller. */
     public static ClusterSpec of(Target target) {
-        return new ClusterSpec(target, 3, 1, Map.of(), Duration.ofSeconds(60), List.of(), FaultSupport.none());
+        return new ClusterSpec(
+                target, 3, 1, Map.of(), Duration.ofSeconds(60), List.of(), FaultSupport.none(), Security.NONE);
     }
 
     public ClusterSpec withBrokers(int count) {
-        return new ClusterSpec(target, count, controllers, properties, readyTimeout, jvmOptions, faultSupport);
+        return new ClusterSpec(
+                target, count, controllers, properties, readyTimeout, jvmOptions, faultSupport, security);
     }
 
     public ClusterSpec withControllers(int count) {
-        return new ClusterSpec(target, brokers, count, properties, readyTimeout, jvmOptions, faultSupport);
+        return new ClusterSpec(target, brokers, count, properties, readyTimeout, jvmOptions, faultSupport, security);
     }
 
     /** Returns a copy with all property overrides replaced. */
     public ClusterSpec withProperties(Map<String, String> overrides) {
-        return new ClusterSpec(target, brokers, controllers, overrides, readyTimeout, jvmOptions, faultSupport);
+        return new ClusterSpec(
+                target, brokers, controllers, overrides, readyTimeout, jvmOptions, faultSupport, security);
     }
 
     public ClusterSpec withReadyTimeout(Duration timeout) {
-        return new ClusterSpec(target, brokers, controllers, properties, timeout, jvmOptions, faultSupport);
+        return new ClusterSpec(target, brokers, controllers, properties, timeout, jvmOptions, faultSupport, security);
     }
 
     public ClusterSpec withJvmOptions(List<String> options) {
-        return new ClusterSpec(target, brokers, controllers, properties, readyTimeout, options, faultSupport);
+        return new ClusterSpec(target, brokers, controllers, properties, readyTimeout, options, faultSupport, security);
     }
 
     public ClusterSpec withFaultSupport(FaultSupport support) {
-        return new ClusterSpec(target, brokers, controllers, properties, readyTimeout, jvmOptions, support);
+        return new ClusterSpec(target, brokers, controllers, properties, readyTimeout, jvmOptions, support, security);
+    }
+
+    public ClusterSpec withSecurity(Security chosen) {
+        return new ClusterSpec(
+                target, brokers, controllers, properties, readyTimeout, jvmOptions, faultSupport, chosen);
+    }
+
+    /** Returns the arguments of {@code kafka-storage format} for a node that runs one of the {@link #targets}. */
+    public List<String> formatArguments(JvmTarget program, NodeLayout layout, String cluster) {
+        return Stream.concat(
+                        program.formatArguments(layout, propertiesOf(layout.node()), cluster).stream(),
+                        security.formatArguments().stream())
+                .toList();
     }
 
     /** Returns every target that a node may run, starting with the initial one. */
@@ -164,6 +191,7 @@ public record ClusterSpec(
             }
         });
         overrides.remove(Topology.ROLES_PROPERTY);
+        security.nodeProperties().forEach(overrides::putIfAbsent);
         return overrides;
     }
 

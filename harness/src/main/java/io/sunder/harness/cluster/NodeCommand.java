@@ -78,11 +78,7 @@ record NodeCommand(
             }
             options.addAll(spec.jvmOptions());
             return new NodeCommand(
-                    classPath,
-                    options,
-                    server.mainClass(),
-                    files,
-                    target.formatArguments(layout, spec.propertiesOf(layout.node()), cluster));
+                    classPath, options, server.mainClass(), files, spec.formatArguments(target, layout, cluster));
         }
     }
 

@@ -2,11 +2,12 @@ package io.sunder.harness.cluster;
 
 import io.sunder.harness.target.ClusterException;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Starts a node as a local process. The node exits when its standard input closes, at the latest with this JVM. */
-sealed interface NodeLaunch permits NodeCommand, ProgramLaunch {
+interface NodeLaunch {
     /**
      * Starts the process.
      *
@@ -15,6 +16,15 @@ sealed interface NodeLaunch permits NodeCommand, ProgramLaunch {
      * @throws ClusterException if the process cannot be started
      */
     Process launch(List<String> commandPrefix, Map<String, String> environment);
+
+    /** Returns a launch that adds variables to the environment. */
+    default NodeLaunch with(Map<String, String> variables) {
+        return (commandPrefix, environment) -> {
+            Map<String, String> all = new HashMap<>(environment);
+            all.putAll(variables);
+            return launch(commandPrefix, all);
+        };
+    }
 
     /** Starts a command in a node's directory, and appends its output to the node's log. */
     static Process start(List<String> command, NodeFiles files, Map<String, String> environment) {

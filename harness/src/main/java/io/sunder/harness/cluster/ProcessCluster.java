@@ -26,8 +26,13 @@ public final class ProcessCluster extends BrokerCluster {
     private final ProcessRecord record;
     private final List<NodeProcess> processes;
 
-    private ProcessCluster(ClusterSpec spec, AddressClaim claim, ProcessRecord record, List<NodeProcess> processes) {
-        super(spec, claim.addresses(), processes);
+    private ProcessCluster(
+            ClusterSpec spec,
+            AddressClaim claim,
+            Credentials credentials,
+            ProcessRecord record,
+            List<NodeProcess> processes) {
+        super(spec, claim.addresses(), credentials, processes);
         this.claim = claim;
         this.record = record;
         this.processes = processes;
@@ -55,9 +60,10 @@ public final class ProcessCluster extends BrokerCluster {
         Map<Node, MountedDisk> disks = new HashMap<>();
         try {
             Path directory = runDirectory.toAbsolutePath().normalize();
+            Credentials credentials = Credentials.generate(spec.security(), claim.addresses());
             Map<Node, Map<Target, NodeLaunch>> commands = new HashMap<>();
             for (Node node : spec.topology().hosts()) {
-                commands.put(node, prepare(node, spec, claim.addresses(), programs, directory));
+                commands.put(node, prepare(node, spec, claim.addresses(), credentials, programs, directory));
                 if (node.isBroker()) {
                     Path data = NodeFiles.of(directory, node).data();
                     spec.faultSupport()
@@ -74,7 +80,7 @@ public final class ProcessCluster extends BrokerCluster {
                 processes.add(new NodeProcess(
                         node, files, spec, commands.get(node), claim.addresses().boundBy(node), record, disk));
             }
-            return new ProcessCluster(spec, claim, record, processes);
+            return new ProcessCluster(spec, claim, credentials, record, processes);
         } catch (RuntimeException e) {
             disks.values().forEach(MountedDisk::close);
             claim.close();
@@ -84,7 +90,12 @@ public final class ProcessCluster extends BrokerCluster {
 
     /** Writes a node's files, which all its targets share, and returns the command for each target. */
     private static Map<Target, NodeLaunch> prepare(
-            Node node, ClusterSpec spec, LoopbackAddresses addresses, List<NodeProgram> programs, Path runDirectory) {
+            Node node,
+            ClusterSpec spec,
+            LoopbackAddresses addresses,
+            Credentials credentials,
+            List<NodeProgram> programs,
+            Path runDirectory) {
         NodeFiles files = NodeFiles.of(runDirectory, node);
         String cluster = runDirectory + "/" + addresses.number();
         Optional<NodeRecipe> recipe = addresses.recipe(node, spec, files.data().toString(), cluster);
@@ -97,7 +108,9 @@ public final class ProcessCluster extends BrokerCluster {
                 addresses.hosts(node));
         Map<Target, NodeLaunch> commands = new HashMap<>();
         for (NodeProgram program : programs) {
-            commands.put(program.target(), program.commandFor(layout, spec, files, cluster));
+            commands.put(
+                    program.target(),
+                    program.commandFor(layout, spec, files, cluster).with(credentials.nodeEnvironment()));
         }
         return commands;
     }

@@ -5,7 +5,7 @@ import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.target.Target.NotReady;
-import java.net.InetSocketAddress;
+import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -18,11 +18,11 @@ final class Readiness {
 
     private final Target target;
     private final Collection<ClusterNode> nodes;
-    private final Function<Node, InetSocketAddress> listener;
+    private final Function<Node, BrokerEndpoint> listener;
     private Optional<NotReady> notReady = Optional.empty();
 
     /** Creates a check of the given nodes. {@code listener} returns the address at which to query a broker. */
-    Readiness(Target target, Collection<ClusterNode> nodes, Function<Node, InetSocketAddress> listener) {
+    Readiness(Target target, Collection<ClusterNode> nodes, Function<Node, BrokerEndpoint> listener) {
         this.target = target;
         this.nodes = nodes;
         this.listener = listener;

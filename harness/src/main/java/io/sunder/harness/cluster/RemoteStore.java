@@ -81,6 +81,9 @@ public final class RemoteStore {
             properties.put("rsm.config.faults.dir", home);
             // Through this listener, the clients of the metadata topic reach other brokers only by the links.
             properties.put("remote.log.metadata.manager.listener.name", "INTERNAL");
+            spec.security()
+                    .internalClientProperties()
+                    .forEach((name, value) -> properties.put(METADATA + "common.client." + name, value));
             properties.put(METADATA + "topic.replication.factor", Integer.toString(Math.min(3, spec.brokers())));
         }
         properties.putAll(spec.propertiesOf(node));

@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
 import com.github.dockerjava.api.model.Volume;
 import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.cluster.Credentials;
 import io.sunder.harness.cluster.NodeClock;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.NodeJar;
@@ -71,6 +72,7 @@ final class ContainerSetup {
             ContainerAddresses addresses,
             Node node,
             ClusterSpec spec,
+            Credentials credentials,
             NodeFiles files,
             Optional<ContainerDisk> disk) {
         this.network = network;
@@ -80,6 +82,7 @@ final class ContainerSetup {
         this.disk = disk;
         this.spec = spec;
         this.recipe = addresses.recipe(node, spec, DATA, network.name());
+        environment.putAll(credentials.nodeEnvironment());
         Map<String, String> texts = new TreeMap<>();
         spec.target().jvm().ifPresent(target -> texts.putAll(prepareJvm(target, spec)));
         recipe.ifPresent(launch -> {
@@ -108,8 +111,7 @@ final class ContainerSetup {
                 script(
                         target,
                         layout,
-                        spec.propertiesOf(layout.node()),
-                        network.name(),
+                        spec.formatArguments(target, layout, network.name()),
                         spec.jvmOptions(),
                         adjustableClock));
         return texts;
@@ -123,14 +125,12 @@ final class ContainerSetup {
      * Returns the container's start script, which formats the data directory if necessary and runs the server. It
      * bypasses the image's own scripts, so that every image with jars in the usual location behaves the same.
      *
-     * @param cluster a string unique to this cluster, from which its ids are derived
      * @param adjustableClock whether the node has an adjustable clock, which it must report
      */
     static String script(
             JvmTarget target,
             NodeLayout layout,
-            Map<String, String> overrides,
-            String cluster,
+            List<String> formatArguments,
             List<String> userOptions,
             boolean adjustableClock) {
         Server server = target.server();
@@ -142,7 +142,7 @@ final class ContainerSetup {
         }
         options.addAll(userOptions);
         List<String> arguments = new ArrayList<>(List.of(NodeJar.MAIN_CLASS, server.mainClass(), PROPERTIES, DATA));
-        arguments.addAll(target.formatArguments(layout, overrides, cluster));
+        arguments.addAll(formatArguments);
         return """
                 #!/bin/sh
                 [ -e %1$s ] && shared=-XX:SharedArchiveFile=%1$s

@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.cluster.Credentials;
 import io.sunder.harness.cluster.MeshCheck;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.RemoteStore;
@@ -39,11 +40,12 @@ public final class DockerCluster extends BrokerCluster {
     private DockerCluster(
             ClusterSpec spec,
             Addresses addresses,
+            Credentials credentials,
             RunNetwork network,
             Map<String, EngineContainer> engines,
             Optional<RealToxiproxy> toxiproxy,
             List<NodeContainer> containers) {
-        super(spec, addresses, containers);
+        super(spec, addresses, credentials, containers);
         this.network = network;
         this.engines = engines;
         this.toxiproxy = toxiproxy;
@@ -88,14 +90,16 @@ public final class DockerCluster extends BrokerCluster {
                         "create volume " + volume,
                         docker -> docker.createVolumeCmd().withName(volume).withLabels(network.labels()));
             }
+            Credentials credentials = Credentials.generate(spec.security(), addresses);
             List<NodeContainer> containers = new ArrayList<>();
             for (Node node : spec.topology().hosts()) {
                 NodeFiles files = NodeFiles.of(directory, node);
                 Optional<ContainerDisk> disk = ContainerDisk.create(network, images, node, spec.faultSupport());
-                ContainerSetup setup = new ContainerSetup(network, images, addresses, node, spec, files, disk);
+                ContainerSetup setup =
+                        new ContainerSetup(network, images, addresses, node, spec, credentials, files, disk);
                 containers.add(new NodeContainer(daemon, node, files, spec, setup, disk));
             }
-            return new DockerCluster(spec, addresses, network, engines, toxiproxy, containers);
+            return new DockerCluster(spec, addresses, credentials, network, engines, toxiproxy, containers);
         } catch (RuntimeException e) {
             try {
                 // Removing by label also finds resources whose creation failed halfway.

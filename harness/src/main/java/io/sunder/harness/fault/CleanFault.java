@@ -10,7 +10,6 @@ import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.FaultEffects;
 import io.sunder.histories.history.PartitionName;
-import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.ReplicaConnection;
 import java.time.Duration;
 import java.util.List;
@@ -106,12 +105,7 @@ public record CleanFault(String topic, Duration segment, Optional<Duration> dele
         RemovedRecords removed = new RemovedRecords(
                 partitions.isEmpty() ? List.of(topic + "-0") : partitions,
                 context.roles().brokers(),
-                broker -> new ReplicaConnection(
-                        new BrokerEndpoint(
-                                context.cluster().directAddress(broker),
-                                context.cluster().security()),
-                        "",
-                        FETCH_TIMEOUT));
+                broker -> new ReplicaConnection(context.cluster().directEndpoint(broker), "", FETCH_TIMEOUT));
         return Optional.of(new CleanInjection(context, removed));
     }
 

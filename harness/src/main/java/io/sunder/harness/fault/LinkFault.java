@@ -8,6 +8,8 @@ import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.target.NodeLayout.Purpose;
+import io.sunder.harness.target.Security;
 import io.sunder.harness.target.Target.Replication;
 import io.sunder.harness.yaml.ChoiceSyntax;
 import io.sunder.harness.yaml.MappingSyntax;
@@ -154,6 +156,18 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
         return (!(links instanceof OfGroup ofGroup) || ofGroup.group().endsAtBrokers())
                 && (!(effect instanceof FrameEffect frames)
                         || RECORD_APIS.contains(frames.filter().api()));
+    }
+
+    /** Returns whether the fault acts on single messages, and TLS hides those of its links. */
+    public boolean isBlindedBy(Security security) {
+        boolean toControllers = links instanceof Between between
+                ? between.to().isController()
+                : !((OfGroup) links).group().endsAtBrokers();
+        boolean ofClients = onClientLinks().equals(Optional.of(this));
+        return effect instanceof FrameEffect
+                && !toControllers
+                && !isOnInstances()
+                && security.encrypts(ofClients ? Purpose.CLIENT : Purpose.INTERNAL);
     }
 
     /** Returns the partition to whose frames the fault is limited. */

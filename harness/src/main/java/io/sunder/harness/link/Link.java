@@ -1,9 +1,9 @@
 package io.sunder.harness.link;
-import java.util.Optional;
 
 import eu.rekawek.toxiproxy.Proxy;
 import io.sunder.harness.toxiproxy.EngineMetrics;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 
 /** One link of the mesh and its proxy. Callers must hold this object's lock to change it. */

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -187,11 +188,11 @@ public final class LinkMesh implements AutoCloseable {
      * Makes the given links rewrite broker addresses in responses, so that their clients keep using them.
      *
      * @param advertised the {@code host:port} that the cluster advertises for each link's broker
+     * @param replacement returns the {@code host:port} under which clients reach a link
      */
-    public void rewriteAdvertisedAddresses(Map<LinkId, String> advertised) {
+    public void rewriteAdvertisedAddresses(Map<LinkId, String> advertised, Function<LinkId, String> replacement) {
         String pairs = advertised.entrySet().stream()
-                .map(each ->
-                        each.getValue() + "=" + format(endpoint(each.getKey()).listen()))
+                .map(each -> each.getValue() + "=" + replacement.apply(each.getKey()))
                 .collect(Collectors.joining(","));
         addFrameToxic(
                 advertised::containsKey,

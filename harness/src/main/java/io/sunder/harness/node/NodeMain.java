@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +35,9 @@ public final class NodeMain {
 
     /** The exit code if the harness has exited. */
     private static final int HARNESS_EXITED = 86;
+
+    /** Stands for a password in an argument, since a node's command is saved in the run directory. */
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(\\w+)}");
 
     private NodeMain() {}
 
@@ -97,7 +101,9 @@ public final class NodeMain {
 
     private static int format(String properties, List<String> formatArguments) throws ReflectiveOperationException {
         List<String> command = new ArrayList<>(List.of("format", "--ignore-formatted", "--config", properties));
-        command.addAll(formatArguments);
+        for (String argument : formatArguments) {
+            command.add(VARIABLE.matcher(argument).replaceAll(found -> System.getenv(found.group(1))));
+        }
         Object code = invoke(
                 "kafka.tools.StorageTool",
                 "execute",

@@ -1,6 +1,7 @@
 package io.sunder.harness.run;
 
 import io.sunder.harness.cluster.BrokerCluster;
+import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.workloads.client.BrokerConnection;
@@ -27,8 +28,7 @@ record Brokers(SortedMap<Integer, BrokerEndpoint> endpoints, List<Integer> nodeI
         SortedMap<Integer, BrokerEndpoint> endpoints = new TreeMap<>();
         cluster.nodes().stream()
                 .filter(Node::isBroker)
-                .forEach(broker -> endpoints.put(
-                        broker.id(), new BrokerEndpoint(cluster.directAddress(broker.id()), cluster.security())));
+                .forEach(broker -> endpoints.put(broker.id(), cluster.directEndpoint(broker.id())));
         boolean onLinks = cluster.target()
                 .file()
                 .filter(file -> !file.topology(1, 1).listens(Node.broker(1), Purpose.DIRECT))
@@ -56,6 +56,11 @@ record Brokers(SortedMap<Integer, BrokerEndpoint> endpoints, List<Integer> nodeI
     OptionalInt number(int nodeId) {
         int number = nodeIds.indexOf(nodeId) + 1;
         return number == 0 ? OptionalInt.empty() : OptionalInt.of(number);
+    }
+
+    /** Returns how a command of the user connects to the brokers directly. */
+    ClientAccess access() {
+        return new ClientAccess(servers, endpoints.get(1).security());
     }
 
     /** Returns the connection properties for an admin client. */

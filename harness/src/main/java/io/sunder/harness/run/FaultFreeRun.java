@@ -64,7 +64,7 @@ final class FaultFreeRun {
         ApplicationInstances instances = ApplicationInstances.create(
                 RunningApplication.spec(application),
                 run.directory().application(),
-                bed::bootstrapServersOfInstance,
+                bed.instanceLinks()::access,
                 (instance, change) -> {},
                 run.console()::progress);
         try (RunningApplication running = new RunningApplication(run, bed, application, instances)) {

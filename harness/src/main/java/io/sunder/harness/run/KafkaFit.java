@@ -13,6 +13,7 @@ import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.KafkaValues;
 import io.sunder.harness.target.QuorumSettings;
+import io.sunder.harness.target.Security;
 import io.sunder.harness.target.Target;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,10 +42,12 @@ final class KafkaFit {
         this.kafka = kafka;
     }
 
-    /** Returns one line for each problem; none if the target is not Apache Kafka, started by Sunder. */
+    /** Returns one line for each problem. */
     static List<String> problems(Scenario scenario, Target target) {
         if (!(target instanceof ApacheKafka kafka)) {
-            return List.of();
+            return scenario.cluster().security().equals(Security.NONE)
+                    ? List.of()
+                    : List.of("its 'security' needs Apache Kafka, started by Sunder");
         }
         KafkaFit fit = new KafkaFit(scenario, new KafkaValues(kafka));
         fit.checkTopicSettings();

@@ -15,7 +15,7 @@ final class RunInstances {
         ApplicationInstances instances = ApplicationInstances.create(
                 spec,
                 run.directory().application(),
-                bed::bootstrapServersOfInstance,
+                bed.instanceLinks()::access,
                 (instance, change) -> {
                     journal.recorder().record(change);
                     if (change.state() == InstanceState.EXITED) {

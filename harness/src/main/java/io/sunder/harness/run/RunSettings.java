@@ -158,6 +158,7 @@ public record RunSettings(
                 .withBrokers(scenario.cluster().brokers())
                 .withControllers(scenario.cluster().controllers())
                 .withProperties(properties)
+                .withSecurity(scenario.cluster().security())
                 .withReadyTimeout(readyTimeout)
                 .withJvmOptions(jvmOptions)
                 .withFaultSupport(faultSupport(scenario));

@@ -122,7 +122,7 @@ final class RunningApplication implements AutoCloseable {
                         run.settings().readyTimeout())
                 .run(
                         input.stream().map(StoredRecord::json).toList(),
-                        bed.brokers().servers(),
+                        bed.brokers().access(),
                         run.stop()::isRequested);
         if (outcome instanceof Failed failed) {
             throw new ListingException(failed.problem(), failed.permanent());

@@ -20,6 +20,7 @@ import io.sunder.harness.simulation.WorkerRequest;
 import io.sunder.harness.simulation.WorkerTuning;
 import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.target.ClusterException;
+import io.sunder.harness.target.Security;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
@@ -110,6 +111,9 @@ public final class SimulatedRun {
         scenario.faults().stream()
                 .filter(spec -> spec.fault() instanceof CommandFault)
                 .forEach(spec -> problems.add("the command of " + TargetFit.describe(spec)));
+        if (!scenario.cluster().security().equals(Security.NONE)) {
+            problems.add("the TLS or SASL of 'security'");
+        }
         if (!(settings.engine() instanceof LinkEngine.Auto || settings.engine() instanceof LinkEngine.Embedded)) {
             problems.add("a real Toxiproxy");
         }
@@ -117,7 +121,7 @@ public final class SimulatedRun {
             throw new ScenarioException(
                     scenario.name(),
                     "cannot be simulated, because a simulation cannot contain " + String.join(", ", problems)
-                            + "; use --runtime process");
+                            + "; use --runtime process or docker");
         }
     }
 

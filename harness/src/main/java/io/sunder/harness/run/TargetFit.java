@@ -2,6 +2,7 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.fault.CombinedNodes;
 import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.LinkFault;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.nemesis.Anchor;
 import io.sunder.harness.nemesis.EventCondition;
@@ -219,7 +220,13 @@ public final class TargetFit {
         }
         Map<String, Integer> features = acceptsFeatures() ? cluster.features() : Map.of();
         var adapted = new ClusterSettings(
-                brokers, cluster.controllers(), properties, cluster.images(), features, cluster.defaults());
+                brokers,
+                cluster.controllers(),
+                properties,
+                cluster.images(),
+                features,
+                cluster.defaults(),
+                cluster.security());
         List<TopicSpec> topics = new ArrayList<>(scenario.topics());
         if (brokers < cluster.brokers()) {
             topics.replaceAll(topic -> topic.withReplicationFactor(Math.min(brokers, topic.replicationFactor())));
@@ -321,6 +328,11 @@ public final class TargetFit {
                 fault.missingStorage(target, LogDirs.of(scenario.cluster().properties()));
         if (storage.isPresent()) {
             return storage;
+        }
+        if (fault instanceof LinkFault onLinks
+                && onLinks.isBlindedBy(scenario.cluster().security())) {
+            return Optional.of(
+                    "links without TLS, because it acts on single messages; a fault on bytes, such as 'stall', works");
         }
         if (fault.linkEffect().isPresent()) {
             if (target.existingCluster().isPresent()

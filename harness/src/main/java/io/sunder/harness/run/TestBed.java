@@ -43,6 +43,7 @@ final class TestBed implements AutoCloseable {
     private final RunContext run;
     private final LinkMesh mesh;
     private final BrokerCluster cluster;
+    private final InstanceLinks instanceLinks;
     private final LogPositions logs;
     private final TraceRecorder trace;
     /** The image of the brokers; empty if they do not run in containers. */
@@ -57,6 +58,7 @@ final class TestBed implements AutoCloseable {
         this.mesh = mesh;
         this.cluster = cluster;
         this.image = image;
+        this.instanceLinks = new InstanceLinks(cluster, mesh);
         LongSupplier clock = run.clock()::nanoTime;
         this.trace = new TraceRecorder(run.settings().isSimulated() ? SimulatedCluster.unobserved(clock) : clock);
         this.logs = new LogPositions(run.directory().path().normalize(), cluster.hosts());
@@ -147,7 +149,7 @@ final class TestBed implements AutoCloseable {
     private void start() {
         run.console().progress("starting the cluster");
         mesh.add(cluster.links());
-        new InstanceLinks(cluster, mesh).add(run.scenario().instances());
+        instanceLinks.add(run.scenario().instances());
         if (run.scenario().limits().traceMb() > 0) {
             trace.start(
                     mesh,
@@ -259,9 +261,8 @@ final class TestBed implements AutoCloseable {
         }
     }
 
-    /** Returns the bootstrap servers of the application's instance with a number. */
-    String bootstrapServersOfInstance(int number) {
-        return new InstanceLinks(cluster, mesh).bootstrapServers(number);
+    InstanceLinks instanceLinks() {
+        return instanceLinks;
     }
 
     void attach(ApplicationInstances running) {
@@ -300,6 +301,7 @@ final class TestBed implements AutoCloseable {
     @Override
     public void close() {
         trace.close();
+        instanceLinks.close();
         run.console().progress("stopping the cluster");
         // Engines in containers stop with the cluster, so the mesh must be closed first.
         boolean meshFirst = image.isPresent();

@@ -9,6 +9,7 @@ import io.sunder.harness.nemesis.NemesisKind;
 import io.sunder.harness.nemesis.NemesisSpec;
 import io.sunder.harness.nemesis.RandomSchedule;
 import io.sunder.harness.target.Node;
+import io.sunder.harness.target.Security;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.history.Claim;
@@ -65,6 +66,7 @@ public record Scenario(
      * @param images overrides of the container images {@code kafka}, {@code target-broker} and {@code toxiproxy}
      * @param features levels of features such as {@code transaction.version}; others keep the release's default
      * @param defaults the settings of the nodes, and also of the clients, where the scenario sets none
+     * @param security the TLS and SASL of the brokers
      */
     public record ClusterSettings(
             int brokers,
@@ -72,11 +74,12 @@ public record Scenario(
             Map<String, String> properties,
             Map<String, String> images,
             Map<String, Integer> features,
-            Defaults defaults) {
+            Defaults defaults,
+            Security security) {
         /** Creates settings with the release's default feature levels, and with Sunder's timeouts. */
         public ClusterSettings(
                 int brokers, int controllers, Map<String, String> properties, Map<String, String> images) {
-            this(brokers, controllers, properties, images, Map.of(), Defaults.SUNDER);
+            this(brokers, controllers, properties, images, Map.of(), Defaults.SUNDER, Security.NONE);
         }
 
         public ClusterSettings {
@@ -98,7 +101,7 @@ public record Scenario(
 
         /** Returns a copy with another number of controllers. */
         public ClusterSettings withControllers(int count) {
-            return new ClusterSettings(brokers, count, properties, images, features, defaults);
+            return new ClusterSettings(brokers, count, properties, images, features, defaults, security);
         }
 
         /** Returns the internal topics that the nodes use, followed by those of a workload's coordinators. */
@@ -109,19 +112,24 @@ public record Scenario(
 
         /** Returns a copy with another number of brokers. */
         public ClusterSettings withBrokers(int count) {
-            return new ClusterSettings(count, controllers, properties, images, features, defaults);
+            return new ClusterSettings(count, controllers, properties, images, features, defaults, security);
         }
 
         /** Returns a copy with the level of one feature. */
         public ClusterSettings withFeature(String name, int level) {
             Map<String, Integer> levels = new HashMap<>(features);
             levels.put(name, level);
-            return new ClusterSettings(brokers, controllers, properties, images, levels, defaults);
+            return new ClusterSettings(brokers, controllers, properties, images, levels, defaults, security);
+        }
+
+        /** Returns a copy with other TLS and SASL. */
+        public ClusterSettings withSecurity(Security chosen) {
+            return new ClusterSettings(brokers, controllers, properties, images, features, defaults, chosen);
         }
 
         /** Returns a copy with other node properties. */
         public ClusterSettings withProperties(Map<String, String> newProperties) {
-            return new ClusterSettings(brokers, controllers, newProperties, images, features, defaults);
+            return new ClusterSettings(brokers, controllers, newProperties, images, features, defaults, security);
         }
 
         /** Returns a copy with additional node properties, which override those of the same name. */

@@ -5,6 +5,7 @@ import io.sunder.harness.nemesis.NemesisSpec;
 import io.sunder.harness.nemesis.ScheduleReader;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
+import io.sunder.harness.target.Security;
 import io.sunder.harness.target.Topology;
 import io.sunder.harness.yaml.ParseErrors;
 import io.sunder.harness.yaml.ScenarioException;
@@ -156,7 +157,16 @@ public final class ScenarioFile {
                 properties,
                 errors.read(() -> strings(file.find("images"))).orElse(Map.of()),
                 errors.read(() -> features(file)).orElse(Map.of()),
-                errors.read(() -> file.constant("defaults", Defaults.class)).orElse(Defaults.SUNDER));
+                errors.read(() -> file.constant("defaults", Defaults.class)).orElse(Defaults.SUNDER),
+                errors.read(() -> security(file)).orElse(Security.NONE));
+    }
+
+    private static Security security(Entries file) {
+        return file.find("security")
+                .map(ScenarioSyntax.SECURITY::entries)
+                .map(keys -> new Security(
+                        keys.constant("tls", Security.Tls.class), keys.constant("sasl", Security.Sasl.class)))
+                .orElse(Security.NONE);
     }
 
     private static Map<String, String> properties(Entries file) {

@@ -6,6 +6,7 @@ import io.sunder.harness.nemesis.NemesisSpec;
 import io.sunder.harness.nemesis.ScheduleReader;
 import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.BuiltInBroker;
+import io.sunder.harness.target.Security;
 import io.sunder.harness.target.TargetFile;
 import io.sunder.harness.yaml.ChoiceSyntax;
 import io.sunder.harness.yaml.DictionarySyntax;
@@ -48,6 +49,20 @@ public final class ScenarioSyntax {
             key("target-broker", IMAGE, "The image of the built-in broker."),
             key("toxiproxy", IMAGE, "The image of Toxiproxy."));
 
+    static final MappingSyntax SECURITY = MappingSyntax.of(
+            key(
+                            "tls",
+                            ScalarSyntax.constants(Security.Tls.class, "is not a choice of listeners"),
+                            "The connections that use TLS: those of clients, or also those between brokers.")
+                    .orElse(Security.Tls.NONE)
+                    .withSynonyms("ssl"),
+            key(
+                            "sasl",
+                            ScalarSyntax.constants(Security.Sasl.class, "is not a SASL mechanism"),
+                            "The mechanism with which clients and brokers authenticate.")
+                    .orElse(Security.Sasl.NONE)
+                    .withSynonyms("mechanism"));
+
     static final MappingSyntax FILE = MappingSyntax.of(
             key("name", NAME, "The scenario's name, and that of the directory that holds its runs.")
                     .required(),
@@ -78,6 +93,8 @@ public final class ScenarioSyntax {
                     "features",
                     DictionarySyntax.of(ScalarSyntax.integer(0, Short.MAX_VALUE)),
                     "Feature levels of Kafka, as in {transaction.version: 1}."),
+            key("security", SECURITY, "TLS and SASL, with a generated certificate and passwords.")
+                    .withSynonyms("tls", "ssl", "sasl"),
             key("images", IMAGES, "The images for --runtime docker."),
             key(
                     "topics",

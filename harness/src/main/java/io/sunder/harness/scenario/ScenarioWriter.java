@@ -2,6 +2,7 @@ package io.sunder.harness.scenario;
 
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
+import io.sunder.harness.target.Security;
 import io.sunder.harness.yaml.YamlMapping;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,29 +65,55 @@ public final class ScenarioWriter {
         ClusterSettings cluster = scenario.cluster();
         Limits limits = scenario.limits();
         return YamlMapping.of(
-                "name", scenario.name(),
-                "about", YamlMapping.unless("", scenario.about()),
-                "target", scenario.target(),
-                "brokers", cluster.brokers(),
-                "controllers", cluster.controllers(),
-                "defaults", YamlMapping.unless(Defaults.SUNDER, cluster.defaults()),
-                "properties", sorted(cluster.properties()),
-                "images", sorted(cluster.images()),
-                "features", sorted(cluster.features()),
-                "topics", scenario.topics().stream().map(TopicSpec::entries).toList(),
-                "workload", WorkloadParser.entries(scenario.workload()),
-                "time-limit", limits.time(),
-                "after-last-heal", limits.afterLastHeal(),
-                "recovery-limit", limits.recovery(),
-                "min-acknowledged", limits.minAcknowledged(),
-                "unavailable-limit", limits.unavailable(),
-                "max-unavailable", limits.maxUnavailable(),
-                "trace-limit-mb", YamlMapping.unless(Scenario.Limits.DEFAULT_TRACE_MB, limits.traceMb()),
-                "seed", scenario.seed(),
-                "claim", Optional.of(scenario.claim().words()).filter(words -> !words.isEmpty()),
-                "faults", faults,
-                "nemesis", scenario.nemesis().map(nemesis -> nemesis.yaml()),
-                "expect", scenario.expected().toYaml());
+                "name",
+                scenario.name(),
+                "about",
+                YamlMapping.unless("", scenario.about()),
+                "target",
+                scenario.target(),
+                "brokers",
+                cluster.brokers(),
+                "controllers",
+                cluster.controllers(),
+                "defaults",
+                YamlMapping.unless(Defaults.SUNDER, cluster.defaults()),
+                "properties",
+                sorted(cluster.properties()),
+                "security",
+                YamlMapping.unless(Security.NONE, cluster.security())
+                        .map(security -> YamlMapping.of("tls", security.tls(), "sasl", security.sasl())),
+                "images",
+                sorted(cluster.images()),
+                "features",
+                sorted(cluster.features()),
+                "topics",
+                scenario.topics().stream().map(TopicSpec::entries).toList(),
+                "workload",
+                WorkloadParser.entries(scenario.workload()),
+                "time-limit",
+                limits.time(),
+                "after-last-heal",
+                limits.afterLastHeal(),
+                "recovery-limit",
+                limits.recovery(),
+                "min-acknowledged",
+                limits.minAcknowledged(),
+                "unavailable-limit",
+                limits.unavailable(),
+                "max-unavailable",
+                limits.maxUnavailable(),
+                "trace-limit-mb",
+                YamlMapping.unless(Scenario.Limits.DEFAULT_TRACE_MB, limits.traceMb()),
+                "seed",
+                scenario.seed(),
+                "claim",
+                Optional.of(scenario.claim().words()).filter(words -> !words.isEmpty()),
+                "faults",
+                faults,
+                "nemesis",
+                scenario.nemesis().map(nemesis -> nemesis.yaml()),
+                "expect",
+                scenario.expected().toYaml());
     }
 
     /** Sorts the entries so that equal scenarios are written identically. An empty map is omitted. */

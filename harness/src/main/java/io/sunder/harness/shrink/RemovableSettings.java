@@ -6,6 +6,7 @@ import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.harness.target.KafkaConfiguration;
+import io.sunder.harness.target.Security;
 import io.sunder.harness.target.Target;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
@@ -36,7 +37,13 @@ final class RemovableSettings {
                 .removeIf(
                         name -> target.existingCluster().isEmpty() && !name.startsWith(BuiltInBroker.DEFECT_PROPERTY));
         bare = scenario.withCluster(new ClusterSettings(
-                        cluster.brokers(), cluster.controllers(), fixed, cluster.images(), Map.of(), Defaults.KAFKA))
+                        cluster.brokers(),
+                        cluster.controllers(),
+                        fixed,
+                        cluster.images(),
+                        Map.of(),
+                        Defaults.KAFKA,
+                        Security.NONE))
                 .withTopics(scenario.topics().stream()
                         .map(topic -> topic.withConfig(Map.of()))
                         .toList())
@@ -75,6 +82,9 @@ final class RemovableSettings {
         properties.putAll(cluster.properties());
         properties.keySet().removeAll(bare.cluster().properties().keySet());
         properties.forEach((name, value) -> settings.add(to -> to.withProperties(Map.of(name, value))));
+        if (!cluster.security().equals(Security.NONE)) {
+            settings.add(to -> to.withCluster(to.cluster().withSecurity(cluster.security())));
+        }
         new TreeMap<>(cluster.features())
                 .forEach((name, level) ->
                         settings.add(to -> to.withCluster(to.cluster().withFeature(name, level))));

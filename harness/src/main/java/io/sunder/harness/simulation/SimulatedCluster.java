@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
+import io.sunder.harness.cluster.Credentials;
 import io.sunder.harness.cluster.LoopbackAddresses;
 import io.sunder.harness.cluster.MeshCheck;
 import io.sunder.harness.cluster.NodeFiles;
@@ -32,7 +33,7 @@ public final class SimulatedCluster extends BrokerCluster {
     private final List<SimulatedNode> members;
 
     private SimulatedCluster(ClusterSpec spec, Addresses addresses, List<SimulatedNode> members) {
-        super(spec, addresses, members);
+        super(spec, addresses, Credentials.NONE, members);
         this.members = members;
     }
 

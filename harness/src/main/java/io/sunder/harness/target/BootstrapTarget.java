@@ -149,7 +149,7 @@ public record BootstrapTarget(String servers) implements Target {
 
     /** Sunder does not start these nodes, so there is nothing to wait for. */
     @Override
-    public Optional<NotReady> checkReady(Collection<Node> nodes, Function<Node, InetSocketAddress> listener) {
+    public Optional<NotReady> checkReady(Collection<Node> nodes, Function<Node, BrokerEndpoint> listener) {
         return Optional.empty();
     }
 

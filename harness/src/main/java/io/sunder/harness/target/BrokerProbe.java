@@ -43,7 +43,7 @@ public record BrokerProbe(BrokerEndpoint endpoint, int timeoutMs) {
      * Checks that every broker lists all brokers as unfenced, and that every controller participates in the quorum. A
      * broker that lists itself is serving, because it opens its listeners only after it is unfenced.
      */
-    static Optional<Target.NotReady> checkReady(Collection<Node> nodes, Function<Node, InetSocketAddress> listener) {
+    static Optional<Target.NotReady> checkReady(Collection<Node> nodes, Function<Node, BrokerEndpoint> listener) {
         Function<Node, BrokerProbe> probe = node -> new BrokerProbe(listener.apply(node), REQUEST_TIMEOUT_MS);
         List<Node> brokers = nodes.stream().filter(Node::isBroker).toList();
         Optional<Target.NotReady> broker = checkBrokers(brokers, listener, probe.andThen(BrokerProbe::knownBrokers));
@@ -70,7 +70,7 @@ public record BrokerProbe(BrokerEndpoint endpoint, int timeoutMs) {
     /** Blames a broker that is not serving, if any, and otherwise one whose metadata lacks other brokers. */
     static Optional<Target.NotReady> checkBrokers(
             List<Node> brokers,
-            Function<Node, InetSocketAddress> listener,
+            Function<Node, BrokerEndpoint> listener,
             Function<Node, Optional<Set<Integer>>> knownBy) {
         Set<Integer> all = ids(brokers, Node::isBroker);
         Optional<Target.NotReady> behind = Optional.empty();

@@ -2,7 +2,7 @@ package io.sunder.harness.target;
 
 import io.sunder.harness.metadata.MetadataDecoder;
 import io.sunder.harness.target.Target.NotReady;
-import java.net.InetSocketAddress;
+import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -140,7 +140,7 @@ public interface JvmTarget extends Target {
     }
 
     @Override
-    default Optional<NotReady> checkReady(Collection<Node> nodes, Function<Node, InetSocketAddress> listener) {
+    default Optional<NotReady> checkReady(Collection<Node> nodes, Function<Node, BrokerEndpoint> listener) {
         return BrokerProbe.checkReady(nodes, listener);
     }
 }

@@ -170,7 +170,7 @@ public final class KafkaConfiguration {
     }
 
     /** Formats properties for {@link java.util.Properties#load}. {@code Properties.store} would add a timestamp. */
-    static String text(Map<String, String> properties) {
+    public static String text(Map<String, String> properties) {
         StringBuilder lines = new StringBuilder();
         properties.forEach((key, value) -> lines.append(escaped(key, true))
                 .append('=')

@@ -2,7 +2,7 @@ package io.sunder.harness.target;
 
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.Suggestion;
-import java.net.InetSocketAddress;
+import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
@@ -147,7 +147,7 @@ public interface Target {
      * @param listener returns the address at which to query a broker
      * @return the unmet condition; empty if the nodes are ready
      */
-    Optional<NotReady> checkReady(Collection<Node> nodes, Function<Node, InetSocketAddress> listener);
+    Optional<NotReady> checkReady(Collection<Node> nodes, Function<Node, BrokerEndpoint> listener);
 
     /** Throws {@link ClusterException} if the target does not support this number of controllers. */
     default void requireControllers(int count) {}

@@ -248,7 +248,7 @@ public final class TargetFile implements Target {
 
     /** Brokers that share only a service need not list each other. */
     @Override
-    public Optional<NotReady> checkReady(Collection<Node> nodes, Function<Node, InetSocketAddress> listener) {
+    public Optional<NotReady> checkReady(Collection<Node> nodes, Function<Node, BrokerEndpoint> listener) {
         List<Node> brokers = nodes.stream().filter(Node::isBroker).toList();
         int expected =
                 topology(brokers.size(), 1).hasLinksTo(Node.Role.BROKER, Node.Role.CONTROLLER) ? brokers.size() : 1;
@@ -262,7 +262,7 @@ public final class TargetFile implements Target {
                             broker, broker + " lists the brokers " + known + ", and " + expected + " were expected"));
                 }
             } catch (IOException e) {
-                String reason = broker + " does not respond to Metadata at " + text(listener.apply(broker)) + " ("
+                String reason = broker + " does not respond to Metadata at " + listener.apply(broker) + " ("
                         + e.getMessage() + "); does " + source + " make it listen on ${address} and its port?";
                 return Optional.of(new NotReady(broker, reason));
             }

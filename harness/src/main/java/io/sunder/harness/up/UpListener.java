@@ -1,5 +1,6 @@
 package io.sunder.harness.up;
 
+import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.cluster.OrphanGuard;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.report.Console;
@@ -10,6 +11,7 @@ import io.sunder.harness.run.RunListener;
 import io.sunder.harness.run.RunListener.LiveRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.target.KafkaConfiguration;
 import io.sunder.harness.target.Node;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
@@ -18,6 +20,7 @@ import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
 import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 
 /**
  * Keeps a run alive until the user's command exits or {@code quit} is entered. The scenario's topics belong to the
@@ -51,6 +55,10 @@ public final class UpListener implements RunListener, AutoCloseable {
 
     private Optional<RunDirectory> directory = Optional.empty();
     private Optional<Parts> parts = Optional.empty();
+
+    /** A private file outside the run directory, with the properties for TLS and SASL. */
+    private volatile Optional<Path> clientConfig = Optional.empty();
+
     private Optional<Process> process = Optional.empty();
     private Optional<OrphanGuard> guard = Optional.empty();
     private Optional<CommandPrompt> prompt = Optional.empty();
@@ -127,6 +135,13 @@ public final class UpListener implements RunListener, AutoCloseable {
                 + userScenario.topics().stream().map(TopicSpec::name).collect(Collectors.joining(", "))
                 + " for you; Sunder's clients use " + COPY_PREFIX + "*");
         try {
+            ClientAccess access = new ClientAccess(
+                    live.cluster().bootstrapServers(), live.cluster().security());
+            if (!access.security().isEmpty()) {
+                clientConfig = Optional.of(Files.createTempFile("sunder-client", ".properties"));
+                Files.writeString(clientConfig.get(), KafkaConfiguration.text(access.properties()));
+                console.print("security  the properties for your clients are in " + clientConfig.get());
+            }
             AppendedEvents events = new AppendedEvents(appended, userScenario.partitions(), live.history(), clock);
             parts = Optional.of(new Parts(live, commands, new ControlSocket(runPath, commands::execute), events));
             if (command.isEmpty()) {
@@ -137,7 +152,8 @@ public final class UpListener implements RunListener, AutoCloseable {
                 console.print("command   " + SecretSettings.maskedText(String.join(" ", command)));
                 ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
                 Map<String, String> environment = builder.environment();
-                environment.put("SUNDER_BOOTSTRAP", live.cluster().bootstrapServers());
+                environment.putAll(access.environment());
+                clientConfig.ifPresent(file -> environment.put("SUNDER_CLIENT_CONFIG", file.toString()));
                 environment.put("SUNDER_HISTORY", appended.toString());
                 environment.put("SUNDER_RUN", runPath.toString());
                 guard = Optional.of(new OrphanGuard(runPath.toAbsolutePath().toString()));
@@ -260,6 +276,7 @@ public final class UpListener implements RunListener, AutoCloseable {
     public void close() {
         prompt.ifPresent(CommandPrompt::close);
         terminateCommand();
+        clientConfig.ifPresent(file -> FileUtils.deleteQuietly(file.toFile()));
         parts.ifPresent(current -> {
             current.socket().close();
             current.events().close();

@@ -2,6 +2,7 @@ package io.sunder.harness.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.cluster.ProcessIdentity;
 import io.sunder.harness.cluster.ProcessSession;
@@ -40,7 +41,7 @@ class ApplicationInstancesTest {
         ApplicationInstances instances = ApplicationInstances.create(
                 spec,
                 directory,
-                number -> "host:" + number,
+                number -> new ClientAccess("host:" + number, Map.of()),
                 (instance, change) -> changes.add(change.state()),
                 step -> {});
         created.add(instances);

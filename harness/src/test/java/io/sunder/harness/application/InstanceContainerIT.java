@@ -2,6 +2,7 @@ package io.sunder.harness.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.docker.DockerDaemon;
 import io.sunder.harness.docker.ImageFinder;
@@ -33,8 +34,8 @@ class InstanceContainerIT {
                 .find(ImageRequest.of(JvmTarget.parse("kafka"), ImageSettings.of(System.getenv())), note -> {})
                 .nodes();
         var spec = new InstanceSpec(Optional.of(COMMAND), Optional.of(image), Map.of(), 1, directory);
-        try (ApplicationInstances instances =
-                ApplicationInstances.create(spec, directory, number -> "host:1", (one, change) -> {}, step -> {})) {
+        try (ApplicationInstances instances = ApplicationInstances.create(
+                spec, directory, number -> new ClientAccess("host:1", Map.of()), (one, change) -> {}, step -> {})) {
             Instance instance = instances.get(1);
             Path ticks = instances.data().resolve("ticks");
             instances.start();

@@ -81,7 +81,18 @@ class ReplayIT {
 
     /** Interrupts the shrinking at its first smaller scenario, so that the test needs no time budget. */
     private void assertShrinks(Path original) throws IOException, InterruptedException {
-        String[] command = {"shrink", original.toString(), "--anomaly", ANOMALY, "--times", "3", "--folder", "small"};
+        String[] command = {
+            "shrink",
+            original.toString(),
+            "--anomaly",
+            ANOMALY,
+            "--times",
+            "3",
+            "--folder",
+            "small",
+            "--runtime",
+            "process"
+        };
         try (SunderProcess sunder = SunderProcess.start(folder, command)) {
             await().atMost(Duration.ofMinutes(10))
                     .until(() -> shrunkFaults().size() == 2 || !sunder.handle().isAlive());

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 class ContainerSetupTest {
     private static String script(String target, String userOption, boolean clocked) {
         NodeLayout place = new NodeLayout(Node.broker(1), "/data", "10.0.0.2", List.of(), List.of(), 1);
-        return ContainerSetup.script(JvmTarget.parse(target), place, Map.of(), "abc", List.of(userOption), clocked);
+        JvmTarget program = JvmTarget.parse(target);
+        return ContainerSetup.script(
+                program, place, program.formatArguments(place, Map.of(), "abc"), List.of(userOption), clocked);
     }
 
     @Test

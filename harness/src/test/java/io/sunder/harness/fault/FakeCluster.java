@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.cluster.Credentials;
 import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.cluster.Incarnation;
 import io.sunder.harness.cluster.LoopbackAddresses;
@@ -35,7 +36,7 @@ public final class FakeCluster extends BrokerCluster {
                     new ClusterSpec.FaultSupport(List.of(Target.parse("kafka:4.4.0")), OptionalLong.empty(), true));
 
     public FakeCluster() {
-        super(SPEC, new LoopbackAddresses(2, 9092, Topology.ofKafka(List.of())), List.of());
+        super(SPEC, new LoopbackAddresses(2, 9092, Topology.ofKafka(List.of())), Credentials.NONE, List.of());
     }
 
     final Map<Integer, NodeState> states = new ConcurrentHashMap<>(

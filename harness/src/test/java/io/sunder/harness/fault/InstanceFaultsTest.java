@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sunder.harness.application.ApplicationInstances;
 import io.sunder.harness.application.Instance;
 import io.sunder.harness.application.InstanceSpec;
+import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
@@ -45,8 +46,8 @@ class InstanceFaultsTest {
     void aFaultChangesOneInstanceUntilItsHeal(String kind, String witness, @TempDir Path directory) {
         var spec = new InstanceSpec(Optional.of("exec sleep 600"), Optional.empty(), Map.of(), 2, directory);
         try (LinkMesh mesh = LinkMesh.embedded();
-                var instances =
-                        ApplicationInstances.create(spec, directory, n -> "", (one, change) -> {}, step -> {})) {
+                var instances = ApplicationInstances.create(
+                        spec, directory, n -> new ClientAccess("", Map.of()), (one, change) -> {}, step -> {})) {
             instances.start();
             FaultContext context = new FaultFixture().on(mesh).withInstances(instances::all);
             Injection injection = FaultFixture.prepare(context, read(kind + ": instance(2)"));

@@ -34,6 +34,10 @@ class TargetFitTest {
             kafka         | properties: {process.roles: 'broker,controller'}, faults: [{when: {event: election}, kill: 1}] | on combined nodes
             target-broker | workload: {name: txn, epochs-left: 1}  | 'epochs-left' needs two brokers of Apache Kafka
             kafka         | workload: {name: txn, epochs-left: 1}, properties: {transactional.id.expiration.ms: 900} | 'epochs-left' needs
+            target-broker | security: {sasl: plain}                | 'security' needs Apache Kafka
+            kafka         | security: {tls: clients}, faults: [{at: 1s, drop: {link: client-to-1, api: Produce, message: request}}] | needs links without TLS
+            kafka         | security: {tls: all}, faults: [{at: 1s, drop: {link: 2-to-1, api: Fetch, message: request}}] | needs links without TLS
+            kafka         | racks: [a, b], faults: [{at: 1s, kill: rack(c)}] | needs the node rack(c)
             tansu         | brokers: 3                             | the target supports at most 1
             kafka         | topics: [{name: t, existing: true}]       | require an existing cluster
             bootstrap:b:1 | faults: [{at: 1s, kill: 1}]            | needs a cluster started by Sunder
@@ -53,6 +57,14 @@ class TargetFitTest {
         String rest = "properties: {process.roles: 'broker,controller'}, faults: [{when: {event: %s}, kill: 1}]";
 
         new TargetFit(scenario("kafka", rest.formatted(event))).require();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"clients, 2-to-1, Fetch", "all, 2-to-101, AlterPartition"})
+    void aFaultOnMessagesIsAcceptedOnLinksWithoutTls(String tls, String link, String api) {
+        String rest = "security: {tls: %s}, faults: [{at: 1s, drop: {link: %s, api: %s, message: request}}]";
+
+        new TargetFit(scenario("kafka", rest.formatted(tls, link, api))).require();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.sunder.harness.target;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ class BrokerProbeTest {
     private static Optional<Integer> blamed(Map<Integer, Set<Integer>> metadata) {
         return BrokerProbe.checkBrokers(
                         List.of(Node.broker(1), Node.broker(2)),
-                        node -> new InetSocketAddress(9092),
+                        node -> BrokerEndpoint.plain(new InetSocketAddress(9092)),
                         node -> Optional.ofNullable(metadata.get(node.id())))
                 .map(missing -> missing.node().id());
     }

@@ -1,7 +1,10 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.fault.Roles;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 
 /** A read-only view of the cluster under test. Use {@link Nemesis} and {@link Links} to inject faults. */
@@ -31,6 +34,12 @@ public final class Cluster {
      */
     public String bootstrapServers() throws InterruptedException {
         return run.bootstrapServers();
+    }
+
+    /** Returns {@link #bootstrapServers} as a client property, with those that the scenario's {@code security} requires. */
+    public Map<String, Object> clientProperties() throws InterruptedException {
+        return new HashMap<>(
+                new ClientAccess(bootstrapServers(), run.live().cluster().security()).properties());
     }
 
     /** Returns the broker ids. */

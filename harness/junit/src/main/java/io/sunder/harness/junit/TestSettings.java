@@ -129,15 +129,7 @@ final class TestSettings {
     }
 
     private static ClusterSettings withBrokers(ClusterSettings cluster, int brokers) {
-        return brokers == 0
-                ? cluster
-                : new ClusterSettings(
-                        brokers,
-                        cluster.controllers(),
-                        cluster.properties(),
-                        cluster.images(),
-                        cluster.features(),
-                        cluster.defaults());
+        return brokers == 0 ? cluster : cluster.withBrokers(brokers);
     }
 
     /** Returns a method's name with its enclosing classes, such as {@code OrdersTest.WithAcksOne.losesNothing}. */
