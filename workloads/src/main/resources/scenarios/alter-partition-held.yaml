@@ -2,7 +2,7 @@ name: alter-partition-held
 about: >
   An AlterPartition request is held for 10 s. A follower stops fetching, and the leader's request to shrink the ISR does
   not reach the controller. Until it does, the high watermark must not pass that follower, so writes with acks=all wait.
-  Nothing may be lost. Needs the embedded link engine.
+  Nothing may be lost.
 target: kafka:4.4.0
 topics:
   - name: orders

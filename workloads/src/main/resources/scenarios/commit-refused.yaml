@@ -1,7 +1,7 @@
 name: commit-refused
 about: >
   Three EndTxn requests fail with INVALID_TXN_STATE and never reach the coordinator. Their producers fail, and the
-  replacement producers abort the open transactions. No consumer may see a part of them. Needs the embedded link engine.
+  replacement producers abort the open transactions. No consumer may see a part of them.
 target: kafka:4.4.0
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}

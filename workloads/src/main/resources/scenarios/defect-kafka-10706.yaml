@@ -3,7 +3,7 @@ about: >
   Two elections happen with no record between them. Broker 2 is elected and receives no writes, then broker 1 is elected
   again. Broker 2 has no records to truncate, but must still remove its own epoch from its epoch cache. If it does not
   (KAFKA-10706), it gets the same diverging epoch forever, and all writes wait until it leaves the ISR. No safety
-  guarantee is violated; the outage exceeds max-unavailable. Needs the embedded link engine.
+  guarantee is violated; the outage exceeds max-unavailable.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}]
 properties: {replica.lag.time.max.ms: 12000}

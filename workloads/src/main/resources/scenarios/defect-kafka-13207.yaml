@@ -3,8 +3,7 @@ about: >
   A fetch response that requires truncation arrives after the follower has become leader. Broker 2 is elected and
   appends records that no follower fetches. Broker 1 is elected, and its first response to broker 2, with the diverging
   epoch, is held. Broker 2 is elected again and commits its old and new records; then the held response arrives. A
-  fetcher that does not check that it still owns the partition (KAFKA-13207) truncates the leader's log. Needs the
-  embedded link engine.
+  fetcher that does not check that it still owns the partition (KAFKA-13207) truncates the leader's log.
 target: target-broker
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}

@@ -3,8 +3,7 @@ about: >
   A follower misses two elections. Brokers 1 and 2 have records that broker 3 lacks. Broker 3 is elected, and broker 1
   truncates and replicates other records. Broker 2 receives no metadata and leaves the ISR. Broker 1 is elected again,
   now with a longer log than broker 2. A leader that serves fetches from an old epoch (KAFKA-6880, fixed by KIP-320)
-  lets broker 2 continue from its log end, so the middle of its log diverges. Finally broker 2 is elected. Needs the
-  embedded link engine.
+  lets broker 2 continue from its log end, so the middle of its log diverges. Finally broker 2 is elected.
 target: target-broker
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}

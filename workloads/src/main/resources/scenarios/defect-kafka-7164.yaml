@@ -3,7 +3,7 @@ about: >
   A follower sees the same leader again, two epochs later. Brokers 1 and 2 have records that broker 3 lacks. Broker 3 is
   elected; broker 1 truncates, replicates other records and is elected again, now with a longer log than broker 2.
   Broker 2 learns of both elections at once. A follower that truncates only when the leader's id changes (KAFKA-7164)
-  keeps its divergent records and appends after them. Finally broker 2 is elected. Needs the embedded link engine.
+  keeps its divergent records and appends after them. Finally broker 2 is elected.
 target: target-broker
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}

@@ -4,7 +4,7 @@ about: >
   its high watermark, and appends more that no follower fetches. Broker 1 is elected again and receives no writes. A
   leader that caches its epoch only with its first record (KAFKA-7415) cannot return the end offset of broker 2's epoch.
   Broker 2 then truncates to its high watermark, which drops acknowledged records, and is elected when broker 1 is
-  killed. Needs the embedded link engine.
+  killed.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}]
 # All replicas stay in the ISR, so that any can be elected. The fetch whose response is dropped must not time out.

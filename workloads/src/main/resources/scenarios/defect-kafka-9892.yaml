@@ -2,7 +2,7 @@ name: defect-kafka-9892
 about: >
   Producer state must survive a broker restart. Produce responses are dropped while a follower is killed, restarts and
   is elected. The producers then retry batches that the first leader had appended. A broker that does not rebuild its
-  producer state on startup (KAFKA-9892) appends them a second time. Needs the embedded link engine.
+  producer state on startup (KAFKA-9892) appends them a second time.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 # The request timeout outlasts the follower's restart, so that no producer retries before it is elected.

@@ -4,7 +4,6 @@ about: >
   a second one and broker 1 leads a third, with broker 3 in the ISR and broker 2 outside it. A leader that checks only
   the epoch of the fetcher's last record (the rejected first design of KIP-320) counts these fetches and acknowledges
   writes. Broker 3 then learns of the second epoch, truncates against broker 2, and is elected when broker 1 is killed.
-  Needs the embedded link engine.
 target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}]
 # Delayed responses must not time out.

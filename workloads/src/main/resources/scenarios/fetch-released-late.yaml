@@ -2,7 +2,7 @@ name: fetch-released-late
 about: >
   A Fetch response arrives after its follower became leader. A leader is paused, is replaced, and returns as a follower.
   Its return to the ISR is delayed until a Fetch response to it is held. The controller makes it leader again, as the
-  preferred replica. Then the old response arrives. Needs the embedded link engine.
+  preferred replica. Then the old response arrives.
 target: kafka:4.4.0
 brokers: 2
 topics:

@@ -1,7 +1,7 @@
 name: metadata-withheld
 about: >
   A follower gets no metadata for 10 s, and misses an election. Its fetches from the leader continue. Meanwhile the
-  leader is paused and replaced. Nothing may be lost. Needs the embedded link engine.
+  leader is paused and replaced. Nothing may be lost.
 target: kafka:4.4.0
 topics:
   - name: orders

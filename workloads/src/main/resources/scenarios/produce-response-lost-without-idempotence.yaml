@@ -1,7 +1,6 @@
 name: produce-response-lost-without-idempotence
 about: >
   Produce responses are lost, so producers without idempotence write duplicates. The duplicates are found, and allowed.
-  Needs the embedded link engine.
 target: kafka:4.4.0
 topics:
   - name: orders

@@ -1,7 +1,6 @@
 name: produce-response-lost
 about: >
-  Produce responses are lost, so idempotent producers retry. No record may be written twice. Needs the embedded link
-  engine.
+  Produce responses are lost, so idempotent producers retry. No record may be written twice.
 target: kafka:4.4.0
 topics:
   - name: orders
