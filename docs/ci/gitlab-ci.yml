@@ -19,7 +19,7 @@ variables:
   timeout: 3h
   script:
     - |
-      if [ ! -x "$SUNDER_FOLDER/sunder" ]; then
+      if [ "$SUNDER_FOLDER" = sunder-source ]; then
         git init -q "$SUNDER_FOLDER"
         git -C "$SUNDER_FOLDER" fetch -q --depth 1 "${SUNDER_REPOSITORY:?set this variable}" "${SUNDER_REF:?set this variable}"
         git -C "$SUNDER_FOLDER" checkout -q FETCH_HEAD
@@ -36,7 +36,8 @@ variables:
     exit_codes: [2]
   cache:
     key: $CI_JOB_NAME_SLUG
-    paths: [.sunder]
+    # Sunder is built again only if SUNDER_REF has changed.
+    paths: [.sunder, sunder-source]
     when: always
   artifacts:
     when: always
@@ -46,8 +47,13 @@ variables:
 
 sunder-campaign:
   extends: .sunder
+  # Containers need a privileged runner. Without one, delete the service and the last three variables.
+  services: [docker:dind]
   variables:
     SUNDER_COMMAND: campaign
+    SUNDER_RUNTIME: docker
+    DOCKER_HOST: tcp://docker:2375
+    DOCKER_TLS_CERTDIR: ""
 
 sunder-hunt:
   extends: .sunder
