@@ -93,30 +93,34 @@ final class ShrinkCommand implements Callable<Integer> {
             TimeBudget time = new TimeBudget(budget);
             Optional<ShrinkTask> simulated = task.run().runtime() != RuntimeKind.SIMULATION
                             && options.runtime.choice().runtime().isEmpty()
+                            && (fresh.enabled || !task.hasStartedIn(directory))
                     ? task.inSimulation()
                     : Optional.empty();
             if (simulated.isPresent()) {
                 console.print("          in simulation first; with --runtime, the search stays on real nodes");
                 SimulatedRun.prepare(console);
-                ShrinkDirectory sibling = new ShrinkDirectory(
-                        directory.path().resolveSibling(directory.path().getFileName() + "-simulated"));
-                ShrinkReport report = shrink(simulated.get(), runner, sibling, time, console);
+                console.progress("running the first trial");
+                ShrinkReport report =
+                        simulated.get().shrink(runner, directory, fresh.enabled, time, new ShrinkProgress(console));
                 if (report.history().isPresent()) {
                     console.progress("confirming the result on real nodes");
-                    Proportion rate = task.confirm(report.result().smallest().orElseThrow(), runner, sibling);
-                    return conclude(report, sibling, Optional.of(rate), console);
+                    Proportion rate = task.confirm(report.result().smallest().orElseThrow(), runner, directory);
+                    return conclude(
+                            task.withConfirmation(report, rate, directory), directory, Optional.of(rate), console);
+                }
+                if (runner.isStopped()) {
+                    return conclude(report, directory, Optional.empty(), console);
                 }
                 console.print("          not shown in simulation; searching on real nodes");
             }
-            return conclude(shrink(task, runner, directory, time, console), directory, Optional.empty(), console);
+            console.progress("running the first trial");
+            boolean anew = fresh.enabled || simulated.isPresent();
+            return conclude(
+                    task.shrink(runner, directory, anew, time, new ShrinkProgress(console)),
+                    directory,
+                    Optional.empty(),
+                    console);
         }
-    }
-
-    private ShrinkReport shrink(
-            ShrinkTask task, TrialRunner runner, ShrinkDirectory directory, TimeBudget time, Console console)
-            throws InterruptedException {
-        console.progress("running the first trial");
-        return task.shrink(runner, directory, fresh.enabled, time, new ShrinkProgress(console));
     }
 
     /** Prints the result, and returns the exit code. {@code onRealNodes} is how often a simulated result showed there. */
@@ -129,7 +133,7 @@ final class ShrinkCommand implements Callable<Integer> {
                 .filter(rate -> rate.hits() == 0)
                 .map(
                         rate ->
-                                "the smallest scenario shows it only in simulation; with --runtime, the search stays on real nodes")
+                                "the simulated result is not confirmed; with --runtime and --fresh, the search stays on real nodes")
                 .or(report.result()::unfinished);
         TerminalSummary summary = summary(report, unfinished, directory);
         onRealNodes.ifPresent(rate -> summary.add(

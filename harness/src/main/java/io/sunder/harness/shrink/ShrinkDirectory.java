@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -39,6 +40,12 @@ public final class ShrinkDirectory {
 
     public Path path() {
         return path;
+    }
+
+    /** Returns the line that identifies the task whose results the directory has. */
+    Optional<String> task() {
+        return RunException.wrapIo(path + " cannot be used", () -> StateFile.text(path.resolve(TASK)))
+                .map(String::strip);
     }
 
     /** Returns the file with the smallest scenario so far. */
@@ -70,7 +77,7 @@ public final class ShrinkDirectory {
                     Files.deleteIfExists(path.resolve(name));
                 }
             }
-            String earlier = StateFile.text(taskFile).map(String::strip).orElse(task);
+            String earlier = task().orElse(task);
             if (!Files.exists(taskFile) && new ResultFile(path).exists()) {
                 throw new UsageException(path + " has results, but no " + TASK
                         + "; choose another directory with --folder, or start again with --fresh");

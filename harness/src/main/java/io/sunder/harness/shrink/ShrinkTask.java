@@ -85,6 +85,34 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
         return symptom.rate(results);
     }
 
+    /** Adds to a simulated result how often it showed on this task's runtime. If it did, its command becomes this task's. */
+    public ShrinkReport withConfirmation(ShrinkReport simulated, Proportion rate, ShrinkDirectory directory) {
+        ShrinkReport report = rate.hits() == 0
+                ? simulated
+                : new ShrinkReport(
+                        simulated.task(),
+                        simulated.result(),
+                        ShrinkReport.command(
+                                directory.scenario(), run.schedule().run()),
+                        simulated.history());
+        RunDirectory.write(
+                directory.summary(),
+                report.markdown() + "\nOn real nodes, it showed in " + rate.hits() + " of " + rate.trials()
+                        + " runs.\n");
+        return report;
+    }
+
+    /** Returns whether a directory has the results of this very task. */
+    public boolean hasStartedIn(ShrinkDirectory directory) {
+        return directory.task().equals(Optional.of(identity()));
+    }
+
+    private String identity() {
+        return run.directory() + ", " + anomaly.json() + ", " + times + " times" + (exact ? ", exact" : "")
+                + (isSimulated() ? ", in simulation" : "") + ", build "
+                + TestedBuild.of(original()).checksum();
+    }
+
     /** Returns the scenario to start from. */
     public Scenario original() {
         return run.scenario(exact);
@@ -101,11 +129,8 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
             throws InterruptedException {
         DirectoryLock lock = DirectoryLock.acquire(directory.path());
         try (lock) {
-            String build = TestedBuild.of(original()).checksum();
-            directory.open(
-                    run.directory() + ", " + anomaly.json() + ", " + times + " times" + (exact ? ", exact" : "")
-                            + (isSimulated() ? ", in simulation" : "") + ", build " + build,
-                    fresh);
+
+            directory.open(identity(), fresh);
             Path store = new RunStore(directory.path()).root();
             Rerun rerun = candidate ->
                     runner.sample(run.trial(candidate, store).withFollowUp(FollowUp.NONE), runner.executor());
