@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
             "  sunder up                        stays up; type 'kill leader(orders-0)'",
             "  sunder up quickstart -- pytest   a test suite under a scenario's faults",
             "",
-            "The command's environment has SUNDER_BOOTSTRAP, SUNDER_HISTORY and SUNDER_RUN.",
+            "The command's environment has SUNDER_HISTORY, SUNDER_RUN, and an application's variables, such as SUNDER_BOOTSTRAP.",
             "The exit code is 1 if the command fails, otherwise that of the verdict."
         })
 final class UpCommand implements Callable<Integer> {

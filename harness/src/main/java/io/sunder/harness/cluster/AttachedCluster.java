@@ -67,7 +67,7 @@ public final class AttachedCluster extends BrokerCluster {
     }
 
     @Override
-    public void start() {
+    public void start(Runnable checkProxies) {
         if (!links().isEmpty()) {
             mesh.rewriteAdvertisedAddresses(
                     nodes().stream().collect(Collectors.toMap(AttachedCluster::link, this::advertised)),

@@ -134,7 +134,12 @@ public abstract class BrokerCluster implements AutoCloseable {
      * @throws ClusterException if a node exits or the timeout expires. The message names the node and the unmet
      *     condition, and quotes the end of its log. All nodes are killed.
      */
-    public void start() {
+    public final void start() {
+        start(() -> {});
+    }
+
+    /** Like {@link #start()}. If the nodes do not get ready, {@code checkProxies} may throw a better explanation. */
+    public void start(Runnable checkProxies) {
         if (closed) {
             throw new IllegalStateException("the cluster is closed");
         }
@@ -155,18 +160,19 @@ public abstract class BrokerCluster implements AutoCloseable {
                 }
             }
             nodes.values().parallelStream().forEach(ClusterNode::start);
-            awaitReady();
+            awaitReady(checkProxies);
         } catch (RuntimeException e) {
             close();
             throw e;
         }
     }
 
-    private void awaitReady() {
+    private void awaitReady(Runnable checkProxies) {
         try {
             readiness(nodes.values()).await("the cluster is not ready", spec.readyTimeout());
         } catch (NeverReadyException e) {
             // If the link engine has died, report that instead of blaming a node.
+            checkProxies.run();
             requireLinks();
             throw e;
         }

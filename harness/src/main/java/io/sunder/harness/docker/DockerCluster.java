@@ -155,7 +155,7 @@ public final class DockerCluster extends BrokerCluster {
     private static RealToxiproxy startToxiproxy(RunNetwork network, String image, InetAddress address) {
         EngineContainer container = EngineContainer.startToxiproxy(network, image, address);
         container.awaitReady();
-        return new RealToxiproxy(container.api().socket(), address);
+        return new RealToxiproxy(container.api().socket(), address, "");
     }
 
     /** Returns the name prefix of the run's network and containers, such as {@code sunder-4f3k2x}. */

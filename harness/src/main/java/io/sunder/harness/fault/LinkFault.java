@@ -162,7 +162,7 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
     public boolean isBlindedBy(Security security) {
         boolean toControllers = links instanceof Between between
                 ? between.to().isController()
-                : !((OfGroup) links).group().endsAtBrokers();
+                : Set.of(LinkGroup.CONTROLLER, LinkGroup.QUORUM).contains(((OfGroup) links).group());
         boolean ofClients = onClientLinks().equals(Optional.of(this));
         return effect instanceof FrameEffect
                 && !toControllers

@@ -24,6 +24,7 @@ import io.sunder.harness.nemesis.FaultTemplate;
 import io.sunder.harness.nemesis.FaultTemplates;
 import io.sunder.harness.nemesis.Precondition;
 import io.sunder.harness.nemesis.RandomDraws;
+import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.run.TargetFit;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
@@ -159,7 +160,7 @@ final class EpisodeGenerator implements Episodes {
 
     /** On processes, consecutive episodes have the same cluster features, so that they can share a cluster. */
     private FeatureSet drawFeatures(int episode, RandomDraws draws) {
-        if (settings.isSimulated()) {
+        if (settings.runtime() != RuntimeKind.PROCESS) {
             return firstComplete(() -> sampler.draw(draws));
         }
         int shards = settings.shard().map(WorkShard::count).orElse(1);
@@ -176,7 +177,7 @@ final class EpisodeGenerator implements Episodes {
                 .filter(this::isComplete)
                 .findFirst()
                 .orElseThrow(() -> new UsageException("no episode on " + settings.target()
-                        + (settings.isSimulated() ? " in simulation" : " on processes")
+                        + (settings.isSimulated() ? " in simulation" : " on real nodes")
                         + " satisfies --with and --without; the target or the runtime may lack a feature, or two"
                         + " features may exclude each other"));
     }

@@ -147,6 +147,8 @@ public record HuntSettings(
         text.append(", build ").append(build.checksum());
         if (isSimulated()) {
             text.append(SIMULATED);
+        } else if (runtime().mayUseContainers()) {
+            text.append(", in containers ").append(new TreeMap<>(choice.images()));
         }
         base.ifPresent(scenario -> text.append(", scenario ").append(fingerprint(scenario)));
         text.append(", ").append(new TreeMap<>(SecretSettings.masked(properties)));

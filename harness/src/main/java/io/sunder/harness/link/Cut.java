@@ -26,7 +26,8 @@ public record Cut() implements LinkEffect {
 
     @Override
     public Optional<LinkToxic> observer(Direction direction) {
-        return LinkToxic.observer(Map.of("closes_after", direction == Direction.BOTH ? 0 : 1, "resets", true));
+        return LinkToxic.observer(
+                Map.of("closes_after", direction == Direction.BOTH ? 0 : 1, "resets", true, "forwards_nothing", true));
     }
 
     @Override

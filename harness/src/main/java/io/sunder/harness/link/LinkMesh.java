@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -51,7 +52,8 @@ public final class LinkMesh implements AutoCloseable {
 
     /** Like {@link #embedded(long)}, with an existing Toxiproxy on this machine for the effects on bytes. */
     public static LinkMesh throughToxiproxy(InetSocketAddress api, long seed) {
-        RealToxiproxy server = RealToxiproxy.local(api);
+        RealToxiproxy server = RealToxiproxy.local(
+                api, "sunder-" + UUID.randomUUID().toString().substring(0, 8) + "-");
         server.requireResponse();
         return new LinkMesh(Engines.embedded(seed).through(server, () -> {}));
     }
@@ -61,7 +63,7 @@ public final class LinkMesh implements AutoCloseable {
         try {
             ToxiproxyProcess process = ToxiproxyProcess.start(program);
             return new LinkMesh(Engines.embedded(seed)
-                    .through(RealToxiproxy.local(process.api().socket()), process));
+                    .through(RealToxiproxy.local(process.api().socket(), ""), process));
         } catch (IOException e) {
             throw new LinkException("cannot start " + program + " as a toxiproxy-server", e);
         }
@@ -97,6 +99,16 @@ public final class LinkMesh implements AutoCloseable {
     /** Throws {@link LinkException} unless all engines and the real Toxiproxy respond. */
     public void requireAlive() {
         engines.requireReachable();
+        Optional<RealToxiproxy.Hop> any = links.values().stream()
+                .flatMap(link -> link.toxiproxy().stream())
+                .findAny();
+        try {
+            if (any.isPresent()) {
+                any.get().hasAll(Set.of());
+            }
+        } catch (IOException e) {
+            throw new LinkException("Toxiproxy has lost its proxies", e);
+        }
     }
 
     /** Creates all the links or none. They are listening when this method returns. */

@@ -25,14 +25,15 @@ import java.util.function.ToLongFunction;
  *
  * @param api the address of its API, as the harness reaches it
  * @param host its address, as the engines reach it
+ * @param prefix precedes the names of the links, on a server that several runs may share
  */
-public record RealToxiproxy(InetSocketAddress api, InetAddress host) {
+public record RealToxiproxy(InetSocketAddress api, InetAddress host, String prefix) {
     /** Removing a toxic can take several times five seconds if a receiver does not read. */
     private static final int TIMEOUT_SECONDS = 30;
 
     /** Returns a server on this machine. */
-    public static RealToxiproxy local(InetSocketAddress api) {
-        return new RealToxiproxy(api, InetAddress.getLoopbackAddress());
+    public static RealToxiproxy local(InetSocketAddress api, String prefix) {
+        return new RealToxiproxy(api, InetAddress.getLoopbackAddress(), prefix);
     }
 
     EngineAddress address() {
@@ -52,7 +53,7 @@ public record RealToxiproxy(InetSocketAddress api, InetAddress host) {
     Hop join(String name, EngineApi engine) throws IOException {
         ToxiproxyClient client = address().client();
         String anyPort = LinkMesh.format(new InetSocketAddress(host, 0));
-        Hop hop = new Hop(client.createProxy(name, anyPort, anyPort));
+        Hop hop = new Hop(client.createProxy(prefix + name, anyPort, anyPort));
         try {
             hop.proxy.setUpstream(engine.takeDetour(name, hop.proxy.getListen()));
         } catch (IOException e) {

@@ -28,7 +28,7 @@ public record Reset(Duration after) implements LinkEffect {
 
     @Override
     public Optional<LinkToxic> observer(Direction direction) {
-        return LinkToxic.observer(Map.of("closes_after", 1, "resets", true));
+        return LinkToxic.observer(Map.of("closes_after", 1, "resets", true, "forwards_nothing", true));
     }
 
     @Override

@@ -28,6 +28,11 @@ public record Stall() implements LinkEffect {
     }
 
     @Override
+    public Optional<LinkToxic> observer(Direction direction) {
+        return LinkToxic.observer(Map.of("forwards_nothing", true, "holds", true));
+    }
+
+    @Override
     public Optional<String> witness(Impact impact, Direction direction) {
         return Impact.ifAny(impact.enteredBytes(), impact.enteredBytes() + " bytes held");
     }

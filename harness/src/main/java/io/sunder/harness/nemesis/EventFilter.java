@@ -5,6 +5,9 @@ import static io.sunder.harness.yaml.KeySyntax.key;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.NameSyntax;
 import io.sunder.harness.fault.Selector;
+import io.sunder.harness.target.Node;
+import io.sunder.harness.target.NodeLayout.Purpose;
+import io.sunder.harness.target.Security;
 import io.sunder.harness.trace.TraceRecorder;
 import io.sunder.harness.yaml.KeySyntax;
 import io.sunder.harness.yaml.ScalarSyntax;
@@ -21,8 +24,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.message.ApiMessageType.ListenerType;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -50,6 +55,10 @@ public record EventFilter(Kind kind, String api, String error, String partition,
             key("broker", NameSyntax.BROKER_ID, "The broker that the event is about.")
                     .withSynonyms("replica", "follower"));
 
+    /** The APIs that both clients and brokers send to brokers. */
+    private static final Set<ApiKeys> SHARED_APIS =
+            Set.of(ApiKeys.FETCH, ApiKeys.OFFSET_FOR_LEADER_EPOCH, ApiKeys.LIST_OFFSETS, ApiKeys.ADD_PARTITIONS_TO_TXN);
+
     public EventFilter {
         nodes = Map.copyOf(nodes);
     }
@@ -65,6 +74,22 @@ public record EventFilter(Kind kind, String api, String error, String partition,
 
     static EventFilter response(String api, String error) {
         return new EventFilter(Kind.RESPONSE, api, error, "", Map.of());
+    }
+
+    /** Returns whether the events can occur only on links that TLS hides from the trace. Instances are not considered. */
+    public boolean isHiddenBy(Security security) {
+        Optional<ApiKeys> key = Stream.of(ApiKeys.values())
+                .filter(each -> each.name.equals(api))
+                .findFirst();
+        boolean toController = nodes.values().stream().anyMatch(id -> id >= Node.FIRST_CONTROLLER)
+                || key.filter(each -> each != ApiKeys.FETCH && each.inScope(ListenerType.CONTROLLER))
+                        .isPresent();
+        if (kind.needsMetadata() || toController) {
+            return false;
+        }
+        boolean ofClients = key.filter(each -> !each.clusterAction && !SHARED_APIS.contains(each))
+                .isPresent();
+        return security.encrypts(ofClients ? Purpose.CLIENT : Purpose.INTERNAL);
     }
 
     EventFilter on(String newPartition) {

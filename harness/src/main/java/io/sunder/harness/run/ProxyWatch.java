@@ -2,9 +2,8 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.link.LinkException;
 import io.sunder.harness.link.LinkMesh;
-import io.sunder.histories.history.NemesisEvent.NoteKind;
+import io.sunder.histories.history.NemesisEvent.HarnessPause;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,6 +16,7 @@ final class ProxyWatch {
     private final LinkMesh mesh;
     private final RunJournal journal;
     private Optional<RunException> failure = Optional.empty();
+    private long aliveNanos;
     private boolean over;
 
     /** A part of a run. */
@@ -55,15 +55,23 @@ final class ProxyWatch {
 
     /** Asks twice, because a request also times out if the harness is suspended. */
     private synchronized void poll() {
-        if (!over && problem().isPresent()) {
-            failure = problem()
-                    .map(cause -> new RunException("a proxy of the links has died: " + cause.getMessage(), cause));
-            failure.ifPresent(died -> {
-                over = true;
-                journal.note(NoteKind.STOPPED, List.of(String.valueOf(died.getMessage())));
-                journal.close();
-            });
+        if (over) {
+            return;
         }
+        long askedNanos = journal.nanos();
+        failure = problem().flatMap(first -> problem()).map(ProxyWatch::death);
+        if (failure.isEmpty()) {
+            aliveNanos = askedNanos;
+        } else {
+            over = true;
+            journal.recorder()
+                    .record(new HarnessPause(aliveNanos, journal.nanos(), "a proxy of the links did not respond"));
+            journal.abort(failure.get());
+        }
+    }
+
+    private static RunException death(LinkException cause) {
+        return new RunException("a proxy of the links has died: " + cause.getMessage(), cause);
     }
 
     private Optional<LinkException> problem() {

@@ -6,6 +6,7 @@ import io.sunder.harness.report.Console;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.CacheDirectory;
+import io.sunder.harness.target.Security;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.history.EventType;
@@ -69,6 +70,9 @@ public final class RunClients implements AutoCloseable {
         Set<String> configured = ConcurrentHashMap.newKeySet();
         configured.addAll(scenario.workload().get(Workload.PRODUCER).keySet());
         configured.addAll(scenario.workload().get(Workload.CONSUMER).keySet());
+        if (!scenario.cluster().security().equals(Security.NONE)) {
+            configured.add("security.protocol");
+        }
         AtomicInteger problems = new AtomicInteger();
         ProgramClients.Notes notes = new ProgramClients.Notes() {
             @Override

@@ -40,6 +40,7 @@ final class RunJournal implements AutoCloseable {
     private final HistoryRecorder recorder;
     private final ObservedIncarnations incarnations = new ObservedIncarnations();
     private boolean closed;
+    private volatile Optional<RunException> aborted = Optional.empty();
 
     RunJournal(Path file, HistoryHeader header, Console console, Clock clock) {
         this.file = file;
@@ -176,8 +177,18 @@ final class RunJournal implements AutoCloseable {
         recorder.record(new NemesisEvent.Note(kind, problems));
     }
 
+    /** Ends the history with a note, because nothing that follows could be blamed on the cluster. */
+    void abort(RunException reason) {
+        aborted = Optional.of(reason);
+        note(NoteKind.STOPPED, List.of(String.valueOf(reason.getMessage())));
+        close();
+    }
+
     /** Throws {@link RunException} if the history can no longer be written. */
     void requireWritable() {
+        if (aborted.isPresent()) {
+            throw aborted.get();
+        }
         recorder.failure().ifPresent(problem -> {
             throw new RunException(
                     "the history cannot be written to " + file + ": " + problem.getMessage()

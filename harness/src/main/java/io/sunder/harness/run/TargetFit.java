@@ -15,6 +15,7 @@ import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.BootstrapTarget;
 import io.sunder.harness.target.LogDirs;
 import io.sunder.harness.target.Node.Role;
+import io.sunder.harness.target.Security;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.target.TargetFile;
 import io.sunder.harness.target.Topology;
@@ -108,8 +109,7 @@ public final class TargetFit {
                 .forEach(spec -> spec.anchor()
                         .event()
                         .flatMap(this::whyNeverFires)
-                        .ifPresent(reason -> missing.add(describe(spec) + " waits for a protocol event, but " + reason
-                                + "; wait for a request or a response")));
+                        .ifPresent(reason -> missing.add(describe(spec) + " waits in vain, because " + reason)));
         rejectIfAny(missing);
     }
 
@@ -331,8 +331,7 @@ public final class TargetFit {
         }
         if (fault instanceof LinkFault onLinks
                 && onLinks.isBlindedBy(scenario.cluster().security())) {
-            return Optional.of(
-                    "links without TLS, because it acts on single messages; a fault on bytes, such as 'stall', works");
+            return Optional.of("links without TLS; use a fault on bytes, such as 'stall'");
         }
         if (fault.linkEffect().isPresent()) {
             if (target.existingCluster().isPresent()
@@ -358,15 +357,19 @@ public final class TargetFit {
 
     /** The trace lacks the changes of the metadata unless it can follow the metadata log on the links. */
     private Optional<String> whyNeverFires(EventCondition event) {
+        Security security = scenario.cluster().security();
+        if (scenario.instances() == 0 && event.filters().stream().anyMatch(filter -> filter.isHiddenBy(security))) {
+            return Optional.of("TLS hides its event; use 'at' or 'acked'");
+        }
         if (event.filters().stream().noneMatch(filter -> filter.kind().needsMetadata())) {
             return Optional.empty();
         }
         if (target.jvm().isEmpty()) {
-            return Optional.of("Sunder cannot read this target's metadata log");
+            return Optional.of("Sunder cannot read this target's metadata log; wait for a request or a response");
         }
         return Topology.isCombined(scenario.cluster().properties())
                         && event.maxWait().isEmpty()
-                ? Optional.of("the trace has no changes of the metadata on combined nodes")
+                ? Optional.of("the trace has no changes of the metadata on combined nodes; wait for a request")
                 : Optional.empty();
     }
 

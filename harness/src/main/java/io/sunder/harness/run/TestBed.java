@@ -198,7 +198,7 @@ final class TestBed implements AutoCloseable {
         try (StartFaults faults = new StartFaults(run.scenario().faults(), fault -> fault.inject(cluster, mesh))) {
             startFaults = faults;
             faults.begin();
-            cluster.start();
+            cluster.start(mesh.hasExternalProxies() ? mesh::requireAlive : () -> {});
             while (!faults.awaitOver(Duration.ofMillis(100))) {
                 requireNotStopped();
             }

@@ -102,7 +102,7 @@ final class ArrivalGate {
         unseen.forEach(ByteBuf::release);
         unseen.clear();
         flow.tap().discardingAll();
-        flow.tap().received();
+        flow.tap().received(false);
         flow.connection().closeNow();
     }
 

@@ -2,6 +2,7 @@ package io.sunder.harness.toxiproxy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -28,6 +29,10 @@ final class DetourStage extends FlowStage {
     private final DuplexChannel entry;
     private final DuplexChannel exit;
     private final ArrayDeque<ByteBuf> inside = new ArrayDeque<>();
+
+    /** The bytes that came out during a stall. They are on the heap, and need no release. */
+    private final ArrayDeque<ByteBuf> escaped = new ArrayDeque<>();
+
     private final Map<Long, Observation> observations = new LinkedHashMap<>();
     private ChannelFuture lastWrite;
     private long enteredBytes;
@@ -62,7 +67,9 @@ final class DetourStage extends FlowStage {
         observations.keySet().retainAll(toxics.stream().map(Toxic::id).toList());
         for (Toxic toxic : toxics) {
             if (toxic.attributes() instanceof ObserverToxic observer) {
-                observations.putIfAbsent(toxic.id(), new Observation(observer, toxic.meter(), enteredBytes));
+                // Bytes that an earlier toxic still delays can trigger a close.
+                long position = observer.closesAfter() < 0 ? enteredBytes : returnedBytes;
+                observations.putIfAbsent(toxic.id(), new Observation(observer, toxic.meter(), position));
             }
         }
     }
@@ -79,15 +86,25 @@ final class DetourStage extends FlowStage {
         lastWrite = entry.write(chunk);
     }
 
-    private void countUpTo(long position) {
+    private void countUpTo(long entered) {
+        long position = entered;
         for (Observation each : observations.values()) {
-            each.meter.entered.add(position - each.countedPosition);
-            each.meter.held.add(position - each.countedPosition);
-            each.countedPosition = position;
+            long bytes = Math.max(0, position - each.countedPosition);
+            each.meter.entered.add(bytes);
+            each.meter.held.add(bytes);
+            each.countedPosition += bytes;
             if (each.toxic.forwardsNothing()) {
                 return;
             }
+            if (each.toxic.closesAfter() >= 0) {
+                position = Math.min(position, each.startPosition + each.toxic.closesAfter());
+            }
         }
+    }
+
+    /** Returns whether a toxic may keep bytes inside Toxiproxy. */
+    boolean mayKeepBytes() {
+        return observations.values().stream().anyMatch(each -> !each.toxic.delaysEnd());
     }
 
     @Override
@@ -114,16 +131,36 @@ final class DetourStage extends FlowStage {
 
     @Override
     void pump() {
-        exit.config().setAutoRead(next().accepting());
+        if (!escaped.isEmpty() && !isStalled()) {
+            for (ByteBuf chunk = escaped.poll(); chunk != null; chunk = escaped.poll()) {
+                deliver(chunk);
+            }
+            next().flush();
+            if (exitClosed) {
+                endStream();
+            }
+        }
+        exit.config().setAutoRead(isStalled() || next().accepting());
+    }
+
+    private boolean isStalled() {
+        return observations.values().stream().anyMatch(each -> each.toxic.holds());
     }
 
     private void returned(ByteBuf chunk) {
-        int bytes = chunk.readableBytes();
         if (!continuesStream(chunk)) {
             chunk.release();
             flow.connection().abort();
-            return;
+        } else if (isStalled() || !escaped.isEmpty()) {
+            escaped.add(Unpooled.wrappedBuffer(ByteBufUtil.getBytes(chunk)));
+            chunk.release();
+        } else {
+            deliver(chunk);
         }
+    }
+
+    private void deliver(ByteBuf chunk) {
+        int bytes = chunk.readableBytes();
         countUpTo(enteredBytes);
         for (Observation each : observations.values()) {
             long passed =
@@ -158,6 +195,7 @@ final class DetourStage extends FlowStage {
         exitClosed = true;
         inside.forEach(ByteBuf::release);
         inside.clear();
+        countUpTo(enteredBytes);
         boolean resets = false;
         for (Observation each : observations.values()) {
             long closesAfter = each.toxic.closesAfter();
@@ -168,13 +206,18 @@ final class DetourStage extends FlowStage {
             resets |= closedIt && each.toxic.resets();
         }
         if (resets && !flow.connection().isClosing()) {
+            escaped.clear();
             flow.connection().abort();
-        } else {
-            flow.terminate();
-            next().end();
+        } else if (escaped.isEmpty()) {
+            endStream();
         }
         ProxiedConnection.close(exit);
         flow.advance();
+    }
+
+    private void endStream() {
+        flow.terminate();
+        next().end();
     }
 
     /** Returns the handler of the exit socket, which is also the entry of the opposite flow. */

@@ -111,7 +111,7 @@ final class Flow {
 
     private void enterStages(ByteBuf chunk) {
         frames.data(chunk);
-        tap.received();
+        tap.received(frameQueue.isEmpty());
         updateReading();
     }
 
@@ -192,7 +192,7 @@ final class Flow {
                 .map(each -> FrameRule.of(each.toxic()))
                 .toList());
         detour.ifPresent(stage -> stage.reconcile(toxics));
-        tap.expectTransit(detour.isPresent() && toxics.isEmpty());
+        tap.expectTransit(detour.filter(stage -> !stage.mayKeepBytes()).isPresent());
         advance();
     }
 

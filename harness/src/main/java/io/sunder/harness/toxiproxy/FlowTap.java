@@ -80,16 +80,17 @@ final class FlowTap {
                 .toList();
     }
 
-    /** Called after the stages have handled the chunk. */
-    void received() {
+    /** Called after the stages have handled the chunk. {@code passedOn} is whether no fault on messages keeps a frame. */
+    void received(boolean passedOn) {
         receivedBeforeChunk = received;
         if (!connection.isActive()) {
             unreported.clear();
         }
         for (Arrived frame = unreported.poll(); frame != null; frame = unreported.poll()) {
-            if (expectsTransit && frame.index < firstDiscarded) {
+            if (expectsTransit && passedOn && frame.index < firstDiscarded) {
                 inTransit.add(frame);
             } else {
+                endTransit();
                 reportKept(frame);
             }
         }
@@ -98,7 +99,14 @@ final class FlowTap {
     /** Sets whether frames reach the sink a moment after the stages have handled them. They do not count as held for that. */
     void expectTransit(boolean expected) {
         expectsTransit = expected;
-        while (!expected && !inTransit.isEmpty() && connection.isActive()) {
+        if (!expected) {
+            endTransit();
+        }
+    }
+
+    /** Reports the frames in transit as held, so that no later report precedes them. */
+    private void endTransit() {
+        while (!inTransit.isEmpty() && connection.isActive()) {
             reportKept(inTransit.remove());
         }
     }

@@ -43,7 +43,7 @@ record Toxic(
             Map.entry("slicer", new SlicerToxic(0, 0, 0)),
             Map.entry("limit_data", new LimitDataToxic(0)),
             Map.entry("noop", new Noop()),
-            Map.entry("observer", new ObserverToxic(false, -1, false, false)),
+            Map.entry("observer", new ObserverToxic(false, false, -1, false, false)),
             Map.entry("kafka_downgrade_api_versions", new ApiVersionsDowngradeToxic()),
             Map.entry("kafka_addresses", new AddressToxic("")),
             Map.entry("kafka_hold", FrameRule.Attributes.of(FrameRule.Action.HOLD)),

@@ -104,7 +104,7 @@ public final class FakeCluster extends BrokerCluster {
     }
 
     @Override
-    public void start() {
+    public void start(Runnable checkProxies) {
         states.replaceAll((id, state) -> NodeState.RUNNING);
     }
 

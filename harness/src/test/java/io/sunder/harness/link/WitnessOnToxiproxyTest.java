@@ -1,6 +1,7 @@
 package io.sunder.harness.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import eu.rekawek.toxiproxy.Proxy;
@@ -9,7 +10,9 @@ import eu.rekawek.toxiproxy.model.toxic.Latency;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -133,6 +136,49 @@ class WitnessOnToxiproxyTest {
             assertStaysWithoutWitness(behind);
             assertStaysWithoutWitness(opposite);
         }
+    }
+
+    @Test
+    void aStallKeepsItsBytesWhileOtherEffectsComeAndGo() throws IOException {
+        try (Socket socket = link.establish()) {
+            AppliedEffect stall = link.apply(new Stall(), Direction.REQUEST);
+            EchoLink.send(socket, "a dozen byte");
+            awaitWitness(stall);
+
+            link.apply(new Delay(Duration.ofMillis(5)), Direction.REQUEST).heal();
+
+            socket.setSoTimeout((int) QUIET_PERIOD.toMillis());
+            assertThatThrownBy(socket.getInputStream()::read).isInstanceOf(SocketTimeoutException.class);
+            stall.heal();
+            socket.setSoTimeout((int) TIMEOUT.toMillis());
+            assertThat(socket.getInputStream().readNBytes(12))
+                    .asString(StandardCharsets.UTF_8)
+                    .isEqualTo("a dozen byte");
+        }
+    }
+
+    @Test
+    void bytesThatAResetSwallowsWitnessNoLaterEffect() throws IOException {
+        try (Socket socket = link.establish()) {
+            AppliedEffect reset = link.apply(new Reset(Duration.ZERO), Direction.REQUEST);
+            AppliedEffect behind = link.apply(new Delay(Duration.ofMillis(5)), Direction.REQUEST);
+            EchoLink.send(socket, "a dozen byte");
+
+            assertThat(awaitWitness(reset)).isEqualTo("1 connection reset");
+            assertStaysWithoutWitness(behind);
+        }
+    }
+
+    @Test
+    void aToxiproxyThatHasLostItsProxiesIsNotAlive() throws IOException {
+        link.mesh.requireAlive();
+        Proxy proxy = link.mesh.link(EchoLink.ID).toxiproxy().orElseThrow().proxy();
+        proxy.delete();
+
+        assertThatThrownBy(link.mesh::requireAlive).hasMessageContaining("lost its proxies");
+        URI api = link.mesh.engines().get(1);
+        new ToxiproxyClient(api.getHost(), api.getPort())
+                .createProxy(proxy.getName(), proxy.getListen(), proxy.getUpstream());
     }
 
     @Test

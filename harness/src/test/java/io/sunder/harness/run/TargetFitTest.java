@@ -38,6 +38,9 @@ class TargetFitTest {
             kafka         | security: {tls: clients}, faults: [{at: 1s, drop: {link: client-to-1, api: Produce, message: request}}] | needs links without TLS
             kafka         | security: {tls: all}, faults: [{at: 1s, drop: {link: 2-to-1, api: Fetch, message: request}}] | needs links without TLS
             kafka         | racks: [a, b], faults: [{at: 1s, kill: rack(c)}] | needs the node rack(c)
+            kafka         | security: {tls: all}, faults: [{at: 1s, drop: {links: nodes, api: Fetch, message: request}}] | needs links without TLS
+            kafka         | security: {tls: clients}, faults: [{when: {event: {is: request, api: Produce}}, kill: 1}] | TLS hides its event
+            kafka         | security: {tls: all}, faults: [{when: {event: truncation}, kill: 1}] | TLS hides its event
             tansu         | brokers: 3                             | the target supports at most 1
             kafka         | topics: [{name: t, existing: true}]       | require an existing cluster
             bootstrap:b:1 | faults: [{at: 1s, kill: 1}]            | needs a cluster started by Sunder

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>An annotation on a method replaces the one on its class entirely. The JUnit configuration parameters
  * {@code sunder.target}, {@code sunder.runtime}, {@code sunder.seed} and {@code sunder.store} override the annotation.
- * {@code sunder.toxiproxy} is the option {@code --toxiproxy}.
+ * {@code sunder.toxiproxy} is the option {@code --toxiproxy}, and {@code sunder.image.KIND} is {@code --image}.
  */
 @Documented
 @Inherited

@@ -13,6 +13,7 @@ import io.sunder.harness.target.Target;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,10 +58,14 @@ final class TestSettings {
         Scenario scenario = withClientTopics(read, annotation, test)
                 .withTarget(Target.parse(target).toString())
                 .withSeed(seed);
+        Map<String, String> images = new HashMap<>();
+        for (String kind : List.of("kafka", "target-broker", "toxiproxy")) {
+            parameter.apply("sunder.image." + kind).ifPresent(image -> images.put(kind, image));
+        }
         RuntimeChoice choice = new RuntimeChoice(
                 Optional.of(RuntimeKind.of(parameter.apply("sunder.runtime").orElse(annotation.runtime()))),
                 parameter.apply("sunder.toxiproxy").map(LinkEngine::parse),
-                Map.of(),
+                images,
                 Optional.empty());
         return choice.settings(
                 scenario,
