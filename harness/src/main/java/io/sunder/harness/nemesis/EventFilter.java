@@ -6,8 +6,6 @@ import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.NameSyntax;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.target.Node;
-import io.sunder.harness.target.NodeLayout.Purpose;
-import io.sunder.harness.target.Security;
 import io.sunder.harness.trace.TraceRecorder;
 import io.sunder.harness.yaml.KeySyntax;
 import io.sunder.harness.yaml.ScalarSyntax;
@@ -77,7 +75,7 @@ public record EventFilter(Kind kind, String api, String error, String partition,
     }
 
     /** Returns whether the events can occur only on links that TLS hides from the trace. Instances are not considered. */
-    public boolean isHiddenBy(Security security) {
+    public boolean isHiddenByTls(boolean ofClients, boolean ofBrokers) {
         Optional<ApiKeys> key = Stream.of(ApiKeys.values())
                 .filter(each -> each.name.equals(api))
                 .findFirst();
@@ -87,9 +85,9 @@ public record EventFilter(Kind kind, String api, String error, String partition,
         if (kind.needsMetadata() || toController) {
             return false;
         }
-        boolean ofClients = key.filter(each -> !each.clusterAction && !SHARED_APIS.contains(each))
+        boolean fromClient = key.filter(each -> !each.clusterAction && !SHARED_APIS.contains(each))
                 .isPresent();
-        return security.encrypts(ofClients ? Purpose.CLIENT : Purpose.INTERNAL);
+        return fromClient ? ofClients : ofBrokers;
     }
 
     EventFilter on(String newPartition) {

@@ -12,6 +12,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.KafkaValues;
+import io.sunder.harness.target.NodeLayout.Purpose;
 import io.sunder.harness.target.QuorumSettings;
 import io.sunder.harness.target.Security;
 import io.sunder.harness.target.Target;
@@ -54,7 +55,20 @@ final class KafkaFit {
         fit.checkMetadataVersion();
         fit.checkShareGroups();
         scenario.faults().forEach(fit::checkDeletion);
+        scenario.faults().forEach(fit::checkTrigger);
         return fit.problems;
+    }
+
+    /** The links of an application's instances stay readable. */
+    private void checkTrigger(FaultSpec spec) {
+        Security security = scenario.cluster().security();
+        boolean hidden = spec.anchor().event().stream()
+                .flatMap(event -> event.filters().stream())
+                .anyMatch(filter ->
+                        filter.isHiddenByTls(security.encrypts(Purpose.CLIENT), security.encrypts(Purpose.INTERNAL)));
+        if (hidden && scenario.instances() == 0) {
+            problems.add(TargetFit.describe(spec) + " waits in vain, because TLS hides its event; use 'at' or 'acked'");
+        }
     }
 
     private void checkTopicSettings() {

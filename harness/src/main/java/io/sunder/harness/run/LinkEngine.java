@@ -4,7 +4,7 @@ import io.sunder.harness.docker.Images.EngineKind;
 import io.sunder.harness.link.LinkException;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
-import io.sunder.harness.trial.UsageException;
+import io.sunder.harness.yaml.ScenarioException;
 import java.io.File;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -25,16 +25,17 @@ public sealed interface LinkEngine {
         return Optional.empty();
     }
 
-    /** Throws a {@link UsageException} if nodes on a runtime cannot use this engine. */
+    /** Throws a {@link ScenarioException} if nodes on a runtime cannot use this engine. */
     default void requireFits(RuntimeKind runtime) {
         if (runtime == RuntimeKind.PROCESS && this instanceof Container) {
-            throw new UsageException(
-                    "--toxiproxy container requires nodes in containers; add --runtime docker, or give a"
-                            + " toxiproxy-server executable");
+            throw new ScenarioException(
+                    "--toxiproxy container",
+                    "requires nodes in containers; add --runtime docker, or give a" + " toxiproxy-server executable");
         }
         if (runtime.mayUseContainers() && (this instanceof Program || this instanceof Running)) {
-            throw new UsageException(
-                    "--toxiproxy names a server on this machine, which containers cannot reach; give its"
+            throw new ScenarioException(
+                    "--toxiproxy",
+                    "names a server on this machine, which containers cannot reach; give its"
                             + " image with --image toxiproxy=IMAGE");
         }
     }

@@ -15,7 +15,6 @@ import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.BootstrapTarget;
 import io.sunder.harness.target.LogDirs;
 import io.sunder.harness.target.Node.Role;
-import io.sunder.harness.target.Security;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.target.TargetFile;
 import io.sunder.harness.target.Topology;
@@ -357,10 +356,6 @@ public final class TargetFit {
 
     /** The trace lacks the changes of the metadata unless it can follow the metadata log on the links. */
     private Optional<String> whyNeverFires(EventCondition event) {
-        Security security = scenario.cluster().security();
-        if (scenario.instances() == 0 && event.filters().stream().anyMatch(filter -> filter.isHiddenBy(security))) {
-            return Optional.of("TLS hides its event; use 'at' or 'acked'");
-        }
         if (event.filters().stream().noneMatch(filter -> filter.kind().needsMetadata())) {
             return Optional.empty();
         }

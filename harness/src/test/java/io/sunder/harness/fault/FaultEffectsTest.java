@@ -145,4 +145,11 @@ class FaultEffectsTest {
                         .map(line -> line.substring(0, line.indexOf(':')))
                         .toList()));
     }
+
+    @Test
+    void aBandwidthOfZeroIsAStall() {
+        assertEquals(
+                FaultFixture.read("stall: 2>1", 1),
+                FaultFixture.read("throttle: {link: 2>1, kilobytes-per-second: 0}", 1));
+    }
 }

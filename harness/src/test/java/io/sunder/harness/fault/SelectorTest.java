@@ -57,6 +57,11 @@ class SelectorTest {
             }
 
             @Override
+            public List<Integer> rack(String name) {
+                return name.equals("a") ? List.of(1, 3, 5) : List.of(2, 4);
+            }
+
+            @Override
             public OptionalInt coordinator(Selector.CoordinatorRole role, String name) {
                 return OptionalInt.of(role == Selector.CoordinatorRole.GROUP ? 2 : 3);
             }
@@ -70,6 +75,12 @@ class SelectorTest {
 
     private static List<Integer> resolve(String text, int seed) {
         return Selector.parse(text).orElseThrow().resolve(roles(OptionalInt.of(3), List.of(1, 3)), chance(seed));
+    }
+
+    @Test
+    void resolvesARack() {
+        assertEquals(List.of(1, 3, 5), resolve("rack(a)", 1));
+        assertEquals(List.of(2, 4), resolve("not(rack(a))", 1));
     }
 
     @Test

@@ -39,7 +39,6 @@ class ScenarioErrorsTest {
             faults: [{at: 1s, kill: 1, restart: 5s}]            | did you mean 'restart-after'?
             faults: [{at: 1s, pause: 1, duration: 5s}]          | did you mean 'for'?
             faults: [{at: 1s, type: kill, node: 1}]             | the key, as in 'kill: leader(orders-0), restart-after: 4s'
-            faults: [{at: 1s, throttle: {link: 2-to-1, kilobytes-per-second: 0}}] | use the fault 'stall'
             runtime: docker                                     | give it on the command line, as --runtime
             faults: [{at: 1s, explode: 1}]                      | unknown fault kind 'explode'; 'sunder list faults' shows all
             faults: [{at: 1s, cut: {link: 2-to-1, for: 5s}}]    | unknown key 'for'; it belongs one level up
