@@ -16,7 +16,6 @@ import io.sunder.harness.trial.DefectCatalogue;
 import io.sunder.harness.trial.Trial;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
-import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.mutant.Mutant;
 import io.sunder.testkit.oracle.SegmentJournal;
 import java.io.IOException;
@@ -79,9 +78,8 @@ final class ComparedEpisodes {
             RunComparison comparison = new RunComparison(directory.path());
             List<String> disagreements = new ArrayList<>(comparison.disagreements());
             if (!mutated && comparison.pairs().stream().noneMatch(RulingPair::isForbidden)) {
-                // The oracle knows the logs, and not whether a client should have been served.
                 result.newFindings().stream()
-                        .filter(group -> group.signature().anomaly() != AnomalyKind.NO_PROGRESS)
+                        .filter(group -> comparison.refutes(group.signature().anomaly()))
                         .forEach(group -> disagreements.add(
                                 "new violation, although the oracle forbids nothing: " + group.describe()));
             }

@@ -143,6 +143,12 @@ public final class RunComparison {
         return pairs;
     }
 
+    /** Returns whether the oracle can refute a violation of a kind, if it forbids no removal. It does not judge progress. */
+    boolean refutes(AnomalyKind kind) {
+        boolean ofDivergence = kind == AnomalyKind.REPLICA_DIVERGENCE || kind == AnomalyKind.MISSED_TRUNCATION;
+        return kind != AnomalyKind.NO_PROGRESS && !(ofDivergence && truth.diverged());
+    }
+
     Verdict verdict() {
         return verdict;
     }

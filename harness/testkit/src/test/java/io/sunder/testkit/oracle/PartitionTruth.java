@@ -49,8 +49,12 @@ final class PartitionTruth {
         extendToPrefixes();
         CleanupTruth cleanup = new CleanupTruth(partition, tree, metadata);
         clients.faults().forEach(cleanup::markDeleted);
+        // A restarted broker cleans its log before it has registered.
         tree.drops().stream()
-                .filter(drop -> elections.downBy(drop.node(), drop.nanos()).isEmpty())
+                .filter(drop -> elections
+                        .downBy(drop.node(), drop.nanos())
+                        .filter(crash -> drop.nanos() <= crash.endNanos())
+                        .isEmpty())
                 .forEach(cleanup::markCleaned);
         tree.entries().forEach(elections::markLosses);
         tree.entries().forEach(cleanup::markExpired);
@@ -93,6 +97,15 @@ final class PartitionTruth {
     private LogEntry entry(Receipt receipt) {
         return tree.find(receipt.offset(), receipt.value(), receipt.nanos())
                 .orElseThrow(() -> new IllegalStateException("no replica ever had " + receipt));
+    }
+
+    /** Returns whether another replica ends with a different entry at an offset at which the final leader has one. */
+    boolean endsDiverged(List<Integer> replicas) {
+        return tree.entries().stream()
+                .filter(entry -> entry.isHeld(elections.finalLeader(), END))
+                .anyMatch(entry -> tree.between(entry.offset() - 1, entry.offset() + 1).stream()
+                        .anyMatch(other ->
+                                !other.equals(entry) && replicas.stream().anyMatch(node -> other.isHeld(node, END))));
     }
 
     List<ConsumerStep> steps() {

@@ -16,8 +16,9 @@ import java.util.stream.Collectors;
  * @param records every value that was acknowledged or read
  * @param steps every rewind of a consumer, and every skip of such a value
  * @param hasGroups whether some consumers subscribe. Their steps at a rebalance or between transactions are not judged
+ * @param diverged whether two replicas end with different entries at one offset
  */
-public record RunTruth(List<RecordFate> records, List<ConsumerStep> steps, boolean hasGroups) {
+public record RunTruth(List<RecordFate> records, List<ConsumerStep> steps, boolean hasGroups, boolean diverged) {
     /** The state of a value at the end. If it has several copies, the first state that applies counts. */
     public enum Survival {
         /** The final leader has it, and has not aborted it. */
@@ -57,11 +58,15 @@ public record RunTruth(List<RecordFate> records, List<ConsumerStep> steps, boole
         ClientOperations clients = new ClientOperations(history);
         List<RecordFate> records = new ArrayList<>();
         List<ConsumerStep> steps = new ArrayList<>();
+        List<String> diverged = new ArrayList<>();
         changes.forEach((partition, ofPartition) -> {
             PartitionTruth truth = new PartitionTruth(partition, new LogTree(ofPartition), metadata, clients);
             records.addAll(truth.records());
             steps.addAll(truth.steps());
+            if (truth.endsDiverged(metadata.replicas(partition))) {
+                diverged.add(partition);
+            }
         });
-        return new RunTruth(records, steps, clients.hasGroups());
+        return new RunTruth(records, steps, clients.hasGroups(), !diverged.isEmpty());
     }
 }
