@@ -70,4 +70,20 @@ class CleanedBranchesTest extends HistoryCases {
 
         assertThat(verdict(history).guarantees().records().lost()).isEqualTo(2);
     }
+
+    @Test
+    void aReplicaMayHaveEmptiedTheOldLogUntilItRejoins() {
+        String history = UNCLEAN + """
+                retention-ms=1000
+                controller: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                @2s
+                controller: a 1 epoch=0 isr=1
+                controller: a 2 epoch=1 isr=%s
+                3: send a 20 @ 0
+                5: replica 1 a start=1 hw=1
+                """ + finalRead(1, "0=20");
+        expectOutcome(Outcome.VALID, history.formatted("2"));
+        expectOutcome(Outcome.INVALID, history.formatted("2\ncontroller: a 2 epoch=1 isr=1,2"));
+    }
 }

@@ -120,6 +120,11 @@ public final class ReplicaRegressions {
                         .or(() -> partition
                                 .losses()
                                 .ofRecordAt(partition.records().offset(row)))
+                        .or(() -> partition
+                                .rules()
+                                .replicaLosses()
+                                .ofOutdatedReplica(
+                                        replica, partition.records().offset(row), read.requestEvent(), read.event()))
                         .isForbidden())
                 .mapToObj(row -> found.evidence(
                         partition.records().offset(row),
