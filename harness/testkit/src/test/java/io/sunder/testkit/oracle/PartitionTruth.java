@@ -251,7 +251,10 @@ final class PartitionTruth {
 
     private Stream<LogEntry> passed(long fromOffset, LogEntry next) {
         return tree.between(fromOffset, next.offset()).stream()
-                .filter(passed -> (passed.acknowledged || passed.read) && passed.visibleNanos() != NEVER);
+                .filter(passed -> (passed.acknowledged || passed.read) && passed.visibleNanos() != NEVER)
+                // In the reader's log it may have been aborted, although another branch commits it.
+                .filter(passed -> passed.markers(Kind.ABORT).stream()
+                        .noneMatch(abort -> abort.writtenNanos < passed.visibleNanos()));
     }
 
     private static Truth passing(LogEntry passed, LogEntry next, long nanos) {
