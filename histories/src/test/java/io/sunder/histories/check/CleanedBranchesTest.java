@@ -86,4 +86,21 @@ class CleanedBranchesTest extends HistoryCases {
         expectOutcome(Outcome.VALID, history.formatted("2"));
         expectOutcome(Outcome.INVALID, history.formatted("2\ncontroller: a 2 epoch=1 isr=1,2"));
     }
+
+    @Test
+    void anEmptyReadAtAHighWatermarkThatHasFallenShowsNoDeletion() {
+        String history = """
+                controller: a 1 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                5: replica 2 a start=0 hw=2 0=10 1=11
+                nemesis: kill f1 begin 2
+                nemesis: kill f1 witness seen
+                nemesis: kill f1 end 2
+                5: replica 2 a start=%1$d hw=%1$d
+                controller: a 1 epoch=0 isr=1,2
+                """ + finalRead(2, "0=10 1=11");
+        expectOutcome(Outcome.VALID, history.formatted(1));
+        expectOutcome(Outcome.INVALID, history.formatted(2));
+    }
 }

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SimulatedHistoriesTest {
     private static final List<Evidence> EVIDENCE = List.of(Evidence.values());
     private static final Path FAILURES = Path.of("target", "simulated-histories");
-    private static final int MAX_REPORTED = 10;
+    private static final int MAX_REPORTED = 100;
 
     /** A legal anomaly that the schedules must produce, or they would not test the checker's rules. */
     private enum LegalAnomaly {

@@ -16,9 +16,11 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 /**
  * Detects regressions between consecutive reads of a replica: in its high watermark, its committed records and its
@@ -90,8 +92,10 @@ public final class ReplicaRegressions {
             }
         }
         for (ObservedLog log : partition.index().replicas().logs()) {
-            partition.index().replicas().readsAfter(log.replica(), EventIndex.NONE).stream()
-                    .filter(ReplicaOffsets::isEmptied)
+            List<ReplicaOffsets> reads = partition.index().replicas().readsAfter(log.replica(), EventIndex.NONE);
+            IntStream.range(0, reads.size())
+                    .filter(i -> reads.get(i).isEmptiedAfter(i == 0 ? Optional.empty() : Optional.of(reads.get(i - 1))))
+                    .mapToObj(reads::get)
                     .flatMap(read -> emptiedTooEarly(found, log.replica(), read).stream())
                     .findFirst()
                     .ifPresent(evidence ->

@@ -4,6 +4,7 @@ import io.sunder.histories.history.Event;
 import io.sunder.histories.history.ReplicaLogs;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.util.Arrays;
+import java.util.Optional;
 
 /** The offsets at which one read of a replica found records. They are stored as ranges, so most reads need two numbers. */
 public final class ReplicaOffsets {
@@ -59,8 +60,14 @@ public final class ReplicaOffsets {
         return bounds.length == 0 ? 0 : bounds[bounds.length - 1];
     }
 
-    /** Returns whether the log started at its high watermark. A read of only the newest records would have begun lower. */
-    public boolean isEmptied() {
-        return bounds.length == 0 && 0 < highWatermark && highWatermark == start;
+    /**
+     * Returns whether the log started at its high watermark. A reader overlaps its previous read, so below that read's high
+     * watermark, {@code start} may be the reader's choice.
+     */
+    public boolean isEmptiedAfter(Optional<ReplicaOffsets> previous) {
+        return bounds.length == 0
+                && 0 < highWatermark
+                && highWatermark == start
+                && previous.filter(read -> start < read.highWatermark).isEmpty();
     }
 }
