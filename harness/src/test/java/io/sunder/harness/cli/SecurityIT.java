@@ -59,7 +59,7 @@ class SecurityIT {
                   writes: out
                   guarantee: at-least-once
                   id: $.n
-                faults: [{at: 1s, cut: instance-1-to-1, for: 1s}]
+                faults: [{at: 1s, cut: {from: instance(1), to: 1}, for: 1s}]
                 """.formatted(CopyApplication.class.getName(), JAVA, System.getProperty("java.class.path")),
                 "run",
                 "s.yaml",
@@ -81,7 +81,7 @@ class SecurityIT {
     void theBrokersRejectAWrongPassword() throws Exception {
         String output = run(
                 ExitCode.VALID,
-                "security: {tls: clients, sasl: plain}\nbrokers: 1\n",
+                "security: {tls: clients, sasl: plain}\nbrokers: 1\ntopics: [{name: in, replication-factor: 1}]\n",
                 "up",
                 "s.yaml",
                 "--",
