@@ -67,11 +67,10 @@ final class DetourStage extends FlowStage {
         observations.keySet().retainAll(toxics.stream().map(Toxic::id).toList());
         for (Toxic toxic : toxics) {
             if (toxic.attributes() instanceof ObserverToxic observer) {
-                // Bytes that an earlier toxic still delays can trigger a close.
-                long position = observer.closesAfter() < 0 ? enteredBytes : returnedBytes;
-                observations.putIfAbsent(toxic.id(), new Observation(observer, toxic.meter(), position));
-            }
-        }
+                // A stall also holds the bytes that are already inside Toxiproxy, and they can trigger a close.
+long position = observer.holds() || observer.closesAfter() >= 0 ? returnedBytes : enteredBytes;
+                observations.putIfAbsent(toxic.id(), new Observation(observer, toxic.meter(), position)); } }
+countUpTo(enteredBytes);
     }
 
     @Override

@@ -54,7 +54,7 @@ class ArgumentsTest {
             run --runtime simulation --log-level warn | expected debug or trace
             run --runtime simulation --debugger 0 | --debugger must be a port from 1 to 65535
             up --runtime simulation               | cannot use --runtime simulation
-            hunt --runtime docker                 | a hunt runs on processes or in simulation
+            hunt --runtime process --toxiproxy container | requires nodes in containers
             run --brokers 0                       | --brokers must be at least 1, not 0
             run --brokers two                     | 'two' is not an integer
             run --rate -1                         | --rate must be at least 0, not -1

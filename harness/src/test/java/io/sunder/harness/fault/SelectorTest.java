@@ -80,7 +80,7 @@ class SelectorTest {
     @Test
     void resolvesARack() {
         assertEquals(List.of(1, 3, 5), resolve("rack(a)", 1));
-        assertEquals(List.of(2, 4), resolve("not(rack(a))", 1));
+        assertEquals(List.of(2, 4), resolve("rack(b)", 1));
     }
 
     @Test

@@ -188,7 +188,7 @@ class EpisodeGeneratorTest {
                 .isInstanceOf(UsageException.class)
                 .hasMessageContaining("--with");
         assertThatThrownBy(() -> generator(RuntimeKind.PROCESS, new FeatureChoice(Set.of("preempt"), Set.of())))
-                .hasMessageContaining("on processes");
+                .hasMessageContaining("on real nodes");
         assertThatThrownBy(() -> new FeatureChoice(Set.of("smal-isr"), Set.of()))
                 .hasMessageContaining("did you mean 'small-isr'");
     }

@@ -534,14 +534,14 @@ class TraceRecorderTest {
         stall.heal();
         assertThat(wire.server.getInputStream().readNBytes(held.length)).isEqualTo(held);
 
-        mesh.apply(CLIENT, new Limit(held.length - 1), Direction.REQUEST);
+        AppliedEffect limit = mesh.apply(CLIENT, new Limit(held.length - 1), Direction.REQUEST);
         wire.client.getOutputStream().write(produce());
         assertThat(wire.server.getInputStream().readAllBytes()).hasSize(held.length - 1);
         assertThat(wire.client.getInputStream().read()).isEqualTo(-1);
 
-        assertThat(finish()).startsWith(PRODUCE, PRODUCE + " HELD");
-        assertThat(entries.stream()
-                        .filter(MessageDelivery.class::isInstance)
+        limit.heal(); // waits for the connection's event loop, which reports the loss
+
+        assertThat(finish()).startsWith(PRODUCE, PRODUCE + " HELD"); assertThat(entries.stream().filter(MessageDelivery.class::isInstance)
                         .map(entry -> ((MessageDelivery) entry).delivered()))
                 .containsExactly(true, false);
     }
