@@ -68,9 +68,11 @@ final class DetourStage extends FlowStage {
         for (Toxic toxic : toxics) {
             if (toxic.attributes() instanceof ObserverToxic observer) {
                 // A stall also holds the bytes that are already inside Toxiproxy, and they can trigger a close.
-long position = observer.holds() || observer.closesAfter() >= 0 ? returnedBytes : enteredBytes;
-                observations.putIfAbsent(toxic.id(), new Observation(observer, toxic.meter(), position)); } }
-countUpTo(enteredBytes);
+                long position = observer.holds() || observer.closesAfter() >= 0 ? returnedBytes : enteredBytes;
+                observations.putIfAbsent(toxic.id(), new Observation(observer, toxic.meter(), position));
+            }
+        }
+        countUpTo(enteredBytes);
     }
 
     @Override

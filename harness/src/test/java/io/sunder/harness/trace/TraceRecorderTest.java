@@ -541,7 +541,9 @@ class TraceRecorderTest {
 
         limit.heal(); // waits for the connection's event loop, which reports the loss
 
-        assertThat(finish()).startsWith(PRODUCE, PRODUCE + " HELD"); assertThat(entries.stream().filter(MessageDelivery.class::isInstance)
+        assertThat(finish()).startsWith(PRODUCE, PRODUCE + " HELD");
+        assertThat(entries.stream()
+                        .filter(MessageDelivery.class::isInstance)
                         .map(entry -> ((MessageDelivery) entry).delivered()))
                 .containsExactly(true, false);
     }

@@ -135,14 +135,12 @@ public final class Durability {
             boolean mayBePending = !isLost(row) || (heldBack && records.wasRead(row) && !records.conflicting(row));
             return mayBePending && !partition.hasViolation(row) ? Fate.UNDECIDED : Fate.LOST;
         }
-        if (isLost(row)
-                || records.rowsAt(offset).intStream().anyMatch(other -> isReturnedBy(read, other))
-                || isOfDiscardedLog(row)) {
+        if (isLost(row) || records.rowsAt(offset).intStream().anyMatch(other -> isReturnedBy(read, other))) {
             return Fate.LOST;
         }
         return switch (partition.rules().cleanup().inFinalRead(row, read).answer()) {
-            case PERMITTED -> Fate.DELETED;
-            case UNDECIDED -> Fate.UNDECIDED;
+            case PERMITTED -> isOfDiscardedLog(row) ? Fate.LOST : Fate.DELETED;
+            case UNDECIDED -> isOfDiscardedLog(row) ? Fate.LOST : Fate.UNDECIDED;
             case FORBIDDEN -> readLater ? Fate.UNDECIDED : Fate.LOST;
         };
     }
