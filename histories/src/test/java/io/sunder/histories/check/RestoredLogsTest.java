@@ -63,4 +63,17 @@ class RestoredLogsTest extends HistoryCases {
         expectOutcome(Outcome.VALID, history(UNCLEAN, "1", "1: send a 11 @ 1", "2: read a 0=10 1=21") + read);
         expectOutcome(Outcome.INVALID, history(UNCLEAN, "1,2", "1: send a 11 @ 1", "2: read a 0=10 1=21") + read);
     }
+
+    @Test
+    void aSendWithoutAcknowledgementsMayBeWrittenAfterAnElectionThatFollowsItsCompletion() {
+        expectOutcome(Outcome.VALID, """
+                header acks=0 idempotence=false min-insync-replicas=1 unclean-leader-election=true
+                controller: a 1 epoch=0 isr=1
+                1: send a 10 @ ?
+                2: read a 0=10
+                1: send a 20 @ ?
+                controller: a 1 epoch=0 isr=1
+                controller: a 2 epoch=1 isr=2
+                """ + finalRead(1, "0=20"));
+    }
 }
