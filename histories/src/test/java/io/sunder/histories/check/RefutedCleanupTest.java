@@ -293,7 +293,6 @@ class RefutedCleanupTest extends HistoryCases {
                 1: send a 10 @ 0
                 1: send a 11 @ 1
                 nemesis: delete-records f1 begin a effects record-deletion=a<2
-                nemesis: delete-records f1 witness moved
                 %s
                 controller: a 2 epoch=1 isr=2
                 controller: a 2 epoch=1 isr=1,2
@@ -302,9 +301,10 @@ class RefutedCleanupTest extends HistoryCases {
                 1: send a 22 @ 2
                 %s
                 """ + finalRead("2=22");
+        String witness = "nemesis: delete-records f1 witness moved\n";
         String end = "nemesis: delete-records f1 end a";
-        expectOutcome(Outcome.INVALID, history.formatted(end, ""));
-        expectOutcome(Outcome.VALID, history.formatted("", end));
+        expectOutcome(Outcome.INVALID, history.formatted(witness, end));
+        expectOutcome(Outcome.VALID, history.formatted("", witness + end));
     }
 
     private long lost(String history) {

@@ -262,12 +262,13 @@ public final class Faults {
         return deletedBefore(partition, EventIndex.NONE, event);
     }
 
-    /** Like {@link #deletedBefore(String, long)}, without the deletions that had taken effect and ended before {@code sinceEvent}. */
+    /** Like {@link #deletedBefore(String, long)}, without the deletions that had taken effect before {@code sinceEvent}. */
     public long deletedBefore(String partition, long sinceEvent, long event) {
         long offset = 0;
         for (Collection<RecordedFault> faults : List.of(ended, active.values())) {
             for (RecordedFault fault : faults) {
-                boolean over = fault.witness().isPresent() && fault.endEventOrNever() < sinceEvent;
+                boolean over = fault.witness().isPresent()
+                        && fault.witnessEvent().orElse(fault.endEventOrNever()) < sinceEvent;
                 offset = fault.beginIndex() < event && !over
                         ? Math.max(offset, fault.effects().deletedBefore(partition))
                         : offset;
