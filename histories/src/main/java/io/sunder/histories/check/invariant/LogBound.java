@@ -16,15 +16,13 @@ final class LogBound {
     private static final int MAX_EPOCHS = 32;
 
     private final NavigableMap<Integer, Long> endOffsets = new TreeMap<>();
-    /** Records of any epoch up to this one may also exist below {@link #unknownEndOffset}. */
-    private int unknownEpoch = -1;
-
-    private long unknownEndOffset;
+    /** Records of any epoch up to a key may also exist below its offset. No offset rises with the epoch. */
+    private final NavigableMap<Integer, Long> unknown = new TreeMap<>();
 
     LogBound copy() {
         LogBound copy = new LogBound();
         copy.endOffsets.putAll(endOffsets);
-        copy.addUnknown(unknownEpoch, unknownEndOffset);
+        copy.unknown.putAll(unknown);
         return copy;
     }
 
@@ -39,26 +37,32 @@ final class LogBound {
 
     /** Admits records of every epoch up to the given one below an offset, because the trace does not show them. */
     void addUnknown(int epoch, long endOffset) {
-        unknownEpoch = Math.max(unknownEpoch, epoch);
-        unknownEndOffset = Math.max(unknownEndOffset, endOffset);
+        if (endOffset > unknownEndOffset(epoch)) {
+            unknown.headMap(epoch, true).values().removeIf(end -> end <= endOffset);
+            unknown.put(epoch, endOffset);
+        }
+    }
+
+    private long unknownEndOffset(int epoch) {
+        Map.Entry<Integer, Long> highest = unknown.ceilingEntry(epoch);
+        return highest == null ? 0 : highest.getValue();
     }
 
     /** Records that the log has no records of any epoch up to the given one at or above an offset. */
     void limit(int epoch, long endOffset) {
         endOffsets.headMap(epoch, true).replaceAll((unused, end) -> Math.min(end, endOffset));
-        if (unknownEpoch <= epoch) {
-            unknownEndOffset = Math.min(unknownEndOffset, endOffset);
-        }
+        long lowest = Math.max(endOffset, unknownEndOffset(epoch + 1));
+        unknown.headMap(epoch, true).replaceAll((unused, end) -> Math.min(end, lowest));
     }
 
     /** Returns the bound of the end offset of one epoch. */
     long endOffset(int epoch) {
-        return Math.max(endOffsets.getOrDefault(epoch, 0L), epoch <= unknownEpoch ? unknownEndOffset : 0);
+        return Math.max(endOffsets.getOrDefault(epoch, 0L), unknownEndOffset(epoch));
     }
 
     /** Returns the bound of the end offset of all epochs up to the given one. */
     long endOffsetUpTo(int epoch) {
-        long end = unknownEndOffset;
+        long end = unknownEndOffset(Integer.MIN_VALUE);
         for (long offset : endOffsets.headMap(epoch, true).values()) {
             end = Math.max(end, offset);
         }
@@ -68,7 +72,7 @@ final class LogBound {
     /** Returns an offset from which the two logs certainly have no record in common. */
     long commonEndOffset(LogBound other) {
         return Math.max(
-                Math.min(unknownEndOffset, other.unknownEndOffset),
+                Math.min(unknownEndOffset(Integer.MIN_VALUE), other.unknownEndOffset(Integer.MIN_VALUE)),
                 Math.max(commonInOwnEpochs(other), other.commonInOwnEpochs(this)));
     }
 

@@ -95,9 +95,9 @@ final class PartitionMonitor {
     }
 
     /** Records a log start offset, also after the check has ended. */
-    void onLogStart(long offset) {
-        partition.onLogStart(offset);
-        earlier.forEach(monitor -> monitor.partition.onLogStart(offset));
+    void onLogStart(int broker, long offset) {
+        partition.onLogStart(broker, offset);
+        earlier.forEach(monitor -> monitor.partition.onLogStart(broker, offset));
     }
 
     private void reportUnlessDeleted(Optional<BrokenInvariant> found) {

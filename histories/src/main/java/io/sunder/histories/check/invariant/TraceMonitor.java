@@ -241,22 +241,23 @@ final class TraceMonitor implements Consumer<TraceEntry> {
 
     private void onLogStarts(Optional<TraceMessage> request, TraceMessage response) {
         if (response.body() instanceof FetchApi.Response fetched) {
-            fetched.partitions().forEach(result -> onLogStart(result, result.logStartOffset()));
+            fetched.partitions().forEach(result -> onLogStart(response, result, result.logStartOffset()));
         } else if (response.body() instanceof ProduceApi.Response produced) {
-            produced.partitions().forEach(result -> onLogStart(result, result.logStartOffset()));
+            produced.partitions().forEach(result -> onLogStart(response, result, result.logStartOffset()));
         } else if (response.body() instanceof ListOffsetsApi.Response listed
                 && request.isPresent()
                 && request.get().body() instanceof ListOffsetsApi.Request list) {
             for (ListOffsetsApi.Result result : listed.partitions()) {
                 partOf(list.partitions(), result)
                         .filter(query -> query.timestamp() == ListOffsetsApi.EARLIEST)
-                        .ifPresent(query -> onLogStart(result, result.offset()));
+                        .ifPresent(query -> onLogStart(response, result, result.offset()));
             }
         }
     }
 
-    private void onLogStart(Part part, long offset) {
-        Optional.ofNullable(partitions.get(part.partition())).ifPresent(partition -> partition.onLogStart(offset));
+    private void onLogStart(TraceMessage response, Part part, long offset) {
+        Optional.ofNullable(partitions.get(part.partition()))
+                .ifPresent(partition -> partition.onLogStart(response.fromNode(), offset));
     }
 
     private void onExchange(TraceMessage request, TraceMessage response) {

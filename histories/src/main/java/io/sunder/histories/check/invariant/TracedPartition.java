@@ -28,6 +28,9 @@ final class TracedPartition {
     private int partitionEpoch = -1;
     private int minReplicas;
     private long highestLogStart;
+    /** The highest log start offset of the leaders since the last election that was not clean. */
+    private long lineageLogStart;
+
     private boolean uncleanElection;
 
     /** Creates a partition from its first state, which {@link #onState} must then receive. */
@@ -45,6 +48,7 @@ final class TracedPartition {
         replicas.forEach((id, replica) -> next.replicas.put(id, replica.withUnknownLog(logged.leaderEpoch())));
         next.minReplicas = minReplicas;
         next.highestLogStart = highestLogStart;
+        next.lineageLogStart = lineageLogStart;
         next.uncleanElection = uncleanElection;
         next.onState(entry, logged.leader(), logged.leaderEpoch(), logged.partitionEpoch(), logged.isr());
         return next;
@@ -77,8 +81,11 @@ final class TracedPartition {
     }
 
     /** Records the log start offset of any replica. */
-    void onLogStart(long offset) {
+    void onLogStart(int broker, long offset) {
         highestLogStart = Math.max(highestLogStart, offset);
+        if (broker == logged.leader()) {
+            lineageLogStart = Math.max(lineageLogStart, offset);
+        }
     }
 
     /** Returns the offset below which some replica has deleted the records so far, so that none has to keep them. */
@@ -161,6 +168,7 @@ final class TracedPartition {
         boolean clean = !elected || (candidate && !mayHaveLostData(replica, entry));
         if (!clean) {
             uncleanElection |= !leaderships.isEmpty();
+            lineageLogStart = 0;
             leaderships.stream().filter(own -> own.leader() == replica).forEach(LeaderTenure::detachLog);
         }
         replica.log().add(newLeaderEpoch, LogBound.UNBOUNDED);
@@ -204,7 +212,7 @@ final class TracedPartition {
             }
         }
         admitLateResponses(follower);
-        follower.onFetch(request, position);
+        follower.onFetch(request, position, lineageLogStart);
     }
 
     private void admitLateResponses(TracedReplica replica) {

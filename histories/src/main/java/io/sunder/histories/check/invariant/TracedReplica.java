@@ -83,17 +83,21 @@ final class TracedReplica {
         return leaderEpoch > fetchEpoch || (leaderEpoch == fetchEpoch && request.connection() >= fetchConnection);
     }
 
-    /** Records the {@linkplain #isLatest latest} fetch, whose offset is the log end offset. */
-    void onFetch(TraceMessage request, FetchApi.Position position) {
+    /**
+     * Records the {@linkplain #isLatest latest} fetch, whose offset is the log end offset.
+     *
+     * @param deletedOffset the offset below which no replica needs the records of the leader's log
+     */
+    void onFetch(TraceMessage request, FetchApi.Position position, long deletedOffset) {
         fetchEpoch = position.currentLeaderEpoch();
         fetchConnection = request.connection();
         unconfirmed.remove(request.toNode());
         lastFetch = new Sighting(position.fetchOffset(), request.sequence());
         if (position.fetchOffset() > log.endOffsetUpTo(fetchEpoch)) {
             log.addUnknown(fetchEpoch, position.fetchOffset());
-        } else if (position.logStartOffset() > 0) {
+        } else if (Math.min(position.logStartOffset(), deletedOffset) > 0) {
             // Deleted records are no longer the replica's concern, so they count as present.
-            log.addUnknown(fetchEpoch, position.logStartOffset());
+            log.addUnknown(fetchEpoch, Math.min(position.logStartOffset(), deletedOffset));
         }
         log.limit(fetchEpoch, position.fetchOffset());
         boundUnknownHighWatermark(position.fetchOffset());

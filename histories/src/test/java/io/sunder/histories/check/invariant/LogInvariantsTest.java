@@ -343,6 +343,34 @@ class LogInvariantsTest extends TracedRun {
                         + " differ on leader 2");
     }
 
+    /** Broker 1 deletes all that it wrote alone, and then follows broker 2, whose own records reach further. */
+    private TraceMessage emptyFollowerFetchesAfterAnUncleanElection(long leaderLogStart) {
+        commitOnAll();
+        trace.state(1, 0, 1);
+        reportLogStart(1, 15);
+        trace.state(2, 1, 2);
+        reportLogStart(2, leaderLogStart);
+        reportLogStart(1, 15);
+        var position = new FetchApi.Position("orders-0", 15, 1, -1, 15, 1);
+        TraceMessage fetch = trace.request(1, 2, new FetchApi.Request(1, -1, false, 500, 1, 1, List.of(position)));
+        trace.fetched(fetch, 20);
+        return fetch;
+    }
+
+    @Test
+    void aDeletionInADiscardedLogDoesNotStandForTheRecordsOfTheLeader() {
+        assertBroken(
+                emptyFollowerFetchesAfterAnUncleanElection(5),
+                "missed-truncation: broker 1 continued to replicate orders-0 without truncating offsets 10-14, which"
+                        + " differ on leader 2");
+    }
+
+    @Test
+    void aFollowerNeedsNoRecordsThatTheLeaderHasDeleted() {
+        emptyFollowerFetchesAfterAnUncleanElection(15);
+        assertLegal();
+    }
+
     @Test
     void logsMatchAcrossAGapThatCompactionLeft() {
         trace.state(1, 0, 1, 2);
