@@ -64,9 +64,24 @@ public final class RunComparison {
         List<Finding> found = losses.getOrDefault(name, List.of());
         if (fate.removal().isPresent() || !found.isEmpty()) {
             boolean evident = fate.acknowledged() && fate.survival() == Survival.LOST && counts().undecided() == 0;
-            pairs.add(new RulingPair(
-                    Subject.RECORD, fate.removal(), answer(fate.partition(), found), evident, describe(name, found)));
+            CheckerAnswer answer = answer(fate.partition(), found);
+            if (answer == CheckerAnswer.ALLOWED
+                    && fate.survival() != Survival.LOST
+                    && found.stream().anyMatch(this::followsDivergence)) {
+                answer = CheckerAnswer.SUPPRESSED;
+            }
+            pairs.add(new RulingPair(Subject.RECORD, fate.removal(), answer, evident, describe(name, found)));
         }
+    }
+
+    /** Only the trace shows that a replica lacked a record that a cleanup later removed from all others. */
+    private boolean followsDivergence(Finding loss) {
+        return findings.stream()
+                .filter(finding -> finding.kind() == AnomalyKind.MISSED_TRUNCATION)
+                .map(Finding::example)
+                .anyMatch(missed -> missed.partition().equals(loss.example().partition())
+                        && missed.offset().orElseThrow()
+                                <= loss.example().offset().orElse(-1));
     }
 
     private void pair(ConsumerStep step) {

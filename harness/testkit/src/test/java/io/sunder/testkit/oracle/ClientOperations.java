@@ -32,11 +32,19 @@ final class ClientOperations {
      *
      * @param from empty if the consumer had moved to the beginning
      * @param to empty if it found that the log no longer has its position
+     * @param assignedNanos when it last got its partitions
      */
-    record Succession(String partition, Optional<Receipt> from, Optional<Receipt> to, long event, long nanos) {}
+    record Succession(
+            String partition,
+            Optional<Receipt> from,
+            Optional<Receipt> to,
+            long event,
+            long assignedNanos,
+            long nanos) {}
 
     /** An injected fault, with the value of its first event. Without a witness, it may have failed before it took effect. */
-    record InjectedFault(String kind, JsonNode value, long beginNanos, long endNanos, boolean witnessed) {
+    record InjectedFault(
+            String kind, JsonNode value, long beginNanos, long witnessNanos, long endNanos, boolean witnessed) {
         JsonNode effect(String name) {
             return value.path("effects").path(name);
         }
@@ -56,6 +64,7 @@ final class ClientOperations {
     /** The last record of each process and partition, or empty at the beginning. An unknown position has no entry. */
     private final Map<Integer, Map<String, Optional<Receipt>>> positions = new HashMap<>();
 
+    private final Map<Integer, Long> assignedNanos = new HashMap<>();
     private final long originNanos;
     private final String defaultAcks;
     private boolean hasGroups;
@@ -99,12 +108,30 @@ final class ClientOperations {
         String id = value.path("id").asString("");
         String phase = value.path("phase").asString("");
         if (phase.equals("begin")) {
-            faults.put(id, new InjectedFault(event.get("f").asString(), value, nanos(event), LogEntry.NEVER, false));
+            faults.put(
+                    id,
+                    new InjectedFault(
+                            event.get("f").asString(), value, nanos(event), LogEntry.NEVER, LogEntry.NEVER, false));
+        } else if (phase.equals("witness")) {
+            faults.computeIfPresent(
+                    id,
+                    (unused, begun) -> new InjectedFault(
+                            begun.kind,
+                            begun.value,
+                            begun.beginNanos,
+                            Math.min(begun.witnessNanos, nanos(event)),
+                            begun.endNanos,
+                            begun.witnessed));
         } else if (phase.equals("end")) {
             faults.computeIfPresent(
                     id,
                     (unused, begun) -> new InjectedFault(
-                            begun.kind, begun.value, begun.beginNanos, nanos(event), value.has("witness")));
+                            begun.kind,
+                            begun.value,
+                            begun.beginNanos,
+                            begun.witnessNanos,
+                            nanos(event),
+                            value.has("witness")));
         }
     }
 
@@ -122,6 +149,7 @@ final class ClientOperations {
             }
             case "txn fail", "txn info" -> polled(event, new HashMap<>());
             case "assign ok" -> {
+                assignedNanos.put(process, nanos(event));
                 position.clear();
                 if (event.path("seek-to-beginning?").asBoolean(false)) {
                     event.get("value").forEach(partition -> position.put(partition.asString(), Optional.empty()));
@@ -159,8 +187,7 @@ final class ClientOperations {
                             partition, record.get(0).asLong(), record.get(1).asLong(), index, nanos(event));
                     receipts.add(receipt);
                     if (position.containsKey(partition)) {
-                        successions.add(new Succession(
-                                partition, position.get(partition), Optional.of(receipt), index, nanos(event)));
+                        successions.add(succession(event, partition, position.get(partition), Optional.of(receipt)));
                     }
                     position.put(partition, Optional.of(receipt));
                 }
@@ -172,9 +199,13 @@ final class ClientOperations {
         for (String partition : event.path("truncated").propertyNames()) {
             Optional<Receipt> last = position.getOrDefault(partition, Optional.empty());
             if (last.isPresent()) {
-                successions.add(new Succession(
-                        partition, last, Optional.empty(), event.get("index").asLong(), nanos(event)));
+                successions.add(succession(event, partition, last, Optional.empty()));
             }
         }
+    }
+
+    private Succession succession(JsonNode event, String partition, Optional<Receipt> from, Optional<Receipt> to) {
+        long assigned = assignedNanos.getOrDefault(event.get("process").asInt(), 0L);
+        return new Succession(partition, from, to, event.get("index").asLong(), assigned, nanos(event));
     }
 }

@@ -99,13 +99,26 @@ final class PartitionTruth {
                 .orElseThrow(() -> new IllegalStateException("no replica ever had " + receipt));
     }
 
-    /** Returns whether another replica ends with a different entry at an offset at which the final leader has one. */
-    boolean endsDiverged(List<Integer> replicas) {
+    /** Returns whether a replica ends with an entry where the final leader has another, or has skipped an entry. */
+    boolean diverged(List<Integer> replicas) {
         return tree.entries().stream()
-                .filter(entry -> entry.isHeld(elections.finalLeader(), END))
-                .anyMatch(entry -> tree.between(entry.offset() - 1, entry.offset() + 1).stream()
-                        .anyMatch(other ->
-                                !other.equals(entry) && replicas.stream().anyMatch(node -> other.isHeld(node, END))));
+                .anyMatch(entry ->
+                        replicas.stream().anyMatch(node -> differs(entry, node) || startsTooLate(entry, node)));
+    }
+
+    private boolean differs(LogEntry entry, int node) {
+        return entry.isHeld(elections.finalLeader(), END)
+                && tree.between(entry.offset() - 1, entry.offset() + 1).stream()
+                        .anyMatch(other -> !other.equals(entry) && other.isHeld(node, END));
+    }
+
+    private static boolean startsTooLate(LogEntry entry, int node) {
+        long nanos = entry.firstHeldNanos(node);
+        return nanos != NEVER
+                && entry.parent
+                        .filter(parent -> parent.firstHeldNanos(node) == NEVER
+                                && parent.cleanupBy(nanos).isEmpty())
+                        .isPresent();
     }
 
     List<ConsumerStep> steps() {
@@ -177,7 +190,7 @@ final class PartitionTruth {
     }
 
     private void judge(Succession step) {
-        long from = step.from().map(Receipt::offset).orElse(-1L);
+        long from = step.from().map(Receipt::offset).orElseGet(() -> beforeDiscardedStart(step));
         long to = step.to().map(Receipt::offset).orElse(from);
         Optional<Truth> mixed = to <= from ? Optional.empty() : mixedBranches(step);
         Optional<Truth> truth = to <= from
@@ -191,6 +204,21 @@ final class PartitionTruth {
             withhold(from, next, step.nanos());
         }
         truth.ifPresent(found -> steps.add(new ConsumerStep(partition, step.event(), from, to, found)));
+    }
+
+    /** A consumer may have learned its first offset from a log that an election then discarded. Returns -1 otherwise. */
+    private long beforeDiscardedStart(Succession step) {
+        return tree.between(-1, step.to().orElseThrow().offset()).stream()
+                .filter(entry -> entry.cleanupBy(step.nanos())
+                        .filter(truth -> truth.mechanism() != Mechanism.COMPACTION)
+                        .isPresent())
+                .filter(entry -> entry.truncationBy(step.assignedNanos()).isEmpty())
+                .filter(entry -> entry.truncationBy(step.nanos())
+                        .filter(truth -> !truth.isForbidden())
+                        .isPresent())
+                .mapToLong(LogEntry::offset)
+                .max()
+                .orElse(-1);
     }
 
     /** No loss and no cleanup lets the leader epoch fall within one log (KIP-101). */

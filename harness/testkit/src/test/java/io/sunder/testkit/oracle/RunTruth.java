@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * @param records every value that was acknowledged or read
  * @param steps every rewind of a consumer, and every skip of such a value
  * @param hasGroups whether some consumers subscribe. Their steps at a rebalance or between transactions are not judged
- * @param diverged whether two replicas end with different entries at one offset
+ * @param diverged whether two replicas end with different entries at one offset, or one has skipped an entry
  */
 public record RunTruth(List<RecordFate> records, List<ConsumerStep> steps, boolean hasGroups, boolean diverged) {
     /** The state of a value at the end. If it has several copies, the first state that applies counts. */
@@ -63,7 +63,7 @@ public record RunTruth(List<RecordFate> records, List<ConsumerStep> steps, boole
             PartitionTruth truth = new PartitionTruth(partition, new LogTree(ofPartition), metadata, clients);
             records.addAll(truth.records());
             steps.addAll(truth.steps());
-            if (truth.endsDiverged(metadata.replicas(partition))) {
+            if (truth.diverged(metadata.replicas(partition))) {
                 diverged.add(partition);
             }
         });
