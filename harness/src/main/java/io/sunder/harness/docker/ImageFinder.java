@@ -2,6 +2,7 @@ package io.sunder.harness.docker;
 
 import io.sunder.harness.docker.Images.EngineKind;
 import io.sunder.harness.target.BuiltInBroker;
+import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.target.ClusterException;
 import io.sunder.harness.target.ClusterProgress;
 import io.sunder.harness.target.JvmTarget;
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * Selects the images for a run. An image that the user names is always used. Otherwise the order of preference is a
- * published image that is present, a locally built image, and pulling the published image. The built-in broker and the
+ * published image that is present, a locally built image, and pulling the published image. The image of
+ * a user's own build is built. The built-in broker and the
  * embedded link engine need only Java, and can use Kafka's image.
  */
 public final class ImageFinder {
@@ -90,19 +92,25 @@ public final class ImageFinder {
         return images.get(0);
     }
 
-    /** Returns the present images of a target in order of preference. If there is none, pulls the published one. */
+    /** Returns the present images of a target in order of preference. If there is none, pulls or builds one. */
     private List<String> imagesOf(JvmTarget target) {
         List<String> present = presentImagesOf(target);
         if (!present.isEmpty()) {
             return present;
         }
-        String published = target.image()
+        return List.of(target.image()
                 .published()
-                .orElseThrow(() -> new ClusterException(
-                        "there is no image " + target.image().local() + " of " + target
-                                + "; build it with: sunder setup images --target " + target
-                                + ", or name one with --image " + target.family() + "=IMAGE"));
-        return List.of(ensurePresent(published, target.family()));
+                .map(published -> ensurePresent(published, target.family()))
+                .orElseGet(() -> build(target)));
+    }
+
+    private String build(JvmTarget target) {
+        String image = target.image().local();
+        ClusterProgress progress =
+                pulls.orElseThrow(() -> new ClusterException("the image " + image + " is not present"));
+        new ImageBuilder(daemon, CacheDirectory.find(), progress)
+                .build(List.of(target), Optional.empty(), Optional.empty(), false);
+        return image;
     }
 
     private List<String> presentImagesOf(JvmTarget target) {
@@ -163,10 +171,14 @@ public final class ImageFinder {
                 .findFirst();
     }
 
-    /** Pulls Toxiproxy if that is possible. A user who has built the nodes' image probably has no registry. */
+    /** Pulls Toxiproxy if that is possible. A user who has built the image of a release probably has no registry. */
     private Optional<String> pullToxiproxy(Target target, String nodes, Consumer<String> notes) {
         if (pulls.isEmpty()
-                || target.jvm().filter(jvm -> jvm.image().local().equals(nodes)).isPresent()) {
+                || target.jvm()
+                        .map(JvmTarget::image)
+                        .filter(image ->
+                                image.published().isPresent() && image.local().equals(nodes))
+                        .isPresent()) {
             return Optional.empty();
         }
         Optional<String> failure = ImagePull.attempt(daemon, Images.TOXIPROXY, pulls.get());

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -292,11 +291,10 @@ public sealed interface ApacheKafka extends JvmTarget {
             return true;
         }
 
+        /** The name follows the jars, so that a run never gets the image of an earlier build. */
         @Override
         public Image image() {
-            String id =
-                    KafkaConfiguration.id(toString()).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
-            return new Image(Optional.empty(), "sunder/kafka:home-" + id, IMAGE_JARS);
+            return new Image(Optional.empty(), "sunder/kafka:home-" + build().orElseThrow(), IMAGE_JARS);
         }
 
         @Override

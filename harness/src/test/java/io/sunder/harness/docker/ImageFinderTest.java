@@ -8,8 +8,11 @@ import io.sunder.harness.docker.FakeDaemon.Reply;
 import io.sunder.harness.docker.Images.EngineKind;
 import io.sunder.harness.run.Requirement;
 import io.sunder.harness.target.ClusterException;
+import io.sunder.harness.target.JvmTarget;
 import io.sunder.harness.target.Target;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -152,6 +156,19 @@ class ImageFinderTest {
 
         assertThat(find("kafka", Optional.empty(), Map.of()).engine()).isEqualTo("sunder/kafka:4.4.0");
         assertThat(pulls).isEmpty();
+    }
+
+    @Test
+    void eachBuildOfKafkaHasItsOwnImageAndGetsToxiproxy(@TempDir Path home) throws IOException {
+        Path jar = Files.createDirectory(home.resolve("libs")).resolve("kafka_2.13-4.4.0.jar");
+        Files.writeString(jar, "first build");
+        String target = "kafka-home:" + home;
+        String first = JvmTarget.parse(target).image().local();
+        present.add(first);
+        assertThat(find(target, Optional.empty(), Map.of()).describe())
+                .isEqualTo("nodes " + first + ", links " + Images.TOXIPROXY);
+        Files.writeString(jar, "second build");
+        assertThat(JvmTarget.parse(target).image().local()).isNotEqualTo(first);
     }
 
     @Test
