@@ -1,9 +1,13 @@
 package io.sunder.histories.check;
 
+import static io.sunder.histories.check.HistoryFragments.finalRead;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -84,5 +88,75 @@ class DiscardedLogsTest extends HistoryCases {
                 """.formatted(begin, send, UNCLEAN_ELECTION);
 
         assertEquals(stale, verdict(history).count(AnomalyKind.STALE_END_OFFSET, AnomalyClass.VIOLATION), name);
+    }
+
+    @Test
+    void aConsumerMayBeResetToTheStartOfALogThatIsThenDiscarded() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1
+                controller: a 1 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                2: assign-beginning a
+                %s
+                controller: a 1 epoch=0 isr=1
+                1: send a 11 @ 1
+                1: send a 12 @ 2
+                nemesis: delete-records f1 begin a effects record-deletion=a<%d
+                nemesis: delete-records f1 witness moved
+                nemesis: delete-records f1 end a
+                nemesis: kill f2 begin 1 effects crash=1
+                nemesis: kill f2 witness killed
+                controller: a 2 epoch=1 isr=2
+                nemesis: kill f2 end 1
+                controller: a 2 epoch=1 isr=1,2
+                1: send a 21 @ 1
+                1: send a 22 @ 2
+                1: send a 23 @ 3
+                %s
+                2: read a 3=23
+                """ + finalRead(4, "0=10 1=21 2=22 3=23");
+        String read = "2: read a 0=10";
+        expectOutcome(Outcome.VALID, history.formatted(read, 3, ""));
+        expectOutcome(Outcome.INVALID, history.formatted(read, 2, ""));
+        expectOutcome(Outcome.INVALID, history.formatted("", 3, read));
+    }
+
+    @Test
+    void aRecordIsLostIfAnUnacknowledgedCopyTookItsOffsetBeforeBothExpired() {
+        String history = """
+                header idempotence=false unclean-leader-election=true min-insync-replicas=1 retention-ms=1000
+                controller: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                2: read a 0=10
+                3: send a 20
+                controller: a 2 epoch=1 isr=2
+                4: read a 0=20 1=20
+                3: ok 1
+                @5s
+                1: send a 30 @ 2
+                """ + finalRead(3, "2=30");
+        assertThat(verdict(history).guarantees().records().lost()).isEqualTo(1);
+    }
+
+    @Test
+    void anElectionMayLoseTheOffsetsOfATransactionThatCommitsAfterIt() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1
+                observer: __consumer_offsets-0 1 epoch=0 isr=1
+                observer: a 3 epoch=0 isr=3
+                1: send a 10 @ 0
+                2: subscribe a
+                2: rebalanced a=0
+                %s
+                observer: __consumer_offsets-0 2 epoch=1 isr=2
+                observer: __consumer_offsets-0 2 epoch=1 isr=1,2
+                %s
+                2: commit poll a 0=10 consumed a=0..1
+                3: subscribe a
+                3: rebalanced a=0
+                3: read a 0=10
+                """ + finalRead(1, "0=10");
+        expectOutcome(Outcome.VALID, history.formatted("2: begin poll", ""));
+        expectOutcome(Outcome.INVALID, history.formatted("", "2: begin poll"));
     }
 }

@@ -42,7 +42,8 @@ final class CoordinatorState {
                 + fetch.committed().acknowledged() + " (" + partition.at(commitEvent) + ")";
         CommittedOffsets commits = partition.rules().commits();
         // A member may follow a truncation back and commit there, but that never removes the committed offset.
-        Ruling ruling = commits.loss(fetch.committed().existedEvent(), fetch.event())
+        Ruling ruling = commits.loss(
+                        fetch.committed().writtenEvent(), fetch.committed().existedEvent(), fetch.event())
                 .or(() -> commits.staleResponse(commitEvent, fetch.requestEvent()))
                 .or(() -> fetch.offset() < 0
                         ? commits.expiry(fetch.committed().existedEvent(), fetch.event())

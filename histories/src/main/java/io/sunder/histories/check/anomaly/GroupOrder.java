@@ -128,7 +128,7 @@ public final class GroupOrder {
         return partition
                 .rules()
                 .commits()
-                .loss(commit.existedEvent(), move.event())
+                .loss(commit.writtenEvent(), commit.existedEvent(), move.event())
                 .or(() -> partition.mayBeLogStart(move.to(), absence(move))
                         ? partition.rules().commits().expiry(commit.existedEvent(), move.event())
                         : Ruling.FORBIDDEN)
@@ -288,7 +288,7 @@ public final class GroupOrder {
                         .skip(
                                 row,
                                 () -> partition.contract().resetsToEarliest()
-                                        ? Ruling.FORBIDDEN
+                                        ? partition.resetInDiscardedLog(row, positionEvent, move.event())
                                         : partition.losses().ofPosition(from, positionEvent, move.event()),
                                 move.to(),
                                 absence(move))

@@ -72,6 +72,7 @@ public final class OffsetConflicts {
                 .sorted(Comparator.comparing(
                                 (Integer row) -> partition.evidence().survived(row))
                         .thenComparing(row -> rulings.get(row).answer())
+                        .thenComparingLong(records::lastRead)
                         .reversed())
                 .toList();
         Ruling ruling = rulings.get(strictestFirst.get(1))

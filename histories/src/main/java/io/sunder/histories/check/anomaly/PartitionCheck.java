@@ -288,6 +288,19 @@ public final class PartitionCheck {
     }
 
     /**
+     * Rules on a reader that passed a record because it was reset to the start of a log that a truncation then discarded.
+     * Such a position has no leader epoch, so the next leader cannot correct it (KIP-320).
+     */
+    Ruling resetInDiscardedLog(int row, long positionEvent, long detectedEvent) {
+        long offset = records().offset(row);
+        Ruling removal = losses().ofQueriedOffset(offset, positionEvent, detectedEvent);
+        return removal.isForbidden()
+                        || !rules.cleanup().retention(offset, detectedEvent).isForbidden()
+                ? removal
+                : Ruling.FORBIDDEN;
+    }
+
+    /**
      * Rules on a reader that resumed at a lower offset.
      *
      * @param lostPosition the ruling on the reader's loss of its previous position

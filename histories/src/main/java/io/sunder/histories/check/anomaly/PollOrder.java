@@ -84,7 +84,9 @@ public final class PollOrder {
                                 () -> partition
                                         .losses()
                                         .ofPolledPosition(
-                                                gaps.process(gap), position, gaps.before(gap), gaps.completed(gap)),
+                                                gaps.process(gap), position, gaps.before(gap), gaps.completed(gap))
+                                        .or(() -> partition.resetInDiscardedLog(
+                                                row, gaps.before(gap), gaps.completed(gap))),
                                 gaps.to(gap),
                                 partition.absence(gap)))
                 .ifPresent(skipped -> skipped(gap, skipped));

@@ -24,10 +24,12 @@ public final class Commits {
      * @param acknowledged the offset of that commit
      * @param existedEvent index of the latest event that proves that the group had any committed offset; before
      *     {@code event} if that is only the start of a member
+     * @param writtenEvent index of an event before the coordinator wrote that offset, which a transaction may do long
+     *     before its commit
      */
-    public record Floor(long offset, long event, long acknowledged, long existedEvent) {
+    public record Floor(long offset, long event, long acknowledged, long existedEvent, long writtenEvent) {
         private Floor withOffset(long lower) {
-            return new Floor(lower, event, acknowledged, existedEvent);
+            return new Floor(lower, event, acknowledged, existedEvent, writtenEvent);
         }
     }
 
@@ -40,6 +42,7 @@ public final class Commits {
     private Optional<Commit> newest = Optional.empty();
     private long highest = -1;
     private long existedEvent = -1;
+    private long writtenEvent = -1;
 
     void invoked(long process, long offset, long event) {
         candidates.add(new Commit(process, offset, event, OPEN, false));
@@ -50,6 +53,7 @@ public final class Commits {
     /** Records a successful commit. It supersedes all commits that completed before it was invoked. */
     void acknowledged(long process, long offset, long invokedAt, long event) {
         existedEvent = event;
+        writtenEvent = invokedAt;
         startedAt(process, offset, invokedAt, event);
     }
 
@@ -69,6 +73,7 @@ public final class Commits {
      */
     void observed(long process, long offset, long event) {
         existedEvent = event;
+        writtenEvent = event;
         highest = Math.max(highest, offset);
         if (newest.isEmpty()) {
             candidates.add(new Commit(process, 0, event, event, true));
@@ -113,7 +118,11 @@ public final class Commits {
         snapshots.add(new FloorSnapshot(
                 event,
                 new Floor(
-                        lowest, newest.get().ended, newest.get().offset, Math.min(existedEvent, newest.get().ended))));
+                        lowest,
+                        newest.get().ended,
+                        newest.get().offset,
+                        Math.min(existedEvent, newest.get().ended),
+                        Math.min(writtenEvent, newest.get().ended))));
         if (snapshots.size() > MAX_SNAPSHOTS) {
             thinOut();
         }

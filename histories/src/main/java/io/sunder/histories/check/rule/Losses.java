@@ -265,6 +265,14 @@ public final class Losses {
                 : Ruling.FORBIDDEN);
     }
 
+    /** Rules on the removal of an offset from a log that a consumer can have queried after it had reached its position. */
+    public Ruling ofQueriedOffset(long offset, long positionEvent, long detectedEvent) {
+        return Ruling.anyOf(truncations.lossy().stream()
+                .filter(truncation -> truncation.covers(offset, EventIndex.NONE, detectedEvent))
+                .filter(truncation -> positionEvent < truncation.servedUntilEvent())
+                .map(Truncation::committed));
+    }
+
     /** Rules on the removal, at any time, of a record that a reader found at an offset. */
     public Ruling ofRecordAt(long offset) {
         int[] rows = records.rowsAt(offset).intStream().filter(records::wasRead).toArray();
