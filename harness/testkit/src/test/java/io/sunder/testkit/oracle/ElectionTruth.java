@@ -184,7 +184,7 @@ final class ElectionTruth {
         String facts = "broker " + leader + " was elected in epoch " + reign.first.epoch() + " without " + entry
                 + ", after the ISR " + reign.before.isr() + " and the ELR " + reign.before.elr();
         long restoredNanos = reigns.stream()
-                .filter(later -> later.nanos() > reign.nanos() && holds(later, entry))
+                .filter(later -> later.first.epoch() > reign.first.epoch() && holds(later, entry))
                 .mapToLong(Reign::nanos)
                 .min()
                 .orElse(NEVER);

@@ -102,8 +102,8 @@ final class PartitionTruth {
     /** Returns whether a replica ends with an entry where the final leader has another, or has skipped an entry. */
     boolean diverged(List<Integer> replicas) {
         return tree.entries().stream()
-                .anyMatch(entry ->
-                        replicas.stream().anyMatch(node -> differs(entry, node) || startsTooLate(entry, node)));
+                .anyMatch(entry -> replicas.stream()
+                        .anyMatch(node -> differs(entry, node) || startsTooLate(entry, node, replicas)));
     }
 
     private boolean differs(LogEntry entry, int node) {
@@ -112,13 +112,17 @@ final class PartitionTruth {
                         .anyMatch(other -> !other.equals(entry) && other.isHeld(node, END));
     }
 
-    private static boolean startsTooLate(LogEntry entry, int node) {
-        long nanos = entry.firstHeldNanos(node);
-        return nanos != NEVER
-                && entry.parent
-                        .filter(parent -> parent.firstHeldNanos(node) == NEVER
-                                && parent.cleanupBy(nanos).isEmpty())
-                        .isPresent();
+    /** Returns whether a replica went on from its own discarded entry to this one, and lacks the entry before. */
+    private boolean startsTooLate(LogEntry entry, int node, List<Integer> replicas) {
+        return entry.holdings.stream()
+                .filter(held -> held.node() == node)
+                .anyMatch(held -> entry.parent
+                        .filter(parent -> !parent.isHeld(node, held.fromNanos()))
+                        .filter(parent -> replicas.stream().anyMatch(other -> parent.isHeld(other, held.fromNanos())))
+                        .filter(parent -> tree.between(parent.offset() - 1, entry.offset()).stream()
+                                .anyMatch(rival ->
+                                        !rival.equals(parent) && rival.firstHeldNanos(node) < held.fromNanos()))
+                        .isPresent());
     }
 
     List<ConsumerStep> steps() {
