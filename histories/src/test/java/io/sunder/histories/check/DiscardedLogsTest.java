@@ -159,4 +159,29 @@ class DiscardedLogsTest extends HistoryCases {
         expectOutcome(Outcome.VALID, history.formatted("2: begin poll", ""));
         expectOutcome(Outcome.INVALID, history.formatted("", "2: begin poll"));
     }
+
+    @Test
+    void aDiscardedLogHasNoStartOffsetThatRetentionReachesOnlyLater() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1 retention-ms=60000
+                controller: a 1 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                2: assign-beginning a
+                2: read a 0=10
+                controller: a 1 epoch=0 isr=1
+                1: send a 11 @ 1
+                %s
+                nemesis: kill f2 begin 1 effects crash=1
+                nemesis: kill f2 witness killed
+                controller: a 2 epoch=1 isr=2
+                nemesis: kill f2 end 1
+                controller: a 2 epoch=1 isr=1,2
+                @300s
+                1: send a 21 @ 1
+                1: send a 22 @ 2
+                2: read a 2=22
+                """ + finalRead(3, "0=10 1=21 2=22");
+        expectOutcome(Outcome.VALID, history.formatted("@100s"));
+        expectOutcome(Outcome.INVALID, history.formatted(""));
+    }
 }

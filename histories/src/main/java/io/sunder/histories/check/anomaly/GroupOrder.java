@@ -272,12 +272,14 @@ public final class GroupOrder {
         long positionEvent = from == move.from()
                 ? move.fromEvent()
                 : move.committed().orElseThrow().event();
+        long writtenEvent = Math.min(
+                positionEvent, move.committed().map(Commits.Floor::writtenEvent).orElse(positionEvent));
         Ruling reset = kind == AnomalyKind.LOST_COMMIT
                 ? partition
                         .rules()
                         .cleanup()
                         .retention(from, move.event())
-                        .or(() -> partition.rules().commits().loss(positionEvent, move.event()))
+                        .or(() -> partition.rules().commits().loss(writtenEvent, positionEvent, move.event()))
                         .or(() -> partition.rules().commits().expiry(positionEvent, move.event()))
                 : Ruling.FORBIDDEN;
         Optional<PartitionCheck.RuledRecord> strictest = partition.strictest(

@@ -293,11 +293,11 @@ public final class PartitionCheck {
      */
     Ruling resetInDiscardedLog(int row, long positionEvent, long detectedEvent) {
         long offset = records().offset(row);
-        Ruling removal = losses().ofQueriedOffset(offset, positionEvent, detectedEvent);
-        return removal.isForbidden()
-                        || !rules.cleanup().retention(offset, detectedEvent).isForbidden()
-                ? removal
-                : Ruling.FORBIDDEN;
+        return losses().ofDeletedOffset(
+                        offset,
+                        positionEvent,
+                        detectedEvent,
+                        event -> !rules.cleanup().retention(offset, event).isForbidden());
     }
 
     /**

@@ -66,7 +66,7 @@ final class LogInvariants {
     Optional<BrokenInvariant> ofLatestFetch(
             LeaderTenure leadership, TracedReplica follower, TraceMessage request, FetchApi.Position position) {
         Commit held = partition.held(follower, leadership);
-        if (Math.max(position.fetchOffset(), partition.highestLogStart()) >= held.offset()
+        if (Math.max(position.fetchOffset(), partition.lineageLogStart()) >= held.offset()
                 || partition.mayHaveLostData(follower, request)) {
             return Optional.empty();
         }

@@ -88,9 +88,9 @@ final class TracedPartition {
         }
     }
 
-    /** Returns the offset below which some replica has deleted the records so far, so that none has to keep them. */
-    long highestLogStart() {
-        return highestLogStart;
+    /** Returns the offset below which the leader's log has deleted the records so far, so that no replica has to keep them. */
+    long lineageLogStart() {
+        return lineageLogStart;
     }
 
     /**

@@ -14,14 +14,10 @@ public final class CommittedOffsets {
     /**
      * Rules on the loss of a commit. If several partitions of the offsets topic were observed, the group may use any.
      *
+     * @param writtenEvent index of an event before its record was written
      * @param committedEvent index of the commit's acknowledgement
      * @param detectedEvent index of the event that reveals the loss
      */
-    public Ruling loss(long committedEvent, long detectedEvent) {
-        return loss(committedEvent, committedEvent, detectedEvent);
-    }
-
-    /** Rules on the loss of a commit whose record may be as old as {@code writtenEvent}, as that of a transaction is. */
     public Ruling loss(long writtenEvent, long committedEvent, long detectedEvent) {
         if (partition.history().faults().topicDeletionEvent(partition.index().name()) < detectedEvent) {
             return Ruling.permitted("recreate-topic: the coordinator removes the offsets of a deleted topic")

@@ -11,6 +11,7 @@ import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Event;
 import java.util.Arrays;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -265,11 +266,16 @@ public final class Losses {
                 : Ruling.FORBIDDEN);
     }
 
-    /** Rules on the removal of an offset from a log that a consumer can have queried after it had reached its position. */
-    public Ruling ofQueriedOffset(long offset, long positionEvent, long detectedEvent) {
+    /**
+     * Rules on the removal of an offset from a log that a consumer can have queried after it had reached its position.
+     *
+     * @param deletedBy whether that log can have deleted the offset by an event
+     */
+    public Ruling ofDeletedOffset(long offset, long positionEvent, long detectedEvent, LongPredicate deletedBy) {
         return Ruling.anyOf(truncations.lossy().stream()
                 .filter(truncation -> truncation.covers(offset, EventIndex.NONE, detectedEvent))
                 .filter(truncation -> positionEvent < truncation.servedUntilEvent())
+                .filter(truncation -> deletedBy.test(Math.min(detectedEvent, truncation.servedUntilEvent())))
                 .map(Truncation::committed));
     }
 
