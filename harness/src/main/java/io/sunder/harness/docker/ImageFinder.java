@@ -1,6 +1,7 @@
 package io.sunder.harness.docker;
 
 import io.sunder.harness.docker.Images.EngineKind;
+import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.harness.target.CacheDirectory;
 import io.sunder.harness.target.ClusterException;
@@ -18,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Selects the images for a run. An image that the user names is always used. Otherwise the order of preference is a
+ * Selects the images for a run. An image that the user names comes first. Otherwise the order of preference is a
  * published image that is present, a locally built image, and pulling the published image. The image of
  * a user's own build is built. The built-in broker and the
  * embedded link engine need only Java, and can use Kafka's image.
@@ -58,7 +59,7 @@ public final class ImageFinder {
         boolean clocks = request.support().adjustableClocks();
         Optional<String> own = target.file()
                 .map(this::ensureImagesOf)
-                .or(() -> request.settings().nodes(target).map(image -> ensurePresent(image, target.family())))
+                .or(() -> named(request, notes).map(image -> ensurePresent(image, target.family())))
                 .map(image -> clocks && target.jvm().isPresent() ? firstWithClock(List.of(image)) : image);
         boolean copiesJars = own.isEmpty()
                 && target.family().equals(BUILT_IN.family())
@@ -78,6 +79,17 @@ public final class ImageFinder {
                 ? nodes
                 : javaImages(request.settings()).get(0);
         return new Images(nodes, jars, others, engine, toxiproxy(request, nodes, notes));
+    }
+
+    /** Returns the image that the user has named for the nodes. It cannot stand for the user's own build of Kafka. */
+    private static Optional<String> named(ImageRequest request, Consumer<String> notes) {
+        Target target = request.target();
+        Optional<String> image = request.settings().nodes(target);
+        if (target instanceof ApacheKafka.Home && image.isPresent()) {
+            notes.accept("the image " + image.get() + " is not used, because the target is " + target);
+            return Optional.empty();
+        }
+        return image;
     }
 
     /** Ensures that the images of all nodes are present, and returns the broker image. */

@@ -291,10 +291,10 @@ public sealed interface ApacheKafka extends JvmTarget {
             return true;
         }
 
-        /** The name follows the jars, so that a run never gets the image of an earlier build. */
+        /** The name follows the jars, and their directory is their own, so that no other build runs in their place. */
         @Override
         public Image image() {
-            return new Image(Optional.empty(), "sunder/kafka:home-" + build().orElseThrow(), IMAGE_JARS);
+            return new Image(Optional.empty(), "sunder/kafka:home-" + build().orElseThrow(), "/opt/kafka-home/libs");
         }
 
         @Override

@@ -165,8 +165,10 @@ class ImageFinderTest {
         String target = "kafka-home:" + home;
         String first = JvmTarget.parse(target).image().local();
         present.add(first);
-        assertThat(find(target, Optional.empty(), Map.of()).describe())
+        assertThat(find(target, Optional.empty(), Map.of("kafka", "mirror/kafka:4.4.0"))
+                        .describe())
                 .isEqualTo("nodes " + first + ", links " + Images.TOXIPROXY);
+        assertThat(lines).anyMatch(line -> line.contains("mirror/kafka:4.4.0 is not used"));
         Files.writeString(jar, "second build");
         assertThat(JvmTarget.parse(target).image().local()).isNotEqualTo(first);
     }
