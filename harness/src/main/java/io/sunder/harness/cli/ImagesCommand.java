@@ -32,7 +32,7 @@ final class ImagesCommand implements Runnable {
     @Option(
             names = "--base",
             paramLabel = "IMAGE",
-            description = "Use this base image instead; it needs java, sh and cat, and is pulled if missing.")
+            description = "Use this base image instead; it needs java, sh and coreutils, and is pulled if missing.")
     private Optional<String> base = Optional.empty();
 
     @Option(

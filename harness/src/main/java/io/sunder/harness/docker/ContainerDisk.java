@@ -41,7 +41,7 @@ final class ContainerDisk implements NodeDisk {
         this.name = name;
     }
 
-    /** Creates an empty disk if the node needs one. The node image must contain {@code sh} and {@code cat}. */
+    /** Creates an empty disk if the node needs one. The node image must contain {@code sh} and the basic file tools. */
     static Optional<ContainerDisk> create(RunNetwork network, Images images, Node node, FaultSupport support) {
         if (support.diskBytes().isEmpty() || !node.isBroker()) {
             return Optional.empty();
@@ -107,9 +107,9 @@ final class ContainerDisk implements NodeDisk {
     /** Returns whether a megabyte cannot be written to the disk. */
     synchronized boolean isFull() {
         String probe = ContainerSetup.DATA + "/.sunder-probe";
-        return inKeeper("head -c 1048576 /dev/zero >" + probe + "; written=$?; rm -f " + probe + "; exit $written")
-                        .status()
-                != 0;
+        CommandOutput written =
+                inKeeper("head -c 1048576 /dev/zero >" + probe + "; written=$?; rm -f " + probe + "; exit $written");
+        return written.status() != 0 && written.text().contains(NO_SPACE);
     }
 
     private CommandOutput inKeeper(String script) {

@@ -78,7 +78,7 @@ public final class ImageBuilder {
     /**
      * Builds all images needed to run the given targets.
      *
-     * @param base an image with {@code java}, {@code sh} and {@code cat} on its path; empty to build one
+     * @param base an image with {@code java}, {@code sh} and the basic file tools on its path; empty to build one
      * @param toxiproxy a Linux {@code toxiproxy-server} binary to build an additional image from
      * @param rebuildRuntime whether to rebuild an existing Java runtime image
      * @return the image names, in build order

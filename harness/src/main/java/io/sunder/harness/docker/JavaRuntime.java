@@ -30,7 +30,8 @@ final class JavaRuntime {
             + "jdk.management.agent,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.security.jgss,jdk.unsupported,jdk.zipfs,"
             + "java.compiler,java.desktop,java.instrument,java.scripting,jdk.crypto.ec,jdk.httpserver";
 
-    private static final List<Path> TOOLS = List.of(Path.of("/bin/sh"), Path.of("/bin/cat"));
+    private static final List<Path> TOOLS =
+            Stream.of("sh", "cat", "mv", "rm", "head").map(JavaRuntime::tool).toList();
 
     /** Libraries that Kafka's native code and name resolution load at run time, so that ldd does not list them. */
     private static final List<String> DYNAMICALLY_LOADED = List.of(
@@ -158,5 +159,10 @@ final class JavaRuntime {
                     .filter(file -> file.toString().endsWith(".so") || Files.isExecutable(file))
                     .toList();
         }
+    }
+
+    private static Path tool(String name) {
+        Path inBin = Path.of("/bin", name);
+        return Files.exists(inBin) ? inBin : Path.of("/usr/bin", name);
     }
 }

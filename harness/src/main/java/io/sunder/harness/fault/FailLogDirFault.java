@@ -15,6 +15,7 @@ import io.sunder.histories.history.FaultEffects.Effect;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -132,6 +133,8 @@ public record FailLogDirFault(Selector nodes, Location location, boolean replace
 
         private final Set<Integer> reportedOffline = new HashSet<>();
         private final Set<Integer> repaired = new HashSet<>();
+        /** Why the directory of a broker could not be made inaccessible. */
+        private final Map<Integer, String> errors = new HashMap<>();
 
         FailureInjection(FaultContext context, List<Effect> effects) {
             super(context, nodes, effects);
@@ -147,8 +150,9 @@ public record FailLogDirFault(Selector nodes, Location location, boolean replace
                     failed.put(id, directory);
                 } catch (IOException e) {
                     failed.put(id, directory); // it may be partly changed, so the heal must repair it
-                    throw new FaultException(
-                            directory + " of " + name(id) + " could not be made inaccessible: " + IoReason.of(e));
+                    errors.put(
+                            id, directory + " of " + name(id) + " could not be made inaccessible: " + IoReason.of(e));
+                    throw new FaultException(errors.get(id));
                 }
             }
         }
@@ -173,7 +177,7 @@ public record FailLogDirFault(Selector nodes, Location location, boolean replace
                 if (!reportedOffline.contains(id) && !repaired.contains(id) && isOffline(id, directory)) {
                     reportedOffline.add(id);
                 }
-                statements.add(directory + " of " + name(id) + " was made inaccessible"
+                statements.add(errors.getOrDefault(id, directory + " of " + name(id) + " was made inaccessible")
                         + (reportedOffline.contains(id) ? ", and the broker reported it as offline" : "")
                         + (repaired.contains(id) && replace ? "; it was replaced with an empty one" : ""));
             });
@@ -195,8 +199,10 @@ public record FailLogDirFault(Selector nodes, Location location, boolean replace
             return failed.keySet().stream()
                     .filter(id -> !reportedOffline.contains(id))
                     .findFirst()
-                    .map(id -> name(id) + " did not report " + failed.get(id) + " as offline; let the fault last longer"
-                            + " than replica.high.watermark.checkpoint.interval.ms");
+                    .map(id -> errors.getOrDefault(
+                            id,
+                            name(id) + " did not report " + failed.get(id) + " as offline; let the fault last longer"
+                                    + " than replica.high.watermark.checkpoint.interval.ms"));
         }
 
         @Override

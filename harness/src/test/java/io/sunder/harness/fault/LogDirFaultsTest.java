@@ -82,6 +82,16 @@ class LogDirFaultsTest {
     }
 
     @Test
+    void aDirectoryThatCannotBeBlockedIsNotSaidToBeInaccessible() throws IOException {
+        Files.createDirectories(data.resolve("b.failed").resolve("in-the-way"));
+        Injection injection = prepare("fail-log-dir: {nodes: 1, log-dir: b}");
+
+        assertThatThrownBy(injection::start).hasMessageContaining("could not be made inaccessible");
+        assertThat(injection.witness().orElseThrow()).contains("could not be made inaccessible");
+        assertThat(injection.problem().orElseThrow()).contains("could not be made inaccessible");
+    }
+
+    @Test
     void theLastDirectoryNeverFails() {
         start("fail-log-dir: {nodes: 1, log-dir: a}");
         Injection second = prepare("fail-log-dir: {nodes: 1, log-dir: b}");
