@@ -220,10 +220,6 @@ public final class FaultEffects {
         return deletedBefore.getOrDefault(partition, 0L);
     }
 
-    /** Returns the number of partitions whose records the fault may have deleted. */
-    public int partitionsWithDeletion() {
-        return deletedBefore.size();
-    }
 
     /** Returns whether any of the given effects applies to any target. */
     public boolean any(Effect... effects) {

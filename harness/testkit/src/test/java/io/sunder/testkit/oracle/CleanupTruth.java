@@ -33,7 +33,7 @@ final class CleanupTruth {
                 long before = request.get("before").asLong();
                 Truth truth = new Truth(Mechanism.DELETION, "the offsets below " + before + " were deleted on request");
                 tree.between(-1, before).stream()
-                        .filter(entry -> entry.writtenNanos < Math.min(fault.witnessNanos(), fault.endNanos()))
+                        .filter(entry -> entry.writtenNanos < fault.doneNanos())
                         .forEach(entry -> mark(entry, new Removal(fault.beginNanos(), truth)));
             }
         }

@@ -42,9 +42,10 @@ final class ClientOperations {
             long assignedNanos,
             long nanos) {}
 
-    /** An injected fault, with the value of its first event. Without a witness, it may have failed before it took effect. */
+    /** An injected fault, with the value of its first event. Without a witness, it may have failed before it took effect.
+     * {@code doneNanos} is the time of its first witness, or else of its end. */
     record InjectedFault(
-            String kind, JsonNode value, long beginNanos, long witnessNanos, long endNanos, boolean witnessed) {
+            String kind, JsonNode value, long beginNanos, long doneNanos, long endNanos, boolean witnessed) {
         JsonNode effect(String name) {
             return value.path("effects").path(name);
         }
@@ -112,26 +113,17 @@ final class ClientOperations {
                     id,
                     new InjectedFault(
                             event.get("f").asString(), value, nanos(event), LogEntry.NEVER, LogEntry.NEVER, false));
-        } else if (phase.equals("witness")) {
+        } else if (phase.equals("witness") || phase.equals("end")) {
+            boolean ends = phase.equals("end");
             faults.computeIfPresent(
                     id,
                     (unused, begun) -> new InjectedFault(
                             begun.kind,
                             begun.value,
                             begun.beginNanos,
-                            Math.min(begun.witnessNanos, nanos(event)),
-                            begun.endNanos,
-                            begun.witnessed));
-        } else if (phase.equals("end")) {
-            faults.computeIfPresent(
-                    id,
-                    (unused, begun) -> new InjectedFault(
-                            begun.kind,
-                            begun.value,
-                            begun.beginNanos,
-                            begun.witnessNanos,
-                            nanos(event),
-                            value.has("witness")));
+                            Math.min(begun.doneNanos, nanos(event)),
+                            ends ? nanos(event) : begun.endNanos,
+                            ends && value.has("witness")));
         }
     }
 

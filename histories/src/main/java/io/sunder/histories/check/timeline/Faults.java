@@ -267,10 +267,7 @@ public final class Faults {
         long offset = 0;
         for (Collection<RecordedFault> faults : List.of(ended, active.values())) {
             for (RecordedFault fault : faults) {
-                // One partition is enough for a witness, while the request for another may still be pending.
-                long doneEvent = fault.effects().partitionsWithDeletion() == 1
-                        ? fault.witnessEvent().orElse(fault.endEventOrNever())
-                        : fault.endEventOrNever();
+                long doneEvent = fault.witnessEvent().orElse(fault.endEventOrNever());
                 boolean over = fault.witness().isPresent() && doneEvent < sinceEvent;
                 offset = fault.beginIndex() < event && !over
                         ? Math.max(offset, fault.effects().deletedBefore(partition))
