@@ -97,13 +97,15 @@ class TopicFaultsTest {
 
     @Test
     void aDeletionFromATopicHasAWitnessOnlyOnceEveryPartitionHasLostItsRecords() {
+        administrator.ignoresChanges = true;
         Injection fault = prepare("delete-records: {topic: orders, keep: 10}");
         fault.start();
         administrator.logStarts.put("orders-1", 90L);
         assertEquals(Optional.empty(), fault.witness());
 
         administrator.logStarts.put("orders-0", 90L);
-        assertEquals(Optional.of("the log of orders-0 started at offset 90, and 1 more had lost records"), fault.witness());
+        assertEquals(
+                Optional.of("the log of orders-0 started at offset 90, and 1 more had lost records"), fault.witness());
     }
 
     @Test

@@ -239,6 +239,38 @@ class LifetimesTest extends HistoryCases {
                         history.formatted("6s", "7s")));
     }
 
+    /** Value 12 is written twice, more than the expiration time after the first record of its producer. */
+    @TestFactory
+    Stream<DynamicTest> producerIdsThatAreRenewed() {
+        String history = """
+                header producer-id-expiration-ms=5000
+                1: send a 10 by 1 @ 0
+                @4s
+                2: send a 11 by %d
+                %s
+                @6s
+                1: send a 12 by 1 @ 2
+                %s
+                """ + finalRead(4, "0=10 1=11 2=12 3=12");
+        return Stream.of(
+                outcomeCase("an acknowledged record renews its producer", INVALID, history.formatted(1, "2: ok 1", "")),
+                outcomeCase("but no other producer", VALID, history.formatted(2, "2: ok 1", "")),
+                outcomeCase("a record in flight may arrive too late", VALID, history.formatted(1, "", "2: ok 1")),
+                outcomeCase("so may one of unknown outcome", VALID, history.formatted(1, "2: info", "")));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> retentionBySize() {
+        String sends = "header retention-bytes=%d max-record-bytes=100\n1: send a 10 @ 0\n1: send a 11 @ 1\n";
+        String early = sends + "4: assign-beginning a\n4: read a 1=11\n1: send a 12 @ 2\n" + finalRead(3, "1=11 2=12");
+        String aborted = sends + "2: begin a 12\n2: abort\n" + finalRead(2, "1=11");
+        return Stream.of(
+                outcomeCase("each earlier send counts", VALID, early.formatted(100)),
+                outcomeCase("the next send does not", INVALID, early.formatted(101)),
+                outcomeCase("a transaction may have added a record and a marker", VALID, aborted.formatted(300)),
+                outcomeCase("and no more", INVALID, aborted.formatted(301)));
+    }
+
     @TestFactory
     Stream<DynamicTest> committedOffsets() {
         String history = """

@@ -154,4 +154,26 @@ class PowerFailuresTest extends HistoryCases {
     void aLaterDiskFaultDoesNotExcuseTheLossOfAFlushedRecord() {
         expectOutcome(Outcome.INVALID, history("flush-messages=1", "", "", POWER_LOSS, 3) + fault("wipe", "f2", "1"));
     }
+
+    @Test
+    void aLeaderThatFlushesEachAppendKeepsWhatOnlyItHasAcknowledged() {
+        String history = """
+                header acks=1 idempotence=false min-insync-replicas=1 %s
+                controller: a 1 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                controller: a 1 epoch=0 isr=1
+                nemesis: power-loss f begin 1 effects %s
+                nemesis: power-loss f witness gone
+                controller: a -1 epoch=1 isr=1
+                nemesis: power-loss f end 1
+                controller: a 1 epoch=2 isr=1
+                1: send a 12 @ 1
+                3: end a=2
+                4: assign-beginning a
+                4: read a 0=10 1=12
+                """;
+        expectOutcome(Outcome.VALID, history.formatted("", POWER_LOSS));
+        expectOutcome(Outcome.INVALID, history.formatted("flush-messages=1", POWER_LOSS));
+    }
 }

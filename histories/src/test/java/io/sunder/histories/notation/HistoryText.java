@@ -153,6 +153,7 @@ public final class HistoryText {
                 || (name.endsWith("replicas") || name.endsWith("factor"))
                 || name.endsWith("-limit")
                 || name.endsWith("-messages")
+                || name.endsWith("-bytes")
                 || name.endsWith("-ms");
         return "\"" + name + "\":" + (bare ? value : "\"" + value + "\"");
     }
