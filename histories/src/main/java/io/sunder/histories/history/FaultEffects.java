@@ -220,7 +220,6 @@ public final class FaultEffects {
         return deletedBefore.getOrDefault(partition, 0L);
     }
 
-
     /** Returns whether any of the given effects applies to any target. */
     public boolean any(Effect... effects) {
         return Arrays.stream(effects).anyMatch(affected::containsKey);

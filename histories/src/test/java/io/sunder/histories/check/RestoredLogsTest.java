@@ -58,6 +58,15 @@ class RestoredLogsTest extends HistoryCases {
     }
 
     @Test
+    void aConsumerDoesNotGoBackIntoTheLogThatARestorationDiscarded() {
+        String history = history(UNCLEAN, "1", "1: send a 11 @ 1\n1: send a 12 @ 2", "2: assign-beginning a\n%s")
+                + "observer: a 1 epoch=2 isr=1 reported-by=[1,2]\n%s\n" + finalRead(3, "0=10 1=11 2=12");
+        String read = "2: read a 0=10 1=11 2=12";
+        expectOutcome(Outcome.VALID, history.formatted(read, "2: read a 1=21"));
+        expectOutcome(Outcome.INVALID, history.formatted("", read + "\n2: read a 1=21"));
+    }
+
+    @Test
     void aRestorationDoesNotHideThatACleanElectionLostACommittedRecord() {
         String read = finalRead(2, "0=10 1=11");
         expectOutcome(Outcome.VALID, history(UNCLEAN, "1", "1: send a 11 @ 1", "2: read a 0=10 1=21") + read);

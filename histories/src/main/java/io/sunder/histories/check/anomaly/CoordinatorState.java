@@ -47,7 +47,9 @@ final class CoordinatorState {
                 .or(() -> commits.staleResponse(commitEvent, fetch.requestEvent()))
                 .or(() -> fetch.offset() < 0
                         ? commits.expiry(fetch.committed().existedEvent(), fetch.event())
-                        : partition.losses().ofPosition(fetch.committed().acknowledged(), commitEvent, fetch.event()));
+                        : partition
+                                .positions()
+                                .ofPosition(fetch.committed().acknowledged(), commitEvent, fetch.event()));
         found.addAnomaly(
                 AnomalyKind.LOST_COMMIT,
                 ruling,
@@ -84,7 +86,7 @@ final class CoordinatorState {
         return partition
                 .skip(
                         row,
-                        () -> partition.losses().ofPosition(fetch.offset(), EventIndex.NONE, fetch.event()),
+                        () -> partition.positions().ofPosition(fetch.offset(), EventIndex.NONE, fetch.event()),
                         fetch.offset(),
                         Absence.by(fetch.event()))
                 .or(() -> partition

@@ -10,7 +10,7 @@ import io.sunder.histories.check.index.GroupProgress.CommitAhead;
 import io.sunder.histories.check.index.GroupProgress.Move;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Absence;
-import io.sunder.histories.check.rule.Rewinds.Rewind;
+import io.sunder.histories.check.rule.Positions.Rewind;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -139,7 +139,7 @@ public final class GroupOrder {
     /** A client library may have committed any offset that its member reached after the truncation. */
     private Ruling lostPosition(long position, long positionEvent, Move move) {
         return progress.group().autoCommits()
-                ? partition.losses().ofPosition(position, positionEvent, move.event())
+                ? partition.positions().ofPosition(position, positionEvent, move.event())
                 : rewind(position, positionEvent, move);
     }
 
@@ -171,7 +171,7 @@ public final class GroupOrder {
                 || partition.index().hasTransactions()
                 || (move.movable() && !progress.group().rebalancesRecorded());
         return partition.rewind(
-                partition.losses().ofPosition(position, positionEvent, move.event()),
+                partition.positions().ofPosition(position, positionEvent, move.event()),
                 new Rewind(position, positionEvent, move.to(), row, move.event(), anywhere));
     }
 
@@ -242,7 +242,7 @@ public final class GroupOrder {
         long from = move.highestCommit();
         IntFunction<Ruling> rule = row -> partition.skip(
                 row,
-                () -> partition.losses().ofPosition(from, EventIndex.NONE, move.event()),
+                () -> partition.positions().ofPosition(from, EventIndex.NONE, move.event()),
                 move.to(),
                 absence(move));
         partition
@@ -291,7 +291,7 @@ public final class GroupOrder {
                                 row,
                                 () -> partition.contract().resetsToEarliest()
                                         ? partition.resetInDiscardedLog(row, positionEvent, move.event())
-                                        : partition.losses().ofPosition(from, positionEvent, move.event()),
+                                        : partition.positions().ofPosition(from, positionEvent, move.event()),
                                 move.to(),
                                 absence(move))
                         .or(() -> reset));

@@ -119,7 +119,7 @@ public final class LostWrites {
                         gap,
                         deletion,
                         deletion.or(() -> partition
-                                .losses()
+                                .positions()
                                 .ofSkippedRecord(row, gap, partition.rules().cleanup())));
                 skips.merge(row, skip, (first, later) -> later.ruling.isStricterThan(first.ruling) ? later : first);
             }

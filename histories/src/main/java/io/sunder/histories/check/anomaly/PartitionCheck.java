@@ -2,7 +2,6 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
-import io.sunder.histories.check.finding.FindingContext;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
@@ -10,40 +9,34 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.RowsByOffset;
-import io.sunder.histories.check.index.ShareFetches;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.Losses;
 import io.sunder.histories.check.rule.PartitionEvidence;
 import io.sunder.histories.check.rule.PartitionRules;
+import io.sunder.histories.check.rule.Positions;
+import io.sunder.histories.check.rule.Positions.Rewind;
 import io.sunder.histories.check.rule.ReplicaLosses;
-import io.sunder.histories.check.rule.Rewinds.Rewind;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
-import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Findings.RecordValue;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The checkers' view of one partition: its evidence, its rules, and the records that already have a finding. */
 public final class PartitionCheck {
-    private final Scope scope;
+    private final CheckScope scope;
     private final int number;
     private final ReportedRecords reportedRecords;
     private final PartitionEvidence evidence;
@@ -52,86 +45,23 @@ public final class PartitionCheck {
 
     private ReportedRecords newlyReported = new ReportedRecords();
 
-    /** The state that the checks of all partitions of a history share, and what the checkers of transactions examine. */
-    public static final class Scope {
-        private final HistoryIndex history;
-        private final FindingContext context;
-        private final VisibleTransactions visible;
-        private final ShareFetches shareFetches;
-        private final List<ReportedRecords> reportedRecords;
-        private final Queue<MissingRecord> missing = new ConcurrentLinkedQueue<>();
-        private final Queue<MissingRecord> lost = new ConcurrentLinkedQueue<>();
-        private final Map<Integer, PartitionCheck> opened = new HashMap<>();
-
-        public Scope(HistoryIndex history, TraceFile trace) {
-            this.history = history;
-            this.context = new FindingContext(history);
-            this.visible = new VisibleTransactions(history);
-            this.shareFetches = new ShareFetches(trace);
-            this.reportedRecords = Stream.generate(ReportedRecords::new)
-                    .limit(history.partitionCount())
-                    .toList();
-        }
-
-        HistoryIndex history() {
-            return history;
-        }
-
-        FindingContext context() {
-            return context;
-        }
-
-        VisibleTransactions visible() {
-            return visible;
-        }
-
-        ShareFetches shareFetches() {
-            return shareFetches;
-        }
-
-        /** Returns the records that have a finding, by partition. */
-        List<ReportedRecords> reportedRecords() {
-            return reportedRecords;
-        }
-
-        /** Returns the missing records of transactions that had other records read, in no particular order. */
-        Queue<MissingRecord> missing() {
-            return missing;
-        }
-
-        /** Returns the lost records of committed transactions, whether or not they had been read. */
-        Queue<MissingRecord> lost() {
-            return lost;
-        }
-
-        /** Opens a partition for a checker of transactions. These run on one thread. */
-        PartitionCheck partition(int number) {
-            return opened.computeIfAbsent(number, unused -> new PartitionCheck(this, number));
-        }
-
-        /** Calls {@link PartitionCheck#endCheck} for the partitions that were opened. */
-        public void endCheck() {
-            opened.values().forEach(PartitionCheck::endCheck);
-        }
-    }
-
     /** A record, the ruling on it, and the number of records that were considered. */
     record RuledRecord(int row, Ruling ruling, int count) {}
 
     /** Creates the view of the partition with the given id, with the records that earlier checkers reported. */
-    public PartitionCheck(Scope scope, int number) {
+    public PartitionCheck(CheckScope scope, int number) {
         this.scope = scope;
         this.number = number;
-        this.reportedRecords = scope.reportedRecords.get(number);
-        this.evidence = PartitionEvidence.of(scope.history, number);
+        this.reportedRecords = scope.reportedRecords().get(number);
+        this.evidence = PartitionEvidence.of(scope.history(), number);
         this.rules = PartitionRules.of(evidence);
     }
 
     public HistoryIndex history() {
-        return scope.history;
+        return scope.history();
     }
 
-    Scope scope() {
+    CheckScope scope() {
         return scope;
     }
 
@@ -155,6 +85,10 @@ public final class PartitionCheck {
         return rules.losses();
     }
 
+    Positions positions() {
+        return rules.positions();
+    }
+
     PartitionTimeline timeline() {
         return evidence.timeline();
     }
@@ -172,7 +106,7 @@ public final class PartitionCheck {
     }
 
     Transactions transactions() {
-        return scope.history.transactions();
+        return scope.history().transactions();
     }
 
     /** Returns the contract against which the partition is checked. */
@@ -293,7 +227,8 @@ public final class PartitionCheck {
      */
     Ruling resetInDiscardedLog(int row, long positionEvent, long detectedEvent) {
         long offset = records().offset(row);
-        return losses().ofDeletedOffset(
+        return positions()
+                .ofDeletedOffset(
                         offset,
                         positionEvent,
                         detectedEvent,
@@ -307,7 +242,7 @@ public final class PartitionCheck {
      */
     Ruling rewind(Ruling lostPosition, Rewind step) {
         return lostPosition.isForbidden()
-                        || rules.rewinds().isPossible(step)
+                        || positions().isPossible(step)
                         || mayBeLogStart(step.offset(), Absence.by(step.detectedEvent()))
                 ? lostPosition
                 : Ruling.FORBIDDEN;
@@ -378,12 +313,12 @@ public final class PartitionCheck {
     /** Returns the value with the given id. */
     RecordValue text(long id) {
         return new RecordValue(
-                scope.history.values().text(id), scope.history.values().isInteger(id));
+                scope.history().values().text(id), scope.history().values().isInteger(id));
     }
 
     /** Describes an event, for example {@code event 40 at 3.204 s}. */
     String at(long event) {
-        return scope.history.times().describe(event);
+        return scope.history().times().describe(event);
     }
 
     /** Describes how a reader skipped the offsets of a gap. */

@@ -7,7 +7,7 @@ import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
-import io.sunder.histories.check.rule.Rewinds.Rewind;
+import io.sunder.histories.check.rule.Positions.Rewind;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -82,7 +82,7 @@ public final class PollOrder {
                         row -> partition.skip(
                                 row,
                                 () -> partition
-                                        .losses()
+                                        .positions()
                                         .ofPolledPosition(
                                                 gaps.process(gap), position, gaps.before(gap), gaps.completed(gap))
                                         .or(() -> partition.resetInDiscardedLog(
@@ -151,7 +151,7 @@ public final class PollOrder {
                 AnomalyKind.NONMONOTONIC_POLL,
                 partition.rewind(
                         partition
-                                .losses()
+                                .positions()
                                 .ofPolledPosition(
                                         step.process(), step.previousOffset() + 1, step.previousEvent(), step.event()),
                         new Rewind(
@@ -185,9 +185,9 @@ public final class PollOrder {
                 + (located ? " to offset " + read.divergentOffset() : "") + " (" + partition.at(read.event()) + ")";
         long offset = located ? read.divergentOffset() : read.lastOffset();
         Ruling lostPosition = read.inherited()
-                ? partition.losses().ofPosition(read.lastOffset() + 1, read.lastEvent(), read.event())
+                ? partition.positions().ofPosition(read.lastOffset() + 1, read.lastEvent(), read.event())
                 : partition
-                        .losses()
+                        .positions()
                         .ofPolledPosition(read.process(), read.lastOffset() + 1, read.lastEvent(), read.event());
         found.addAnomaly(
                 AnomalyKind.NONMONOTONIC_POLL,

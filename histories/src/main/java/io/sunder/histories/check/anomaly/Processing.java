@@ -41,7 +41,7 @@ public final class Processing {
         this.history = history;
     }
 
-    public static void check(PartitionCheck.Scope scope, Report report) {
+    public static void check(CheckScope scope, Report report) {
         HistoryIndex history = scope.history();
         IntFunction<PartitionFindings> partitions = number -> new PartitionFindings(scope.partition(number), report);
         Processing processing = new Processing(history);
@@ -186,7 +186,7 @@ public final class Processing {
                         .commits()
                         .loss(transactions.invoked(earlier.transaction()), first, second)
                         .or(() -> partition.rules().commits().expiry(first, second))
-                        .or(() -> partition.losses().ofPosition(earlier.to(), first, second)),
+                        .or(() -> partition.positions().ofPosition(earlier.to(), first, second)),
                 () -> found.evidence(
                         partition.records().offset(row),
                         row,
@@ -224,7 +224,9 @@ public final class Processing {
                                             && !consumedBy(uncertain, records.offset(r)),
                                     r -> partition.skip(
                                             r,
-                                            () -> partition.losses().ofPosition(position, detectedEvent, detectedEvent),
+                                            () -> partition
+                                                    .positions()
+                                                    .ofPosition(position, detectedEvent, detectedEvent),
                                             consumption.from(),
                                             Absence.by(detectedEvent)))
                             .ifPresent(record -> lost(found, progress, consumption, record));

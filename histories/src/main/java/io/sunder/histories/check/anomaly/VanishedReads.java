@@ -75,7 +75,7 @@ public final class VanishedReads {
                     && !partition.wasOnlySkipped(row, gap)) {
                 Ruling deletion = partition.rules().cleanup().deletion(row, partition.absence(gap));
                 Ruling ruling = deletion.or(() -> partition
-                        .losses()
+                        .positions()
                         .ofSkippedRecord(row, gap, partition.rules().cleanup()));
                 skips.merge(
                         row,

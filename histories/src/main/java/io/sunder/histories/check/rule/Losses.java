@@ -8,10 +8,8 @@ import io.sunder.histories.check.rule.CommittedPrefix.Scope;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.Acks;
-import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Event;
 import java.util.Arrays;
-import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -169,26 +167,6 @@ public final class Losses {
     }
 
     /**
-     * Rules on a record that a reader skipped. The next record takes the offset of a truncated one (KIP-101), so a
-     * truncation leaves no hole in a log. The gap must have been filled with something invisible or since compacted, or the
-     * reader must have lost its position.
-     */
-    public Ruling ofSkippedRecord(int row, int gap, Cleanup cleanup) {
-        Gaps gaps = partition.index().gaps();
-        Ruling removal = ofVisibleRecord(row, gaps.completed(gap));
-        boolean hole = !removal.isForbidden()
-                && partition.acks(row) != Acks.NONE
-                && !partition.mayHaveInvisibleOffsets()
-                && (gaps.kind(gap) == Gaps.Kind.WITHIN_POLL
-                        || ofPolledPosition(
-                                        gaps.process(gap), gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap))
-                                .isForbidden())
-                && (partition.contract().cleanupPolicy() == CleanupPolicy.DELETE
-                        || cleanup.compactionOfAnother(row, gaps.completed(gap)).isForbidden());
-        return hole ? Ruling.FORBIDDEN : removal;
-    }
-
-    /**
      * Rules on the loss of the marker that ended a record's transaction. The transaction then ends with its producer's
      * next marker. A marker has no deadline; it is known to exist only once consumers could read past the record.
      */
@@ -221,77 +199,12 @@ public final class Losses {
         return InternalTopic.transactionState(partition).loss(invokedEvent, detectedEvent, detectedEvent);
     }
 
-    /**
-     * Rules on a position that has become invalid. A consumer whose position was truncated goes back to where the logs
-     * diverge (KIP-320), or follows {@code auto.offset.reset} to either end of the log.
-     *
-     * @param position the offset after the last record that the consumer received or committed
-     * @param positionEvent index of the event that shows the position
-     * @param detectedEvent index of the event that shows the consumer elsewhere
-     */
-    public Ruling ofPosition(long position, long positionEvent, long detectedEvent) {
-        // A poll shows which of the records at that offset the consumer has received.
-        boolean polled = records.rowsAt(position - 1)
-                .intStream()
-                .anyMatch(row -> records.firstRead(row) == positionEvent && records.wasRead(row));
-        return ofPosition(position, positionEvent, polled ? positionEvent : EventIndex.NONE, detectedEvent);
-    }
-
-    /** Rules on the position at which the poll {@code pollEvent} left a consumer; see {@link #ofPosition}. */
-    public Ruling ofPolledPosition(long process, long position, long pollEvent, long detectedEvent) {
-        boolean startedInNewLog = truncations.lossy().stream()
-                .allMatch(truncation ->
-                        partition.history().firstAssignmentEvent(process) > truncation.readableUntilEvent());
-        return startedInNewLog ? Ruling.FORBIDDEN : ofPosition(position, pollEvent, pollEvent, detectedEvent);
-    }
-
-    private Ruling ofPosition(long position, long positionEvent, long readSinceEvent, long detectedEvent) {
-        if (position <= 0 || truncations.lossy().isEmpty()) {
-            return Ruling.FORBIDDEN;
-        }
-        int[] rows = records.rowsAt(position - 1)
-                .intStream()
-                .filter(row -> records.wasRead(row)
-                        && records.firstRead(row) <= positionEvent
-                        && records.lastRead(row) >= readSinceEvent)
-                .toArray();
-        Ruling ofRecords = Ruling.anyOf(Arrays.stream(rows).mapToObj(row -> ofRecord(row, detectedEvent)));
-        // The consumer may also have passed markers and aborted records.
-        return ofRecords.or(() -> rows.length == 0 || partition.index().hasTransactions()
-                ? ofOffset(
-                        rows.length == 0 ? position - 1 : nextVisibleOffset(position) - 1,
-                        sentBelow(position, positionEvent),
-                        positionEvent,
-                        detectedEvent)
-                : Ruling.FORBIDDEN);
-    }
-
-    /**
-     * Rules on the removal of an offset from a log that a consumer can have queried after it had reached its position.
-     *
-     * @param deletedBy whether that log can have deleted the offset by an event
-     */
-    public Ruling ofDeletedOffset(long offset, long positionEvent, long detectedEvent, LongPredicate deletedBy) {
-        return Ruling.anyOf(truncations.lossy().stream()
-                .filter(truncation -> truncation.covers(offset, EventIndex.NONE, detectedEvent))
-                .filter(truncation -> positionEvent < truncation.servedUntilEvent())
-                .filter(truncation -> deletedBy.test(Math.min(detectedEvent, truncation.servedUntilEvent())))
-                .map(Truncation::committed));
-    }
-
     /** Rules on the removal, at any time, of a record that a reader found at an offset. */
     public Ruling ofRecordAt(long offset) {
         int[] rows = records.rowsAt(offset).intStream().filter(records::wasRead).toArray();
         return rows.length == 0
                 ? ofOffset(offset, EventIndex.NEVER - 1, EventIndex.NEVER)
                 : Ruling.anyOf(Arrays.stream(rows).mapToObj(row -> ofRecord(row, EventIndex.NEVER)));
-    }
-
-    /** Returns a bound for the position of a consumer that passed invisible offsets from the given one on. */
-    private long nextVisibleOffset(long position) {
-        int next = records.firstBetween(
-                position, Long.MAX_VALUE, row -> partition.survived(row) && !records.conflicting(row));
-        return next == Records.NONE ? Long.MAX_VALUE : Math.max(position + 1, records.offset(next));
     }
 
     /** Rules on the removal of unknown content that {@code committedEvent} showed committed at an offset. */
@@ -307,7 +220,8 @@ public final class Losses {
                 .map(truncation -> truncation.removalOf(response.event())));
     }
 
-    private Ruling ofOffset(long offset, long writtenAfterEvent, long committedEvent, long detectedEvent) {
+    /** Like the public method, for content that was written after an event. */
+    Ruling ofOffset(long offset, long writtenAfterEvent, long committedEvent, long detectedEvent) {
         return Ruling.anyOf(truncations.lossy().stream()
                 .filter(truncation -> truncation.covers(offset, writtenAfterEvent, detectedEvent))
                 .map(truncation -> truncation.removalOf(committedEvent)));

@@ -4,7 +4,7 @@ package io.sunder.histories.check.rule;
 public record PartitionRules(
         Losses losses,
         ReplicaLosses replicaLosses,
-        Rewinds rewinds,
+        Positions positions,
         EndOffsetBounds endOffsets,
         Cleanup cleanup,
         Retries retries,
@@ -22,7 +22,7 @@ public record PartitionRules(
         return new PartitionRules(
                 losses,
                 new ReplicaLosses(partition, truncations, losses),
-                new Rewinds(partition, truncations, losses),
+                new Positions(partition, truncations, losses),
                 new EndOffsetBounds(partition, prefix, deposed, losses, cleanup),
                 cleanup,
                 new Retries(partition, new ProducerExpiry(partition, prefix, truncations)),
