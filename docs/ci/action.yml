@@ -8,6 +8,8 @@ inputs:
     description: Name of the cache and the artifact; must be unique for each job. The default is the command.
   target:
     description: kafka (the default), kafka:VERSION, kafka-home:DIR, or any other target
+  reference:
+    description: A build with which new findings are compared, such as kafka:4.4.0. Those that it has too do not fail the job.
   runtime:
     description: docker, process or simulation. The default is process for a campaign, and simulation for a hunt.
   scenarios:
@@ -70,6 +72,7 @@ runs:
         ARGUMENTS: ${{ inputs.arguments }}
         SUNDER_NAME: ${{ inputs.name }}
         SUNDER_TARGET: ${{ inputs.target }}
+        SUNDER_REFERENCE: ${{ inputs.reference }}
         SUNDER_RUNTIME: ${{ inputs.runtime }}
         SUNDER_SCENARIOS: ${{ inputs.scenarios }}
         SUNDER_SEEDS: ${{ inputs.seeds }}

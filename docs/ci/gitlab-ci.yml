@@ -6,7 +6,7 @@ variables:
   SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-25
   SUNDER_FOLDER: sunder-source
   # A release, such as kafka:4.3.1. For your own build, unpack it in before_script and write kafka-home:DIR.
-  # You can also set SUNDER_RUNTIME, SUNDER_SCENARIOS, SUNDER_SEEDS, SUNDER_BUDGET, SUNDER_BASELINE and SUNDER_ARGUMENTS.
+  # You can also set SUNDER_REFERENCE, SUNDER_RUNTIME, SUNDER_SCENARIOS, SUNDER_SEEDS, SUNDER_BUDGET, SUNDER_BASELINE and SUNDER_ARGUMENTS.
   SUNDER_TARGET: kafka
 
 .sunder:

@@ -8,9 +8,11 @@ import io.sunder.harness.summary.CampaignPlan;
 import io.sunder.harness.summary.CampaignPlan.CampaignCase;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.summary.CampaignTrend;
+import io.sunder.harness.trial.Reference;
 import io.sunder.harness.trial.ResultFile;
 import io.sunder.harness.trial.RunStore;
 import io.sunder.harness.trial.TimeBudget;
+import io.sunder.harness.trial.Trial;
 import io.sunder.harness.trial.TrialKey;
 import io.sunder.harness.trial.TrialListener;
 import io.sunder.harness.trial.TrialResult;
@@ -47,6 +49,7 @@ public final class Campaign {
     private Duration budget = TimeBudget.UNLIMITED;
     private WorkShard shard = WorkShard.ALL;
     private Baseline baseline = Baseline.NONE;
+    private Optional<Reference> reference = Optional.empty();
     private boolean fresh;
     private boolean keepAll;
     private int runsWithNodes = DEFAULT_RUNS_WITH_NODES;
@@ -122,6 +125,12 @@ public final class Campaign {
         return this;
     }
 
+    /** Compares the new findings with another build. Those that it has too do not fail the campaign. */
+    public Campaign reference(Reference reference) {
+        this.reference = Optional.of(reference);
+        return this;
+    }
+
     /** Compares the results with those in the directory of an earlier campaign, and continues its trend. */
     public Campaign compareWith(Path earlier) {
         this.compareWith = Optional.of(earlier);
@@ -146,7 +155,7 @@ public final class Campaign {
      * @throws UsageException if the directory is in use, or has results of other settings
      */
     public CampaignReport run(TrialRunner runner, TrialListener listener) throws InterruptedException {
-        CampaignSources scenarios = new CampaignSources(sources, configurer, new RunStore(path).root());
+        CampaignSources scenarios = new CampaignSources(sources, configurer, new RunStore(path).root(), reference);
         CampaignPlan all = new CampaignPlan(scenarios.cases(seeds), seeds.text(), scenarios.settings(), runOptions);
         CampaignPlan plan = all.withCases(shard.of(all.cases()));
         Optional<EarlierCampaign> previous = compareWith.map(earlier -> EarlierCampaign.read(earlier, plan, baseline));
@@ -156,12 +165,13 @@ public final class Campaign {
             prepare(directory, all, previous);
             results.classify(baseline);
             KeepPolicy keep = new KeepPolicy(keepAll, runsWithNodes, results.latest());
+            TimeBudget time = new TimeBudget(budget);
             runner.resume(
                     plan.cases().stream().map(scenarios::trial).toList(),
                     jobs,
                     results,
-                    new TimeBudget(budget),
-                    result -> keep.apply(result.against(baseline)),
+                    time,
+                    (trial, result) -> keep.apply(compare(trial, result.against(baseline), runner, time)),
                     listener);
             directory.runs().unlink();
             CampaignReport own =
@@ -171,6 +181,13 @@ public final class Campaign {
             return directory.summarize(
                     previous.map(earlier -> earlier.compare(report)).orElse(report));
         }
+    }
+
+    private TrialResult compare(Trial trial, TrialResult result, TrialRunner runner, TimeBudget time)
+            throws InterruptedException {
+        return reference.isPresent()
+                ? reference.get().compare(trial.settings(), result, runner, time::isExhausted)
+                : result;
     }
 
     /**

@@ -9,6 +9,7 @@ import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.summary.CampaignPlan.CampaignCase;
 import io.sunder.harness.target.ApacheKafka;
 import io.sunder.harness.target.Target;
+import io.sunder.harness.trial.Reference;
 import io.sunder.harness.trial.TestedBuild;
 import io.sunder.harness.trial.Trial;
 import io.sunder.harness.yaml.ScenarioException;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 final class CampaignSources {
     private final RunConfigurer configurer;
     private final Path store;
+    private final Optional<Reference> reference;
     private final Map<String, Source> byName = new LinkedHashMap<>();
     private final List<ScenarioException> problems = new ArrayList<>();
 
@@ -40,7 +42,8 @@ final class CampaignSources {
      *
      * @throws ScenarioException if any is missing, is invalid or has a duplicate name; the message lists all of them
      */
-    CampaignSources(List<String> sources, RunConfigurer configurer, Path store) {
+    CampaignSources(List<String> sources, RunConfigurer configurer, Path store, Optional<Reference> reference) {
+        this.reference = reference;
         this.configurer = configurer;
         this.store = store;
         sources.forEach(source -> collectProblem(() -> add(source)));
@@ -68,7 +71,9 @@ final class CampaignSources {
     Map<String, String> settings() {
         Map<String, String> settings = new LinkedHashMap<>();
         byName.forEach((name, source) -> settings.put(
-                name, SettingsFile.describe(source.settings.scenario(), source.settings.containers(), source.text)));
+                name,
+                SettingsFile.describe(source.settings.scenario(), source.settings.containers(), source.text)
+                        + reference.map(other -> ", " + other.describe()).orElse("")));
         return settings;
     }
 
@@ -122,6 +127,7 @@ final class CampaignSources {
     private void put(String location, String text) {
         RunSettings settings = configurer.settings(location, text, store);
         settings.requireKnownProperties();
+        reference.ifPresent(other -> other.requireOtherThan(settings));
         if (settings.isSimulated() || settings.scenario().instances() > 0) {
             settings.requireRunnable();
         }

@@ -102,6 +102,9 @@ final class CampaignCommand implements Callable<Integer> {
     private SharedOptions.BaselineOption baseline = new SharedOptions.BaselineOption();
 
     @Mixin
+    private SharedOptions.ReferenceOption reference = new SharedOptions.ReferenceOption();
+
+    @Mixin
     private SharedOptions.Compare compare = new SharedOptions.Compare();
 
     @Mixin
@@ -124,6 +127,7 @@ final class CampaignCommand implements Callable<Integer> {
                 .fresh(fresh.enabled)
                 .keep(keepAll, UsageException.requireAtLeast(0, "--keep-nodes", runsWithNodes))
                 .configure(this::settings, sharedOptions(command, run));
+        reference.read().ifPresent(campaign::reference);
         compare.directory.ifPresent(campaign::compareWith);
 
         try (Console console = verbosity.open();

@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
             "  sunder hunt --runtime process --budget 10m --baseline kafka --folder store/real",
             "  sunder hunt --defect RP-3003 --budget 3m --folder store/try",
             "  sunder hunt billing.yaml --budget 30m --folder store/billing",
-            "  sunder hunt --target kafka-home:build --folder tonight",
+            "  sunder hunt --target kafka-home:build --reference kafka:4.4.0 --folder tonight",
             "",
             "Exit code: 1 for a new violation, else 255 for a harness error, else 2 if a cluster did not recover, the hunt",
             "was stopped, or fewer than half of the episodes reached a verdict, else 0."
@@ -120,6 +120,9 @@ final class HuntCommand implements Callable<Integer> {
 
     @Mixin
     private SharedOptions.BaselineOption baseline = new SharedOptions.BaselineOption();
+
+    @Mixin
+    private SharedOptions.ReferenceOption reference = new SharedOptions.ReferenceOption();
 
     @Option(names = "--first", description = "Stop at the first new violation, without shrinking it.")
     private boolean first;
@@ -194,7 +197,8 @@ final class HuntCommand implements Callable<Integer> {
                 folder,
                 shard,
                 runtime.choice().on(chosen),
-                base);
+                base,
+                reference.read());
     }
 
     private int hunt(HuntSettings settings, Console console) throws InterruptedException {

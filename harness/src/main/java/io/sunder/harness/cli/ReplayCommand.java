@@ -3,10 +3,12 @@ package io.sunder.harness.cli;
 import io.sunder.harness.cli.Converters.NameValue;
 import io.sunder.harness.report.Console;
 import io.sunder.harness.report.SimulationSummary;
+import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.run.SimulationOptions.FollowUp;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.target.Target;
 import io.sunder.harness.trial.Reproduction;
 import io.sunder.harness.trial.SavedRun;
 import io.sunder.harness.trial.Trial;
@@ -16,7 +18,9 @@ import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalySelector;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -42,6 +46,7 @@ import picocli.CommandLine.Parameters;
             "  sunder replay store/quickstart/20261202T165412.878Z --times 20",
             "  sunder replay latest --log-level debug",
             "  sunder replay latest --runtime process --times 5",
+            "  sunder replay latest --times 20 --target kafka:4.3.1,kafka:4.4.0,kafka-home:fixed",
             "  sunder replay latest --times 10 --json | jq .reproduced.rate",
             "",
             "RUN is a run directory, or its name in the store: latest, quickstart (its latest run), quickstart/2026...",
@@ -59,11 +64,22 @@ final class ReplayCommand implements Callable<Integer> {
     private int times = 1;
 
     @Option(
+            names = "--target",
+            paramLabel = "TARGET",
+            split = ",",
+            description =
+                    "Replay on these targets instead, without planted defects, and print the rate on each; separated by commas.")
+    private List<String> targets = new ArrayList<>();
+
+    @Option(
             names = "--keep-all",
             description = "Keep all replays, not only the first that reproduces the run and the first that does not.")
     private boolean keepAll;
 
-    @Option(names = "--json", description = "Print one JSON object at the end, and all other output to standard error.")
+    @Option(
+            names = "--json",
+            description =
+                    "Print one JSON object at the end, or one for each --target, and all other output to standard error.")
     private boolean json;
 
     @Mixin
@@ -79,10 +95,10 @@ final class ReplayCommand implements Callable<Integer> {
             SimulatedRun.expectFew();
         }
         SavedRun saved = options.open();
-        Reproduction reproduction = new Reproduction(
-                saved.outcome(),
-                saved.select(options.anomalies).stream().map(saved::symptom).toList(),
-                keepAll);
+        if (!targets.isEmpty()) {
+            return onTargets(saved);
+        }
+        Reproduction reproduction = reproduction(saved);
         saved.exactScenario().ifPresent(scenario -> reproduction.expectExactly(saved.directory()));
         trial(saved, 1).settings().requireRunnable();
         try (Console console = verbosity.open(json);
@@ -105,6 +121,51 @@ final class ReplayCommand implements Callable<Integer> {
             ReplayOutput.print(saved, reproduction, exitCode, console);
             if (json) {
                 System.out.println(reproduction.json(saved.directory(), times));
+            }
+            return shutdown.exitWith(exitCode);
+        }
+    }
+
+    private Reproduction reproduction(SavedRun saved) {
+        return new Reproduction(
+                saved.outcome(),
+                saved.select(options.anomalies).stream().map(saved::symptom).toList(),
+                keepAll);
+    }
+
+    /** The first replay has the run's own seed. A target that cannot start the scenario is tried only once. */
+    private int onTargets(SavedRun saved) throws InterruptedException {
+        Map<String, Reproduction> byTarget = new LinkedHashMap<>();
+        targets.forEach(target -> byTarget.put(
+                UsageException.wrapInvalid(() -> Target.parse(target)).toString(), reproduction(saved)));
+        try (Console console = verbosity.open(json);
+                GracefulShutdown shutdown = new GracefulShutdown()) {
+            options.prepare(saved, console);
+            TrialRunner runner = new TrialRunner(shutdown.runs());
+            Scenario scenario = saved.scenario(options.exact);
+            for (Map.Entry<String, Reproduction> target : byTarget.entrySet()) {
+                Reproduction reproduction = target.getValue();
+                console.print("replay    " + saved.directory() + " on " + target.getKey());
+                for (int number = 0;
+                        number < times
+                                && reproduction.replays().stream().limit(1).allMatch(TrialResult::hasVerdict);
+                        number++) {
+                    RunSettings settings = saved.trial(
+                                    scenario.withSeed(scenario.seed() + number), options.store.directory)
+                            .settings();
+                    Trial trial = Trial.of(debug.applyTo(settings.withUnmodifiedTarget(target.getKey())));
+                    reproduction
+                            .replay(runner, trial.withFollowUp(FollowUp.REPORT))
+                            .ifPresent(replay -> console.print(reproduction.lastRow(times)));
+                }
+            }
+            int exitCode = byTarget.values().stream()
+                    .map(reproduction -> exitCode(reproduction, times))
+                    .reduce(ExitCode.VALID, ExitCode::worse);
+            ReplayOutput.printRates(byTarget, exitCode, console);
+            if (json) {
+                byTarget.forEach((target, reproduction) -> System.out.println(
+                        reproduction.json(saved.directory(), times).put("target", target)));
             }
             return shutdown.exitWith(exitCode);
         }

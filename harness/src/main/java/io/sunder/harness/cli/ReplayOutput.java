@@ -10,6 +10,8 @@ import io.sunder.harness.trial.TrialResult;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
 /** Prints the end of {@code sunder replay}: the rate, and what the most relevant replay has shown. */
 final class ReplayOutput {
@@ -54,5 +56,23 @@ final class ReplayOutput {
                                 replay.status() == TrialResult.Status.INVALID
                                         || replay.guarantees().hasAllowedDamage())));
         console.conclude(summary);
+    }
+
+    /** Prints a table with the rate on each target. */
+    static void printRates(Map<String, Reproduction> byTarget, int exitCode, Console console) {
+        int width = byTarget.keySet().stream().mapToInt(String::length).max().orElseThrow();
+        console.print("");
+        byTarget.forEach((target, reproduction) -> console.result(
+                String.format(Locale.ROOT, "%-" + width + "s  %s", target, reproduction.describeRate())));
+        List<String> affected = byTarget.entrySet().stream()
+                .filter(target -> target.getValue().rate().hits() > 0)
+                .map(Map.Entry::getKey)
+                .toList();
+        String symptom = byTarget.values().iterator().next().symptom().toString();
+        console.conclude(ExitCode.summary(
+                exitCode,
+                "VALID",
+                "INVALID",
+                "reproduced " + symptom + " on " + (affected.isEmpty() ? "no target" : String.join(", ", affected))));
     }
 }

@@ -4,6 +4,7 @@ import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.baseline.BaselineFile;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.run.SimulatedRun;
+import io.sunder.harness.trial.Reference;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.histories.history.Claim;
 import java.nio.file.Files;
@@ -81,6 +82,19 @@ public final class SharedOptions {
                 case Baseline.KAFKA -> Baseline.kafka();
                 default -> Baseline.read(Path.of(name));
             };
+        }
+    }
+
+    static final class ReferenceOption {
+        @Option(
+                names = "--reference",
+                paramLabel = "TARGET",
+                description = "Run the scenario of each new finding on this build too, such as kafka:4.4.0."
+                        + " A finding that both builds have does not fail the command.")
+        private Optional<String> target = Optional.empty();
+
+        Optional<Reference> read() {
+            return target.map(Reference::new);
         }
     }
 

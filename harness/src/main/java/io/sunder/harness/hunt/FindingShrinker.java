@@ -1,5 +1,8 @@
 package io.sunder.harness.hunt;
 
+import io.sunder.harness.nemesis.Anchor;
+import io.sunder.harness.nemesis.EventCondition;
+import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.run.Seal;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -29,6 +32,9 @@ final class FindingShrinker {
     /** The partitions and settings of a finding are shrunk for at most a tenth of the hunt's budget. */
     private static final int SETUP_BUDGET_DIVISOR = 10;
 
+    /** The smallest scenario of a finding, whether it differs from the episode's, and a remark for the user. */
+    record Shrunk(Scenario scenario, boolean changed, String summary) {}
+
     private final HuntSettings settings;
     private final Episodes generator;
 
@@ -38,17 +44,16 @@ final class FindingShrinker {
     }
 
     /**
-     * Reruns a finding, removes what it does not need, and saves the rest. Returns a summary.
+     * Reruns a finding, removes what it does not need, and saves the rest.
      *
      * @param rerun runs a candidate that differs only in its faults
      * @param rerunAlone runs any candidate, on a cluster of its own
      */
-    String shrink(EpisodePlan plan, TrialResult finding, Symptom symptom, Rerun rerun, Rerun rerunAlone)
+    Shrunk shrink(EpisodePlan plan, TrialResult finding, Symptom symptom, Rerun rerun, Rerun rerunAlone)
             throws InterruptedException {
         Path directory = Path.of(finding.runPath());
-        Optional<AnomalyKind> anomaly = finding.newFindings().stream()
-                .findFirst()
-                .map(group -> group.signature().anomaly());
+        Optional<AnomalyKind> anomaly =
+                finding.leadingFinding().map(group -> group.signature().anomaly());
         Scenario original = generator.scenario(
                 plan, EpisodeGenerator.DEFAULT_TOPIC, finding.key().seed());
         Scenario smallest = original;
@@ -74,7 +79,7 @@ final class FindingShrinker {
                 .strip()
                 .replaceAll("(?m)^", "# ");
         Seal.ofThisUser().write(directory.resolve(Hunt.SHRUNK), heading + "\n" + ScenarioWriter.text(smallest));
-        return summary;
+        return new Shrunk(smallest, !smallest.equals(original), summary);
     }
 
     private Shrinker shrinker(Rerun rerun, Symptom symptom, Path finding, Duration limit) {
@@ -98,5 +103,27 @@ final class FindingShrinker {
         }
         return "reproduced on a fresh cluster in " + shrunk.originalRate()
                 + (!smallest.equals(original) ? "; shrunk to " + size + ", reproduced in " + shrunk.rate() : "");
+    }
+
+    /** Returns an episode on another topic, with only the faults that are left in a candidate. */
+    static Scenario withFaultsOf(Scenario candidate, Scenario episode) {
+        // A fault that followed a removed one has another anchor in the candidate.
+        return episode.withFaults(candidate.faults().stream()
+                .flatMap(kept -> episode.faults().stream()
+                        .filter(fault -> fault.id().equals(kept.id()))
+                        .map(fault -> fault.withAnchor(withEventOf(fault, kept.anchor()))))
+                .toList());
+    }
+
+    /** Returns the anchor with the event for which a fault waits, since that can name a partition of the new topic. */
+    private static Anchor withEventOf(FaultSpec fault, Anchor anchor) {
+        if (anchor instanceof Anchor.On on
+                && on.condition() instanceof EventCondition old
+                && fault.anchor() instanceof Anchor.On own
+                && own.condition() instanceof EventCondition event) {
+            var condition = new EventCondition(event.filter(), old.nth(), old.after(), old.maxWait());
+            return new Anchor.On(condition, on.notBefore(), on.delay(), on.within());
+        }
+        return anchor;
     }
 }

@@ -15,6 +15,8 @@ import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.RunSettings.RuntimeKind;
 import io.sunder.harness.run.SimulationOptions;
 import io.sunder.harness.run.SimulationOptions.FollowUp;
+import io.sunder.harness.signature.Signature;
+import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.harness.summary.CampaignPlan;
 import io.sunder.harness.summary.CampaignReport;
 import io.sunder.harness.trial.TimeBudget;
@@ -31,11 +33,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -85,6 +89,7 @@ public final class Hunt implements AutoCloseable {
     private final double earlierSeconds;
     private final Map<String, List<Long>> findings;
     private final UnfinishedWork unfinished;
+    private final Set<Signature> shrunk = new HashSet<>();
     private int episodes;
     private int vacuous;
     private int savedResults;
@@ -232,6 +237,21 @@ public final class Hunt implements AutoCloseable {
         directory.close();
     }
 
+    /** Notes the result of an episode that is complete, apart from shrinking. */
+    void judged(TrialResult result) {
+        if (result.category() == TrialResult.Category.FAILED) {
+            foundViolation = true;
+        }
+    }
+
+    /** Returns whether a compared episode has a new finding, and is the first with its anomaly and cause. */
+    synchronized boolean claimShrinking(TrialResult compared) {
+        return compared.leadingFinding()
+                .map(ViolationGroup::signature)
+                .filter(signature -> shrunk.stream().noneMatch(signature::hasCauseOf) && shrunk.add(signature))
+                .isPresent();
+    }
+
     boolean isOver() {
         return runs.isStopped()
                 || budget.isExhausted()
@@ -285,7 +305,7 @@ public final class Hunt implements AutoCloseable {
     /** Saves the result of an episode, and deletes its directory unless that is evidence. */
     synchronized Disposition record(TrialResult result, Optional<Diagnosis> diagnosis) {
         listener.accept(result);
-        foundViolation |= result.category() == TrialResult.Category.FAILED;
+
         executedNow++;
         verdictsNow += HuntState.isConclusive(result) ? 1 : 0;
         int vacuousBefore = vacuous;
@@ -323,7 +343,9 @@ public final class Hunt implements AutoCloseable {
                     + result.key().seed() + ", at " + Console.clock(budget.elapsed()) + ": " + result.headline()));
             return diagnosis.known() ? Disposition.KEEP : Disposition.NEW_FINDING;
         }
-        boolean keep = numbers.size() <= (diagnosis.known() ? MAX_KEPT_KNOWN : MAX_KEPT_PER_SYMPTOM);
+        // Each finding is compared with the reference by itself, which takes its run.
+        boolean keep = numbers.size() <= (diagnosis.known() ? MAX_KEPT_KNOWN : MAX_KEPT_PER_SYMPTOM)
+                || (!diagnosis.known() && settings.reference().isPresent());
         TrialResult repeat = result.withDetails(List.of("the same symptom as episode " + numbers.get(0)));
         directory.results().add(keep ? repeat : repeat.deleteRun());
         return keep ? Disposition.KEEP : Disposition.DELETE;

@@ -13,6 +13,7 @@ import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.target.PropertyNames;
 import io.sunder.harness.target.Target;
 import io.sunder.harness.trial.DefectCatalogue;
+import io.sunder.harness.trial.Reference;
 import io.sunder.harness.trial.TestedBuild;
 import io.sunder.harness.trial.UsageException;
 import io.sunder.harness.yaml.SecretSettings;
@@ -40,6 +41,7 @@ import java.util.TreeMap;
  * @param choice the runtime. Local processes are reused for many episodes; otherwise each has its own cluster
  * @param base the scenario whose cluster, topics and workload every episode keeps, each on a new cluster; without one,
  *     they are random
+ * @param reference the build with which new findings are compared
  */
 public record HuntSettings(
         String target,
@@ -55,7 +57,8 @@ public record HuntSettings(
         Path directory,
         Optional<WorkShard> shard,
         RuntimeChoice choice,
-        Optional<Scenario> base) {
+        Optional<Scenario> base,
+        Optional<Reference> reference) {
     /** The part of the description that marks a simulated hunt. */
     static final String SIMULATED = ", runtime simulation";
 
@@ -120,6 +123,7 @@ public record HuntSettings(
                 directory,
                 shard,
                 RuntimeChoice.NONE.on(runtime),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -158,6 +162,7 @@ public record HuntSettings(
                 .forEach(text::append);
         features.required().forEach(name -> text.append(", with ").append(name));
         features.excluded().forEach(name -> text.append(", without ").append(name));
+        reference.ifPresent(other -> text.append(", ").append(other.describe()));
         return text.toString();
     }
 

@@ -1,16 +1,15 @@
 package io.sunder.harness.hunt;
 
 import io.sunder.harness.cluster.InstrumentedJar;
+import io.sunder.harness.hunt.FindingShrinker.Shrunk;
 import io.sunder.harness.hunt.Hunt.Disposition;
-import io.sunder.harness.nemesis.Anchor;
-import io.sunder.harness.nemesis.EventCondition;
-import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.run.FailedStartException;
 import io.sunder.harness.run.RunDirectory;
 import io.sunder.harness.run.RunException;
 import io.sunder.harness.run.RunSettings;
 import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.harness.trial.Symptom;
 import io.sunder.harness.trial.Trial;
 import io.sunder.harness.trial.TrialExecutor;
@@ -47,6 +46,7 @@ final class Hunter implements TrialSource {
     private final Episodes generator;
     private final TrialRunner runner;
     private final EpisodeExecutor cluster;
+    private final FindingComparison comparison;
 
     /** The running episode, followed by the next one if that is being prepared. */
     private final Deque<Episode> episodes = new ArrayDeque<>();
@@ -67,6 +67,7 @@ final class Hunter implements TrialSource {
         this.generator = generator;
         this.runner = runner;
         this.cluster = cluster;
+        this.comparison = new FindingComparison(hunt, settings.reference(), runner);
     }
 
     @Override
@@ -90,6 +91,7 @@ final class Hunter implements TrialSource {
             try {
                 EpisodePlan plan = hunt.plan(number);
                 RunSettings run = trial(onNewTopic(plan, number)).settings();
+                settings.reference().ifPresent(reference -> reference.requireOtherThan(run));
                 episodes.add(new Episode(plan, new Trial(new TrialKey(Hunt.NAME, number), run), false));
                 return episodes.getLast();
             } catch (ScenarioException e) {
@@ -229,33 +231,42 @@ final class Hunter implements TrialSource {
         }
     }
 
-    private void finish(EpisodePlan plan, TrialResult result, boolean shrinkable) throws InterruptedException {
-        boolean shrink = shrinkable && !settings.firstOnly();
+    private void finish(EpisodePlan plan, TrialResult found, boolean first) throws InterruptedException {
+        boolean compares = comparison.isNeeded(found);
+        TrialResult result = compares ? compare(onNewTopic(plan, found.key().seed()), found) : found;
+        hunt.judged(result);
+        // An earlier episode with the same symptom may have had an old bug.
+        boolean shrink = !settings.firstOnly() && (compares ? hunt.claimShrinking(result) : first);
         if (shrink) {
             followUp(plan, result);
         }
-        if (!shrink || !hunt.isFollowUpOver()) {
+        if (!(shrink || compares) || !hunt.isFollowUpOver()) {
             UnfinishedWork.end(result);
         }
     }
 
+    private TrialResult compare(Scenario scenario, TrialResult finding) throws InterruptedException {
+        cluster.close();
+        return comparison.ofEpisode(settings.episode(scenario, List.of()), finding);
+    }
+
     private void followUp(EpisodePlan plan, TrialResult finding) throws InterruptedException {
-        Symptom symptom = finding.newFindings().stream()
-                .findFirst()
-                .map(group -> Symptom.of(group.signature()))
-                .orElse(Symptom.NO_RECOVERY);
-        TrialResult shrunk = hunt.annotate(
-                finding,
-                new FindingShrinker(settings, generator)
-                        .shrink(
-                                plan,
-                                finding,
-                                symptom,
-                                candidate -> rerun(plan, candidate, finding),
-                                candidate -> rerunAlone(candidate, finding)));
+        Optional<ViolationGroup> group = finding.leadingFinding();
+        Symptom symptom = group.map(found -> Symptom.of(found.signature())).orElse(Symptom.NO_RECOVERY);
+        Shrunk shrunk = new FindingShrinker(settings, generator)
+                .shrink(
+                        plan,
+                        finding,
+                        symptom,
+                        candidate -> rerun(plan, candidate, finding, symptom),
+                        candidate -> rerunAlone(candidate, finding, symptom));
+        TrialResult result = hunt.annotate(finding, shrunk.summary());
+        if (group.isPresent() && shrunk.changed()) {
+            result = comparison.ofShrunk(settings.episode(shrunk.scenario(), List.of()), result, group.get());
+        }
         if (settings.isSimulated()) {
             hunt.annotate(
-                    shrunk,
+                    result,
                     new ProcessConfirmation(runner, hunt::isFollowUpOver).confirm(Path.of(finding.runPath()), symptom));
         }
     }
@@ -270,41 +281,45 @@ final class Hunter implements TrialSource {
     }
 
     /** Runs the faults that are left in a candidate, on a new topic. Returns empty if the hunt is over. */
-    private Optional<TrialResult> rerun(EpisodePlan plan, Scenario candidate, TrialResult finding)
+    private Optional<TrialResult> rerun(EpisodePlan plan, Scenario candidate, TrialResult finding, Symptom symptom)
             throws InterruptedException {
         if (hunt.isFollowUpOver()) {
             return Optional.empty();
         }
-        Scenario full = onNewTopic(plan, candidate.seed());
-        // A fault that followed a removed one has another anchor in the candidate.
-        List<FaultSpec> faults = candidate.faults().stream()
-                .flatMap(kept -> full.faults().stream()
-                        .filter(fault -> fault.id().equals(kept.id()))
-                        .map(fault -> fault.withAnchor(withEventOf(fault, kept.anchor()))))
-                .toList();
-        return sampleCandidate(generator.reduced(full.withFaults(faults)), finding);
+        Scenario moved = FindingShrinker.withFaultsOf(candidate, onNewTopic(plan, candidate.seed()));
+        return sampleCandidate(generator.reduced(moved), finding, symptom);
     }
 
     /** Runs a candidate and deletes its run, unless it has another new finding, which becomes an episode. */
-    private Optional<TrialResult> sampleCandidate(Scenario candidate, TrialResult finding) throws InterruptedException {
+    private Optional<TrialResult> sampleCandidate(Scenario candidate, TrialResult finding, Symptom symptom)
+            throws InterruptedException {
         Optional<TrialResult> result = sample(candidate);
         Optional<TrialResult> other = result.filter(rerun -> rerun.newFindings().stream()
-                .anyMatch(group -> !Symptom.of(group.signature()).isShownBy(finding)));
-        other.ifPresent(rerun -> recordAsEpisode(rerun, finding));
+                .anyMatch(group -> finding.findings().groups().stream()
+                        .noneMatch(own -> own.signature().hasCauseOf(group.signature()))));
+        if (other.isPresent()) {
+            recordAsEpisode(candidate, other.get(), finding);
+        }
         if (isClusterSuspect()) {
             cluster.close();
         }
-        return result.map(rerun -> other.isPresent() ? rerun.withRunPath("") : rerun.deleteRun());
+        if (result.isEmpty()) {
+            return result;
+        }
+        TrialResult rerun =
+                other.isPresent() ? result.get().withRunPath("") : result.get().deleteRun();
+        return Optional.of(comparison.ofCandidate(settings.episode(candidate, List.of()), rerun, symptom));
     }
 
     /** Runs a candidate on a cluster of its own. The time after the hunt's budget is left to the confirmation. */
-    private Optional<TrialResult> rerunAlone(Scenario candidate, TrialResult finding) throws InterruptedException {
+    private Optional<TrialResult> rerunAlone(Scenario candidate, TrialResult finding, Symptom symptom)
+            throws InterruptedException {
         if (hunt.isOver()) {
             return Optional.empty();
         }
         cluster.close();
         try {
-            return sampleCandidate(candidate, finding);
+            return sampleCandidate(candidate, finding, symptom);
         } finally {
             cluster.close();
         }
@@ -319,20 +334,9 @@ final class Hunter implements TrialSource {
         });
     }
 
-    /** Returns the anchor with the event for which a fault waits, since that can name a partition of the new topic. */
-    private static Anchor withEventOf(FaultSpec fault, Anchor anchor) {
-        if (anchor instanceof Anchor.On on
-                && on.condition() instanceof EventCondition old
-                && fault.anchor() instanceof Anchor.On own
-                && own.condition() instanceof EventCondition event) {
-            var condition = new EventCondition(event.filter(), old.nth(), old.after(), old.maxWait());
-            return new Anchor.On(condition, on.notBefore(), on.delay(), on.within());
-        }
-        return anchor;
-    }
-
     /** Saves a rerun that showed a violation which the original episode did not have. It is not shrunk in turn. */
-    private void recordAsEpisode(TrialResult rerun, TrialResult original) {
+    private void recordAsEpisode(Scenario scenario, TrialResult rerun, TrialResult original)
+            throws InterruptedException {
         List<String> details = new ArrayList<>(rerun.details());
         details.add("found in a rerun of episode " + original.key().seed()
                 + (settings.isSimulated() ? "" : ", with that episode's seed"));
@@ -340,6 +344,9 @@ final class Hunter implements TrialSource {
                 rerun.withKey(new TrialKey(Hunt.NAME, hunt.nextEpisode())).withDetails(details);
         if (hunt.record(result, diagnosis) != Disposition.DELETE) {
             result.directory().ifPresent(directory -> saveEvidence(directory, true));
+        }
+        if (comparison.isNeeded(result)) {
+            compare(scenario, result);
         }
     }
 

@@ -8,6 +8,7 @@ import io.sunder.harness.scenario.Defaults;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.target.BuiltInBroker;
 import io.sunder.harness.target.KafkaConfiguration;
 import io.sunder.harness.target.PropertyNames;
 import io.sunder.harness.target.QuorumSettings;
@@ -120,6 +121,27 @@ public record RunSettings(
     /** Returns these settings for another scenario and its YAML. */
     public RunSettings withScenario(Scenario scenario, String text) {
         return new RunSettings(scenario, text, store, engine, readyTimeout, containers, jvmOptions, simulation);
+    }
+
+    /**
+     * Returns these settings for another target as it is: without the planted defects and the node image of this one.
+     */
+    public RunSettings withUnmodifiedTarget(String target) {
+        Map<String, String> properties = new HashMap<>(scenario.cluster().properties());
+        properties.keySet().removeIf(name -> name.split("@", 2)[0].equals(BuiltInBroker.DEFECT_PROPERTY));
+        Scenario other =
+                scenario.withTarget(target).withCluster(scenario.cluster().withProperties(properties));
+        ImageSettings images = new ImageSettings(
+                Optional.empty(), Optional.empty(), containers.images().toxiproxy());
+        return new RunSettings(
+                other,
+                text,
+                store,
+                engine,
+                readyTimeout,
+                new Containers(containers.runtime(), images),
+                jvmOptions,
+                simulation);
     }
 
     /** Returns these settings with additional options for the nodes' JVMs. */

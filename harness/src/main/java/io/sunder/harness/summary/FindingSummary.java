@@ -5,6 +5,7 @@ import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.harness.signature.Fact;
 import io.sunder.harness.signature.Signature;
 import io.sunder.harness.signature.ViolationGroup;
+import io.sunder.harness.trial.FindingAttribution.Kind;
 import io.sunder.harness.trial.TrialResult;
 import io.sunder.histories.verdict.Printable;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The findings of some results in sections: new, allowed, known, no longer seen, and what was not checked. A section without lines is omitted.
+ * The findings of some results in sections: regressions, undecided, new, allowed, pre-existing, known, no longer seen, and what was not checked. A section without lines is omitted.
  *
  * @param sections the template {@code campaign.html} reads them
  */
@@ -48,7 +49,8 @@ public record FindingSummary(List<FindingSection> sections) {
         Map<FindingCause, List<Sighting>> fresh = new LinkedHashMap<>();
         Map<String, List<Sighting>> known = new TreeMap<>();
         for (TrialResult result : results) {
-            result.newFindings()
+            result.newFindings().stream()
+                    .filter(group -> result.findings().attribution(group).isEmpty())
                     .forEach(group -> fresh.computeIfAbsent(FindingCause.of(group, result), unused -> new ArrayList<>())
                             .add(new Sighting(result, group)));
             for (ViolationGroup group : result.findings().groups()) {
@@ -63,8 +65,11 @@ public record FindingSummary(List<FindingSection> sections) {
                 .toList();
         GuaranteeSummary guarantees = new GuaranteeSummary(results);
         return new FindingSummary(Stream.of(
+                        section("regression", "Regressions", compared(results, Kind.REGRESSION)),
+                        section("undecided", "Findings that may be regressions", compared(results, Kind.UNDECIDED)),
                         section("new", "New findings", fresh.values().stream().map(all -> describeNew(all, baseline))),
                         section("allowed", "Allowed losses and duplicates", guarantees.allowed()),
+                        section("pre-existing", "Pre-existing findings", compared(results, Kind.PRE_EXISTING)),
                         section(
                                 "known",
                                 "Known findings",
@@ -74,9 +79,39 @@ public record FindingSummary(List<FindingSection> sections) {
                                 "no longer seen",
                                 "No longer seen",
                                 Stream.of(String.join(", ", absent)).filter(line -> !line.isEmpty())),
+                        section("compared", "Comparison with the reference", comparisonCost(results)),
                         section("unchecked", "Not checked", guarantees.unchecked()))
                 .filter(section -> !section.lines.isEmpty())
                 .toList());
+    }
+
+    /** Returns a line for the findings that have the same evidence. */
+    private static Stream<String> compared(List<TrialResult> results, Kind kind) {
+        Map<String, List<Sighting>> byEvidence = new LinkedHashMap<>();
+        for (TrialResult result : results) {
+            for (ViolationGroup group : result.findings().groups()) {
+                result.findings()
+                        .attribution(group)
+                        .filter(found -> found.kind() == kind && !group.isKnown())
+                        .ifPresent(found -> byEvidence
+                                .computeIfAbsent(found.evidence(), unused -> new ArrayList<>())
+                                .add(new Sighting(result, group)));
+            }
+        }
+        return byEvidence.entrySet().stream().map(same -> same.getKey() + ": " + describe(same.getValue()));
+    }
+
+    private static Stream<String> comparisonCost(List<TrialResult> results) {
+        double compared = results.stream()
+                .mapToDouble(result -> result.findings().comparisonSeconds())
+                .sum();
+        double own = results.stream().mapToDouble(TrialResult::seconds).sum();
+        return Stream.of(String.format(
+                        Locale.ROOT,
+                        "comparing took %.0f s, %.0f %% of the time of all runs",
+                        compared,
+                        100 * compared / (compared + own)))
+                .filter(line -> compared > 0);
     }
 
     private static FindingSection section(String label, String title, Stream<String> lines) {

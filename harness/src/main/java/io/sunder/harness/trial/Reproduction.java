@@ -111,6 +111,17 @@ public final class Reproduction {
                 .stripTrailing();
     }
 
+    /** Returns the rate among the replays that are valid or show the symptom, or else why there is none. */
+    public String describeRate() {
+        Proportion rate = symptom.rate(replays.stream()
+                .filter(replay -> replay.status() != TrialResult.Status.UNKNOWN || symptom.isShownBy(replay))
+                .toList());
+        return rate.trials() > 0 || replays.isEmpty()
+                ? rate.toString()
+                : "cannot run the scenario: "
+                        + replays.get(0).message().lines().findFirst().orElse("");
+    }
+
     /** Returns the overall rate, followed by the rate of each anomaly if there are several. */
     public List<String> summary() {
         if (!comparisons.isEmpty()) {
@@ -132,8 +143,8 @@ public final class Reproduction {
         return lines;
     }
 
-    /** Returns one line of JSON in the format {@code sunder-replay/1}. */
-    public String json(Path run, int times) {
+    /** Returns an object in the format {@code sunder-replay/1}. */
+    public ObjectNode json(Path run, int times) {
         ObjectNode root = JsonMapper.shared().createObjectNode();
         root.put("format", "sunder-replay/1").put("run", run.toString());
         root.put("looked-for", symptom.toString()).put("times", times);
@@ -156,7 +167,7 @@ public final class Reproduction {
         put(root.putObject("reproduced"), symptom.rate(replays));
         ObjectNode byAnomaly = root.putObject("by-anomaly");
         anomalies.forEach(one -> put(byAnomaly.putObject(one.toString()), one.rate(replays)));
-        return root.toString();
+        return root;
     }
 
     private static void put(ObjectNode node, Proportion rate) {

@@ -9,7 +9,9 @@ import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.Guarantees;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,6 +72,33 @@ public final class Symptom {
                 signature.anomaly().json(),
                 result -> result.newFindings().stream()
                         .anyMatch(group -> group.signature().hasCauseOf(signature)));
+    }
+
+    /**
+     * Returns the symptom of one finding of a run: its anomaly, its cause, and its faulty steps, which are the invariants
+     * that were broken in its partitions. All kinds of loss count as one.
+     */
+    static Symptom ofFinding(ViolationGroup finding, TrialResult run) {
+        Signature signature = finding.signature();
+        Set<AnomalyKind> steps = faultySteps(finding, run);
+        return new Symptom(
+                signature.anomaly().json(),
+                result -> result.findings().groups().stream()
+                        .filter(group -> unifyLosses(group.signature()).hasCauseOf(unifyLosses(signature)))
+                        .map(group -> faultySteps(group, result))
+                        .anyMatch(other -> other.containsAll(steps) && other.isEmpty() == steps.isEmpty()));
+    }
+
+    private static Signature unifyLosses(Signature signature) {
+        return signature.anomaly().isLoss() ? new Signature(AnomalyKind.LOST_WRITE, signature.facts()) : signature;
+    }
+
+    private static Set<AnomalyKind> faultySteps(ViolationGroup finding, TrialResult run) {
+        return (finding.signature().anomaly().isInvariant() ? Stream.of(finding) : run.findings().groups().stream())
+                .filter(group -> !Collections.disjoint(group.partitions(), finding.partitions()))
+                .map(group -> group.signature().anomaly())
+                .filter(AnomalyKind::isInvariant)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the symptom of a verdict, whatever its reason. */

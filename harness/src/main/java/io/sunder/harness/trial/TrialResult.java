@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -209,7 +210,8 @@ public record TrialResult(
         if (status == Status.INVALID && expected == Status.INVALID) {
             boolean accepted = findings.expectedAnomalies().isEmpty()
                     || (findings.groups().stream().anyMatch(findings::isExpected)
-                            && findings.cover(violations, group -> group.isKnown() || findings.isExpected(group)));
+                            && findings.cover(
+                                    violations, group -> findings.isKnown(group) || findings.isExpected(group)));
             if (!accepted) {
                 return Category.FAILED;
             }
@@ -227,9 +229,9 @@ public record TrialResult(
         return withFindings(findings.withGroups(baseline.classify(findings.groups(), key.scenario(), provenance)));
     }
 
-    /** Returns whether there are violations, and each of them matches the baseline. */
+    /** Returns whether there are violations, and each of them matches the baseline or is pre-existing. */
     public boolean hasOnlyKnownFindings() {
-        return status == Status.INVALID && findings.cover(violations, ViolationGroup::isKnown);
+        return status == Status.INVALID && findings.cover(violations, findings::isKnown);
     }
 
     /** Returns the status that the trial would have without its known violations. */
@@ -240,11 +242,18 @@ public record TrialResult(
         return findings.undecided().isEmpty() ? Status.VALID : Status.UNKNOWN;
     }
 
-    /** Returns the violations that neither the baseline nor the scenario expects. */
+    /** Returns the violations that neither the baseline nor the scenario expects, and that are not pre-existing. */
     public List<ViolationGroup> newFindings() {
         return findings.groups().stream()
-                .filter(group -> category() == Category.FAILED && !group.isKnown() && !findings.isExpected(group))
+                .filter(group ->
+                        category() == Category.FAILED && !findings.isKnown(group) && !findings.isExpected(group))
                 .toList();
+    }
+
+    /** Returns the new finding to investigate: the first regression, or else the most severe. */
+    public Optional<ViolationGroup> leadingFinding() {
+        return newFindings().stream()
+                .min(Comparator.comparing(group -> !findings.is(FindingAttribution.Kind.REGRESSION, group)));
     }
 
     /** Returns the tickets of the known violations, sorted. */
@@ -258,11 +267,15 @@ public record TrialResult(
 
     /** Returns the {@link #message}, unless that may describe a violation that is known or expected. */
     public String headline() {
+        String compared = findings.describeComparison();
         if (hasOnlyKnownFindings()) {
-            return String.join(
-                    "; ",
-                    Stream.concat(Stream.of("matches " + String.join(", ", tickets())), findings.undecided().stream())
-                            .toList());
+            String matches = tickets().isEmpty() ? "" : "matches " + String.join(", ", tickets());
+            return Stream.concat(Stream.of(matches, compared), findings.undecided().stream())
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining("; "));
+        }
+        if (!compared.isEmpty() && category() == Category.FAILED) {
+            return compared + "; " + guarantees().headline();
         }
         if (status == Status.INVALID && category() == Category.UNKNOWN) {
             return String.join("; ", findings.undecided());

@@ -20,7 +20,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -36,6 +35,13 @@ public final class TrialRunner {
     private final OngoingRuns runs;
     private final TrialExecutor executor;
     private final LongSupplier nanoTime;
+
+    /** The work between a trial's verdict and the saving of its result. */
+    @FunctionalInterface
+    public interface Conclusion {
+        /** Returns the result to save, and deletes the files of its run that are not needed. Must be thread-safe. */
+        TrialResult apply(Trial trial, TrialResult result) throws InterruptedException;
+    }
 
     /** Creates a runner that starts a fresh cluster for each trial. {@link OngoingRuns#stop} stops the runner. */
     public TrialRunner(OngoingRuns runs) {
@@ -80,7 +86,8 @@ public final class TrialRunner {
      */
     public void runAll(List<Trial> trials, int jobs, TrialListener listener) throws InterruptedException {
         listener.planned(List.of(), trials.size());
-        TrialQueue queue = new TrialQueue(trials, new TimeBudget(TimeBudget.UNLIMITED), result -> result, listener);
+        TrialQueue queue =
+                new TrialQueue(trials, new TimeBudget(TimeBudget.UNLIMITED), (trial, result) -> result, listener);
         runJobs(jobs, () -> queue, queue::tick);
     }
 
@@ -89,14 +96,14 @@ public final class TrialRunner {
      * is run again, because the problem with the machine may be fixed by now.
      *
      * @param budget no trial starts after it is exhausted
-     * @param retention deletes the run's files that are not needed, and returns the result to save
+     * @param conclusion called on the job's thread
      */
     public void resume(
             List<Trial> trials,
             int jobs,
             ResultFile file,
             TimeBudget budget,
-            UnaryOperator<TrialResult> retention,
+            Conclusion conclusion,
             TrialListener listener)
             throws InterruptedException {
         List<TrialResult> earlier = file.latest(trials.stream().map(Trial::key).toList()).stream()
@@ -106,7 +113,8 @@ public final class TrialRunner {
         List<Trial> remaining =
                 trials.stream().filter(trial -> !done.contains(trial.key())).toList();
         listener.planned(earlier, remaining.size());
-        TrialQueue queue = new TrialQueue(remaining, budget, result -> file.add(retention.apply(result)), listener);
+        TrialQueue queue = new TrialQueue(
+                remaining, budget, (trial, result) -> file.add(conclusion.apply(trial, result)), listener);
         runJobs(jobs, () -> queue, queue::tick);
     }
 
@@ -200,10 +208,10 @@ public final class TrialRunner {
     private final class TrialQueue implements TrialSource {
         private final Iterator<Trial> trials;
         private final TimeBudget budget;
-        private final UnaryOperator<TrialResult> save;
+        private final Conclusion save;
         private final TrialListener listener;
 
-        TrialQueue(List<Trial> trials, TimeBudget budget, UnaryOperator<TrialResult> save, TrialListener listener) {
+        TrialQueue(List<Trial> trials, TimeBudget budget, Conclusion save, TrialListener listener) {
             this.trials = trials.iterator();
             this.budget = budget;
             this.save = save;
@@ -226,8 +234,11 @@ public final class TrialRunner {
         }
 
         @Override
-        public synchronized void completed(Trial trial, TrialResult result) {
-            listener.completed(trial, save.apply(result));
+        public void completed(Trial trial, TrialResult result) throws InterruptedException {
+            TrialResult saved = save.apply(trial, result);
+            synchronized (this) {
+                listener.completed(trial, saved);
+            }
         }
 
         synchronized void tick() {

@@ -126,7 +126,7 @@ class SimulatedReplayTest {
         Reproduction exact = replayAs(simulatedRun("aaaa", "history", "2", "first", "second"), Status.INVALID);
 
         assertThat(ReplayCommand.exitCode(exact, 1)).isEqualTo(ExitCode.INVALID);
-        assertThat(exact.json(original, 1)).contains("\"exact\":true");
+        assertThat(exact.json(original, 1).toString()).contains("\"exact\":true");
     }
 
     @Test
@@ -165,7 +165,7 @@ class SimulatedReplayTest {
             Reproduction diverged = replayAs(simulatedRun("bbbb", "other", "2", "first", "different"), status);
 
             assertThat(ReplayCommand.exitCode(diverged, 1)).isEqualTo(ExitCode.UNKNOWN);
-            assertThat(diverged.json(original, 1))
+            assertThat(diverged.json(original, 1).toString())
                     .contains(
                             "original: step 2 ",
                             "sends 6 bytes",

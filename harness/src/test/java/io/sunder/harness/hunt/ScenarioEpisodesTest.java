@@ -70,7 +70,8 @@ class ScenarioEpisodesTest {
                 folder,
                 Optional.empty(),
                 RuntimeChoice.NONE.on(runtime),
-                Optional.of(ScenarioFile.parse("base", text)));
+                Optional.of(ScenarioFile.parse("base", text)),
+                Optional.empty());
     }
 
     private List<Scenario> episodes(String text) {

@@ -105,7 +105,7 @@ class ReproductionTest {
     void formatsRowsAndJson() throws InterruptedException {
         Reproduction reproduction = mixed(false);
         assertEquals("   6/9    invalid          12.3 s  reproduced   lost-write 3", reproduction.lastRow(9));
-        String json = reproduction.json(Path.of("run"), 9);
+        String json = reproduction.json(Path.of("run"), 9).toString();
         assertTrue(json.startsWith("{\"format\":\"sunder-replay/1\",\"run\":\"run\","), json);
         assertTrue(json.contains("\"reproduced\":{\"hits\":3,\"trials\":5,\"rate\":0.6,\"low\":0.23"), json);
         assertTrue(replay(reproduction, ERROR).lastRow(9).contains("not counted"));

@@ -78,7 +78,7 @@ class TrialRunnerTest {
 
     private void resume(TrialRunner runner, Duration budget) throws InterruptedException {
         TimeBudget time = new TimeBudget(budget, nanos::get);
-        runner.resume(trials(4), 1, new ResultFile(directory), time, result -> result, this::collect);
+        runner.resume(trials(4), 1, new ResultFile(directory), time, (trial, result) -> result, this::collect);
     }
 
     @Test
