@@ -141,7 +141,7 @@ public final class ListCommand implements Runnable {
             case TARGETS -> {
                 lines.put(
                         "kafka[:VERSION]",
-                        "Apache Kafka in KRaft mode, 3.9 or later; --kafka-home for a build of your own");
+                        "Apache Kafka in KRaft mode, 3.3 or later; --kafka-home for a build of your own");
                 lines.put("target-broker", "The built-in broker, with planted defects that --defect enables");
             }
             case DEFECTS ->

@@ -37,7 +37,7 @@ final class ScenarioOverrides {
             names = "--target",
             paramLabel = "TARGET",
             description =
-                    "The system under test: kafka, kafka:VERSION (3.9 or later), target-broker, a target file (FILE.yaml, kfake, tansu,"
+                    "The system under test: kafka, kafka:VERSION (3.3 or later), target-broker, a target file (FILE.yaml, kfake, tansu,"
                             + " tansu-s3, redpanda, automq), or an existing cluster (bootstrap:HOST:PORT).")
     private Optional<String> target = Optional.empty();
 

@@ -156,7 +156,6 @@ public final class ClassDataArchive {
                 List.of(new ControllerAddress(node, ports[0])),
                 1);
         Map<String, String> combinedMode = Map.of(
-                "node.id", "1",
                 "process.roles", "broker,controller",
                 "advertised.listeners", "CLIENT://" + client,
                 "inter.broker.listener.name", "CLIENT");

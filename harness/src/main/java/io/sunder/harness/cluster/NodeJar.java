@@ -29,6 +29,7 @@ public final class NodeJar {
 
     private static final List<String> CLASSES = List.of(
             "io.sunder.harness.node.ClockReporter",
+            "io.sunder.harness.node.ExitingTool",
             "io.sunder.harness.node.CoverageReporter",
             REMOTE_STORAGE_CLASS,
             MAIN_CLASS);

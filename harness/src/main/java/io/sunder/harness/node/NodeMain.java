@@ -104,13 +104,14 @@ public final class NodeMain {
         for (String argument : formatArguments) {
             command.add(VARIABLE.matcher(argument).replaceAll(found -> System.getenv(found.group(1))));
         }
-        Object code = invoke(
-                "kafka.tools.StorageTool",
-                "execute",
-                new Class<?>[] {String[].class, PrintStream.class},
-                command.toArray(String[]::new),
-                System.out);
-        return (Integer) code;
+        String tool = "kafka.tools.StorageTool";
+        String[] arguments = command.toArray(String[]::new);
+        try {
+            return (Integer)
+                    invoke(tool, "execute", new Class<?>[] {String[].class, PrintStream.class}, arguments, System.out);
+        } catch (NoSuchMethodException olderKafka) {
+            return ExitingTool.run(tool, arguments);
+        }
     }
 
     /**

@@ -174,7 +174,7 @@ public record RunSettings(
             properties.keySet().removeIf(name -> !target.supportsProperty(name));
         }
         properties.putAll(scenario.cluster().properties());
-        Optional.ofNullable(scenario.cluster().features().get(QuorumSettings.METADATA_VERSION))
+        MetadataVersionFit.level(scenario, target)
                 .ifPresent(level -> properties.put(QuorumSettings.METADATA_VERSION, level.toString()));
         return ClusterSpec.of(target)
                 .withBrokers(scenario.cluster().brokers())

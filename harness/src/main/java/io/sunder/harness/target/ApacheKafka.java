@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -117,7 +119,31 @@ public sealed interface ApacheKafka extends JvmTarget {
 
     @Override
     default List<String> formatArguments(NodeLayout layout, Map<String, String> overrides, String cluster) {
-        return KafkaConfiguration.formatArguments(layout, overrides, cluster);
+        OptionalInt highest = new KafkaValues(this).staticMetadataLevel();
+        if (highest.isEmpty()) {
+            return KafkaConfiguration.formatArguments(layout, overrides, cluster);
+        }
+        int level = Optional.ofNullable(overrides.get(QuorumSettings.METADATA_VERSION))
+                .map(Integer::valueOf)
+                .orElse(highest.getAsInt());
+        return List.of(
+                "--cluster-id",
+                KafkaConfiguration.id(cluster),
+                "--release-version",
+                KafkaValues.metadataVersionName(level));
+    }
+
+    /** Before 3.9, the quorum is static, and a controller must not advertise its listener. */
+    @Override
+    default Map<String, String> files(NodeLayout layout, Map<String, String> overrides) {
+        Map<String, String> all = new HashMap<>(overrides);
+        new KafkaValues(this).staticMetadataLevel().ifPresent(level -> {
+            all.putIfAbsent(QuorumSettings.METADATA_VERSION, Integer.toString(level));
+            if (!layout.node().isBroker()) {
+                all.putIfAbsent("advertised.listeners", "");
+            }
+        });
+        return KafkaConfiguration.files(layout, all);
     }
 
     /** A release such as {@code 4.4.0}, downloaded from the user's Maven repositories. */
@@ -130,7 +156,7 @@ public sealed interface ApacheKafka extends JvmTarget {
                 throw new IllegalArgumentException(
                         "'" + version + "' is not a Kafka version; use, for example, kafka:" + DEFAULT_VERSION);
             }
-            requireDynamicQuorum(version);
+            requireKRaft(version);
         }
 
         @Override
@@ -173,14 +199,15 @@ public sealed interface ApacheKafka extends JvmTarget {
             return !version.endsWith("-SNAPSHOT");
         }
 
-        private static void requireDynamicQuorum(String version) {
+        private static void requireKRaft(String version) {
             Matcher parts = MAJOR_MINOR.matcher(version);
             if (parts.matches()) {
                 int major = Integer.parseInt(parts.group(1));
                 int minor = Integer.parseInt(parts.group(2));
-                if (major < 3 || (major == 3 && minor < 9)) {
-                    throw new IllegalArgumentException("kafka:" + version
-                            + " is not supported: Sunder needs Kafka 3.9 or later, for its dynamic controller quorum");
+                if (major < 3 || (major == 3 && minor < 3)) {
+                    throw new IllegalArgumentException(
+                            "kafka:" + version
+                                    + " is not supported: Sunder needs Kafka 3.3 or later, in which KRaft is ready for production");
                 }
             }
         }

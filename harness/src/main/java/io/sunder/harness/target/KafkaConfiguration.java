@@ -66,6 +66,7 @@ public final class KafkaConfiguration {
         Map<String, String> properties = properties(layout);
         properties.putAll(overrides);
         properties.remove(QuorumSettings.METADATA_VERSION);
+        properties.remove("advertised.listeners", "");
         properties.putAll(QuorumSettings.properties(layout, overrides));
         properties.putAll(
                 LogDirs.of(layout.node().isBroker() ? overrides : Map.of()).properties(layout.data()));

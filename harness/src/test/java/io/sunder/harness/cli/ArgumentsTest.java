@@ -107,8 +107,8 @@ class ArgumentsTest {
             explain slice x.jsonl --anomaly lost-writes | did you mean 'lost-write'?
             list scenario                         | did you mean 'scenarios'?
             run --print --brokers 2               | replication factor 3 needs as many brokers
-            run --target kafka:3.8.1              | Sunder needs Kafka 3.9 or later
-            campaign quickstart --target kafka:3.8.1 | Sunder needs Kafka 3.9 or later
+            run --target kafka:3.2.3              | Sunder needs Kafka 3.3 or later
+            campaign quickstart --target kafka:3.2.3 | Sunder needs Kafka 3.3 or later
             list everything                       | 'everything' cannot be listed
             check a.jsonl scenario quickstart     | 'scenario' is a subcommand and must directly follow 'check'
             report --store elsewhere open         | 'open' is a subcommand and must directly follow 'report'
