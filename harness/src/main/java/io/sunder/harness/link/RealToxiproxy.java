@@ -1,4 +1,7 @@
 package io.sunder.harness.link;
+import eu.rekawek.toxiproxy.model.toxic.Timeout;
+import java.util.EnumSet;
+import java.util.List;
 
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
@@ -97,12 +100,27 @@ public record RealToxiproxy(InetSocketAddress api, InetAddress host, String pref
             return missing.isEmpty();
         }
 
-        /** Removes the named toxics if they exist. */
+        /**
+         * Removes the named toxics if they exist. Toxiproxy 2.12 loses track of a half-closed connection if a toxic is
+         * removed while a later one holds its bytes, and crashes when the next is added. So a toxic that is not the last
+         * of its stream is only switched off, and is removed together with the later ones. No bytes pass a timeout toxic,
+         * and only its removal closes the connections. The caller must not change the proxy's toxics concurrently.
+         */
         void remove(Set<String> names) throws IOException {
             call(() -> {
-                for (Toxic toxic : proxy.toxics().getAll()) {
-                    if (names.contains(toxic.getName())) {
+                List<? extends Toxic> all = proxy.toxics().getAll();
+                Set<ToxicDirection> followed = EnumSet.noneOf(ToxicDirection.class);
+                for (int i = all.size() - 1; i >= 0; i--) {
+                    Toxic toxic = all.get(i);
+                    boolean named = names.contains(toxic.getName());
+                    boolean last = !followed.contains(toxic.getStream());
+                    if ((named && toxic instanceof Timeout) || (last && (named || toxic.getToxicity() == 0))) {
                         toxic.remove();
+                    } else {
+                        followed.add(toxic.getStream());
+                        if (named) {
+                            toxic.setToxicity(0);
+                        }
                     }
                 }
             });

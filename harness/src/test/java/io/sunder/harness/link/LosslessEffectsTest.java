@@ -205,4 +205,20 @@ class LosslessEffectsTest {
         sent.get();
         return back;
     }
+
+    /** Toxiproxy 2.12 crashes here if the toxic of the first stall is removed while that of the second exists. */
+    @Test
+    void overlappingStallsHealInAnyOrderAfterTheSenderHasClosed() throws IOException {
+        try (Socket socket = link.establish()) {
+            AppliedEffect first = link.apply(new Stall(), Direction.REQUEST);
+            AppliedEffect second = link.apply(new Stall(), Direction.REQUEST);
+            EchoLink.send(socket, "held");
+            socket.shutdownOutput();
+            await().until(() -> first.witness().isPresent());
+            first.heal();
+            second.heal();
+            link.apply(new Blackhole(), Direction.REQUEST).heal();
+        }
+        link.assertNewConnectionsWork();
+    }
 }
