@@ -1,19 +1,19 @@
 package io.sunder.harness.link;
-import eu.rekawek.toxiproxy.model.toxic.Timeout;
-import java.util.EnumSet;
-import java.util.List;
 
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import eu.rekawek.toxiproxy.model.Toxic;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import eu.rekawek.toxiproxy.model.ToxicList;
+import eu.rekawek.toxiproxy.model.toxic.Timeout;
 import io.sunder.harness.link.LinkEffect.LinkToxic;
 import io.sunder.harness.toxiproxy.EngineAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;

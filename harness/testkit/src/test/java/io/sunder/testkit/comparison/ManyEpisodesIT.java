@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 @Tag("oracle")
 class ManyEpisodesIT {
     private static final int EPISODES = Integer.getInteger("sunder.oracle.episodes", 1_000);
-    private static final long FIRST_SEED = Long.getLong("sunder.oracle.seed", 400_000);
+    private static final long FIRST_SEED = Long.getLong("sunder.oracle.seed", 500_000);
     private static final int EPISODES_PER_MUTANT_RUN = 250;
     private static final int WORKERS = 2;
     private static final Path STORE = Path.of("target", "oracle").toAbsolutePath();
