@@ -66,6 +66,26 @@ class RestoredLogsTest extends HistoryCases {
         expectOutcome(Outcome.INVALID, history.formatted("", read + "\n2: read a 1=21"));
     }
 
+    /** Broker 1 never fetches from broker 2, and so keeps its uncommitted record. Compaction removes that in the end. */
+    @Test
+    void aRestoredRecordNeedNotStayUntilTheFinalRead() {
+        String history = """
+                header acks=%s idempotence=false cleanup-policy=compact
+                controller: a 1 epoch=0 isr=1,2
+                1: send a 10 of x @ 0
+                controller: a 1 epoch=0 isr=1,2
+                controller: a 2 epoch=1 isr=1,2
+                3: send a 20 of y @ 0
+                controller: a 2 epoch=1 isr=1,2
+                controller: a 1 epoch=2 isr=1,2
+                2: assign-beginning a
+                2: read a 0=10
+                1: send a 11 of x @ 1
+                """ + finalRead(2, "1=11");
+        expectOutcome(Outcome.VALID, history.formatted("1"));
+        expectOutcome(Outcome.INVALID, history.formatted("all"));
+    }
+
     @Test
     void aRestorationDoesNotHideThatACleanElectionLostACommittedRecord() {
         String read = finalRead(2, "0=10 1=11");

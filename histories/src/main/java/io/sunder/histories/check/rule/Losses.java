@@ -98,11 +98,12 @@ public final class Losses {
 
     /**
      * Rules on a survivor that made way for another record, and that a later election restored in its place.
+     * Cleanup may have removed it since it was read there.
      *
      * @param detectedEvent index of the event that shows that both records have had the offset
      */
     public Ruling ofRestoration(int survivor, int other, long detectedEvent) {
-        if (!partition.survived(survivor)) {
+        if (!partition.survived(survivor) && (!records.wasRead(survivor) || partition.survived(other))) {
             return Ruling.FORBIDDEN;
         }
         Ruling removal = ofRecord(survivor, detectedEvent)
