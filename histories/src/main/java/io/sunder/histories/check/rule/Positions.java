@@ -128,12 +128,13 @@ public final class Positions {
     /** Returns whether a truncation that may have removed a consumer's position can have moved it to an offset. */
     public boolean isPossible(Rewind step) {
         long writtenAfterEvent = losses.sentBelow(step.position, step.positionEvent);
-        return !wasDiscardedBefore(step.row, step.positionEvent)
-                        && truncations.lossy().stream()
-                                .anyMatch(truncation ->
-                                        truncation.covers(step.offset, writtenAfterEvent, step.detectedEvent)
-                                                && !isOfOldLog(step.row, truncation)
-                                                && (step.mayResetToEnd || !divergesBelow(step.offset, truncation)))
+        if (wasDiscardedBefore(step.row, step.positionEvent)) {
+            return mayBeStableOffset(step.offset, step.detectedEvent);
+        }
+        return truncations.lossy().stream()
+                        .anyMatch(truncation -> truncation.covers(step.offset, writtenAfterEvent, step.detectedEvent)
+                                && !isOfOldLog(step.row, truncation)
+                                && (step.mayResetToEnd || !divergesBelow(step.offset, truncation)))
                 || mayBeStableOffset(step.offset, step.detectedEvent);
     }
 
