@@ -1,6 +1,8 @@
 package io.sunder.harness.baseline;
 
 import io.sunder.harness.signature.Fact;
+import io.sunder.harness.signature.KnownBug;
+import io.sunder.harness.signature.Recognizers;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.Suggestion;
 import io.sunder.harness.yaml.YamlValue;
@@ -8,16 +10,12 @@ import io.sunder.harness.yaml.YamlValue.Entries;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,14 +42,6 @@ public final class BaselineFile {
 
     private BaselineFile() {}
 
-    static List<BaselineEntry> shipped() {
-        try (InputStream in = Objects.requireNonNull(BaselineFile.class.getResourceAsStream(SHIPPED + ".yaml"))) {
-            return parse(SHIPPED, new String(in.readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     static List<BaselineEntry> read(Path file) {
         return parse(file.toString(), text(file));
     }
@@ -76,13 +66,14 @@ public final class BaselineFile {
             if (!include.text().equals(SHIPPED)) {
                 throw include.error("'" + include.text() + "' is not a shipped baseline; " + SHIPPED + " was expected");
             }
-            entries.addAll(shipped());
+            entries.addAll(BaselineEntry.ofKnownBugs());
         });
         return entries;
     }
 
     private static BaselineEntry entry(YamlValue finding) {
-        Entries keys = finding.entries("ticket", "about", "versions", "anomalies", "facts", "error", "scenario");
+        Entries keys = finding.entries(
+                "ticket", "about", "versions", "anomalies", "facts", "error", "scenario", "bug", "application");
         YamlValue ticket = keys.required("ticket");
         if (!ticket.text().matches("[^\\s\\p{C}][^\\p{C}]{0,199}")) {
             throw ticket.error("one short line was expected, such as KAFKA-9199");
@@ -107,10 +98,19 @@ public final class BaselineFile {
             throw keys.required("error")
                     .error("a part of a node's last error, and only the anomaly node-exit, were expected");
         }
-        if (facts.stream().allMatch(Fact::isCircumstance) && error.isEmpty() && !keys.has("scenario")) {
+        Optional<String> bug = keys.find("bug")
+                .map(name -> constant(name, "known bug", Recognizers.bugs().toArray(KnownBug[]::new), KnownBug::ticket)
+                        .ticket());
+        if (anomalies.stream().anyMatch(AnomalyKind::concernsApplication) && !keys.has("application")) {
             throw finding.error(
-                    "without a fact about the mechanism, the entry would hide other causes of its anomalies;"
-                            + " add such facts, or limit it to a 'scenario'");
+                    "the entry would hide the findings of other applications; add 'application', with the topics that yours reads");
+        }
+        if (facts.stream().allMatch(Fact::isCircumstance)
+                && error.isEmpty()
+                && bug.isEmpty()
+                && !keys.has("scenario")) {
+            throw finding.error("without a cause, the entry would hide other causes of its anomalies;"
+                    + " limit it to a 'scenario'");
         }
         return new BaselineEntry(
                 ticket.text(),
@@ -119,7 +119,9 @@ public final class BaselineFile {
                 anomalies,
                 facts,
                 error,
-                keys.find("scenario").map(YamlValue::text));
+                keys.find("scenario").map(YamlValue::text),
+                bug,
+                keys.find("application").map(YamlValue::text));
     }
 
     /** Returns the items of a list, or a single value. */
@@ -185,6 +187,8 @@ public final class BaselineFile {
                         + affected.getValue().stream().map(VersionRange::text).toList())
                 .collect(Collectors.joining(", ", "  versions: {", "}\n")));
         entry.scenario().ifPresent(name -> text.append("  scenario: " + scalar(name) + "\n"));
+        entry.application().ifPresent(name -> text.append("  application: " + scalar(name) + "\n"));
+        entry.bug().ifPresent(name -> text.append("  bug: " + scalar(name) + "\n"));
         text.append("  anomalies: "
                 + entry.anomalies().stream().map(AnomalyKind::json).toList() + "\n");
         entry.error().ifPresent(error -> text.append("  error: " + scalar(error) + "\n"));

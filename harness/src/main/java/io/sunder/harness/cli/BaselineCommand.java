@@ -4,6 +4,7 @@ import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.baseline.BaselineEntry;
 import io.sunder.harness.baseline.BaselineFile;
 import io.sunder.harness.run.RunDirectory;
+import io.sunder.harness.signature.Fact;
 import io.sunder.harness.signature.Signatures;
 import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.harness.trial.UsageException;
@@ -171,11 +172,15 @@ final class BaselineCommand implements Runnable {
 
         private void checkBreadth(BaselineEntry entry) {
             String hidden = entry.anomalies().stream().map(AnomalyKind::json).collect(Collectors.joining(" and "));
-            if (entry.facts().isEmpty() && entry.error().isEmpty() && !force) {
+            if (entry.facts().isEmpty()
+                    && entry.error().isEmpty()
+                    && entry.bug().isEmpty()
+                    && !force) {
                 throw new UsageException("the run has no evidence on the cause of " + hidden
                         + ", so the entry would hide other causes of that anomaly; add --force to accept that");
             }
             entry.scenario()
+                    .filter(any -> entry.facts().stream().allMatch(Fact::isCircumstance))
                     .ifPresent(scenario -> System.err.println(Printable.line("sunder: warning: the mechanism of "
                             + hidden + " is unknown, so the entry is limited to the scenario " + scenario
                             + ". There it also hides other causes with the same circumstances")));

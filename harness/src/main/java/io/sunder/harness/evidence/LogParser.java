@@ -28,9 +28,6 @@ final class LogParser {
     /** The partition epoch of the last AlterPartition response that a leader has applied, by node and partition. */
     private final Map<String, String> alteredEpochs = new HashMap<>();
 
-    /** The replicas that have begun to reload their producer snapshots, by node and partition. */
-    private final Set<String> reloading = new HashSet<>();
-
     LogParser(LogPatterns patterns, BiConsumer<PartitionName, LoggedChange> events) {
         this.patterns = patterns;
         this.events = events;
@@ -50,8 +47,6 @@ final class LogParser {
         boolean kept = reportReplicaEvent(node, line, nanos)
                 || reportReplacement(node, rawLine, nanos)
                 || reportReappliedState(node, rawLine, nanos)
-                || reportFailedFlush(node, rawLine, nanos)
-                || reportFutureStart(node, rawLine, nanos)
                 || isImportant(line)
                 || (seenWarnings.size() < MAX_WARNINGS
                         && patterns.warning().matcher(line).find()
@@ -101,9 +96,8 @@ final class LogParser {
 
     /** Reports a line in which Kafka replaces a log or deletes its segments. The offsets end a long line. */
     private boolean reportReplacement(int node, String rawLine, long nanos) {
-        Matcher blocked = LogPatterns.BLOCKED_PROMOTION.matcher(rawLine);
-        if (blocked.find()) {
-            return report(blocked, new LoggedChange.BlockedPromotion(node, nanos));
+        if (LogPatterns.BLOCKED_PROMOTION.matcher(rawLine).find()) {
+            return true; // the promotion fails, so the log stays as it is
         }
         Matcher promotion = LogPatterns.PROMOTION.matcher(rawLine);
         if (promotion.find()) {
@@ -143,27 +137,6 @@ final class LogParser {
         }
         return report(
                 update, new LoggedChange.ReappliedState(node, nanos, number(update, "epoch"), number(update, "hw")));
-    }
-
-    /** Reports a line in which a future log deletes the producer snapshot with which it starts from the remote tier. */
-    private boolean reportFutureStart(int node, String rawLine, long nanos) {
-        Matcher reloaded = LogPatterns.RELOADED_SNAPSHOTS.matcher(rawLine);
-        if (reloaded.find()) {
-            reloading.add(node + " " + reloaded.group("partition"));
-            return false;
-        }
-        Matcher deleted = LogPatterns.DELETED_SNAPSHOT.matcher(rawLine);
-        if (!deleted.find()
-                || !reloading.remove(node + " " + deleted.group("partition"))
-                || deleted.group("future") == null) {
-            return false;
-        }
-        return report(deleted, new LoggedChange.FutureStart(node, nanos, number(deleted, "offset")));
-    }
-
-    private boolean reportFailedFlush(int node, String rawLine, long nanos) {
-        Matcher flush = LogPatterns.FAILED_FLUSH.matcher(rawLine);
-        return flush.find() && report(flush, new LoggedChange.FailedFlush(node, nanos, number(flush, "offset")));
     }
 
     /** Reports a change of the partition that a line names, and returns true. */

@@ -5,6 +5,7 @@ import static io.sunder.harness.report.ReportSeries.ms;
 
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.signature.Fact;
+import io.sunder.harness.signature.Recognizers;
 import io.sunder.harness.signature.ViolationGroup;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.HistoryHeader;
@@ -109,12 +110,21 @@ record ReportSummary(
     private static List<MechanismView> mechanisms(Verdict verdict, List<ViolationGroup> signatures) {
         Map<List<List<String>>, String> violations =
                 Baseline.kafka().classify(signatures, "", verdict.provenance()).stream()
-                        .filter(group -> !group.signature().mechanism().isEmpty() || group.isKnown())
+                        .filter(group -> !group.signature().mechanism().isEmpty()
+                                || !group.signature().bugs().isEmpty())
                         .collect(Collectors.groupingBy(
                                 group -> List.of(
                                         group.ticket().stream().toList(),
-                                        group.signature().facts().stream()
-                                                .map(Fact::description)
+                                        Stream.concat(
+                                                        Recognizers.bugs().stream()
+                                                                .filter(bug -> group.signature()
+                                                                        .bugs()
+                                                                        .contains(bug.ticket()))
+                                                                .map(bug -> bug.about()
+                                                                        .replaceFirst("\\.$", "")),
+                                                        group.signature().mechanism().stream()
+                                                                .sorted()
+                                                                .map(Fact::description))
                                                 .toList()),
                                 LinkedHashMap::new,
                                 Collectors.mapping(group -> group.describe(), Collectors.joining(", "))));

@@ -7,9 +7,7 @@ import io.sunder.histories.trace.ProduceApi;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TracedBatch;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,9 +18,6 @@ import java.util.stream.Stream;
 final class AcknowledgedBatches {
     private final String partition;
     private final List<Acknowledgement> acknowledgements = new ArrayList<>();
-
-    /** The batch of each request without a response, by the sequence of its message. */
-    private final Map<Long, TracedBatch> pending = new HashMap<>();
 
     private record Acknowledgement(TracedBatch sent, long baseOffset, int broker, long eventsBefore) {
         /** Returns the latest epoch that the broker can have led when it responded. */
@@ -51,20 +46,20 @@ final class AcknowledgedBatches {
         this.partition = partition;
     }
 
-    void accept(TraceMessage message) {
-        if (message.body() instanceof ProduceApi.Request request) {
-            request.partitions().stream()
+    void accept(TraceMessage message, Optional<ProduceApi.Request> request) {
+        if (message.body() instanceof ProduceApi.Response response) {
+            request.stream()
+                    .flatMap(produce -> produce.partitions().stream())
                     .filter(sent ->
                             sent.partition().equals(partition) && sent.batches().size() == 1)
-                    .forEach(sent ->
-                            pending.put(message.sequence(), sent.batches().get(0)));
-        } else if (message.body() instanceof ProduceApi.Response response) {
-            Optional.ofNullable(pending.remove(message.request()))
-                    .ifPresent(sent -> response.partitions().stream()
+                    .forEach(sent -> response.partitions().stream()
                             .filter(result -> result.partition().equals(partition)
                                     && result.error().equals(MessageBody.NO_ERROR))
                             .forEach(result -> acknowledgements.add(new Acknowledgement(
-                                    sent, result.baseOffset(), message.fromNode(), message.eventsBefore()))));
+                                    sent.batches().get(0),
+                                    result.baseOffset(),
+                                    message.fromNode(),
+                                    message.eventsBefore()))));
         }
     }
 

@@ -6,10 +6,10 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
 import io.sunder.histories.history.FaultEffects.Effect;
-import io.sunder.histories.history.QuorumEvent.CommittedVoterSet;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /** Derives what happened to the cluster between the first and the last event that prove a violation. */
@@ -27,17 +27,34 @@ final class Circumstances {
             Map.entry(Effect.CLOCK_SKEW, Fact.AFTER_CLOCK_SKEW),
             Map.entry(Effect.REASSIGNMENT, Fact.AFTER_REASSIGNMENT));
 
-    /** On a controller, this kind of fault has the effects of a kill, because nothing excuses a loss of its data. */
-    private static final String POWER_LOSS = "power-loss";
+    private static final String UPGRADE = "upgrade";
 
     private Circumstances() {}
 
-    static Set<Fact> of(ViolatedPartition partition, Violation violation) {
+    /** Returns the circumstances of a violation. Those of an exit are the earlier faults on its node. */
+    static Set<Fact> of(Violation violation, ViolatedRun run) {
+        HistoryIndex history = run.history();
         // A stall is proved by events after the last heal, so any earlier fault may have caused it.
         boolean stall =
                 violation.kind() == AnomalyKind.NO_PROGRESS || violation.kind() == AnomalyKind.HANGING_TRANSACTION;
-        long fromEvent = stall ? 0 : violation.firstEvent();
-        Set<Fact> facts = ofFaults(partition.history(), fromEvent, violation.lastEvent());
+        long fromEvent = stall || violation.exit().isPresent() ? 0 : violation.firstEvent();
+        OptionalInt node = violation.exit().stream().mapToInt(Exit::node).findFirst();
+        Set<Fact> facts = ofUpgrades(history, node, violation.lastEvent());
+        for (RecordedFault fault : history.cluster().nodes().faults()) {
+            BY_EFFECT.forEach((effect, fact) -> {
+                if (fault.overlaps(fromEvent, violation.lastEvent()) && affects(fault, effect, node)) {
+                    facts.add(fact);
+                }
+            });
+        }
+        if (violation.step().isEmpty() && violation.exit().isEmpty() && violation.lastEvent() != EventIndex.NEVER) {
+            addOfPartition(run.partition(violation.subject()), violation, fromEvent, facts);
+        }
+        return facts;
+    }
+
+    private static void addOfPartition(
+            ViolatedPartition partition, Violation violation, long fromEvent, Set<Fact> facts) {
         for (Election election : partition.timeline().leaderChanges()) {
             if (election.observedEvent() > fromEvent && election.earliestEvent() <= violation.lastEvent()) {
                 facts.add(election.unclean() ? Fact.AFTER_UNCLEAN_ELECTION : Fact.AFTER_ELECTION);
@@ -49,46 +66,20 @@ final class Circumstances {
                         .anyMatch(cut -> cut.truncatedTo() <= violation.offset())) {
             facts.add(Fact.AFTER_TRUNCATION);
         }
-        return facts;
     }
 
-    /** Returns the circumstances of a node's exit. */
-    static Set<Fact> ofExit(HistoryIndex history, Exit exit) {
-        Set<Fact> facts = ofFaults(history, 0, EventIndex.NEVER);
-        Set<Integer> controllers = history.cluster().incarnations().controllers();
-        if (controllers.size() == 1) {
-            facts.add(Fact.SINGLE_VOTER);
-        }
-        if (history.cluster().nodes().faults().stream()
-                .filter(fault -> fault.kind().equals(POWER_LOSS) && fault.beginIndex() < exit.exitedEvent())
-                .anyMatch(fault -> fault.effects().nodes(Effect.CRASH).stream().anyMatch(controllers::contains))) {
-            facts.add(Fact.AFTER_CONTROLLER_POWER_LOSS);
-        }
-        if (history.cluster().nodes().faults().stream()
-                .anyMatch(fault -> fault.effects().on(exit.node(), Effect.LOG_DIR_FAILURE)
-                        && exit.startedEvent() < fault.beginIndex()
-                        && fault.beginIndex() < exit.exitedEvent())) {
-            facts.add(Fact.DIR_FAILED_SINCE_START);
-        }
-        if (history.cluster().quorum().values().stream()
-                        .filter(CommittedVoterSet.class::isInstance)
-                        .count()
-                > 1) {
-            facts.add(Fact.AFTER_VOTER_CHANGE);
-        }
-        return facts;
+    /** Returns a modifiable set, with {@link Fact#AFTER_UPGRADE} if a node, or any if none is given, may have been switched by an event. */
+    static Set<Fact> ofUpgrades(HistoryIndex history, OptionalInt node, long event) {
+        boolean upgraded = history.faults().all().stream()
+                .anyMatch(fault -> fault.kind().equals(UPGRADE)
+                        && fault.beginIndex() < event
+                        && affects(fault, Effect.SHUTDOWN, node));
+        return upgraded ? EnumSet.of(Fact.AFTER_UPGRADE) : EnumSet.noneOf(Fact.class);
     }
 
-    /** Returns the effects of the faults that were active between two events. */
-    static Set<Fact> ofFaults(HistoryIndex history, long fromEvent, long toEvent) {
-        Set<Fact> facts = EnumSet.noneOf(Fact.class);
-        for (RecordedFault fault : history.cluster().nodes().faults()) {
-            BY_EFFECT.forEach((effect, fact) -> {
-                if (fault.overlaps(fromEvent, toEvent) && fault.effects().any(effect)) {
-                    facts.add(fact);
-                }
-            });
-        }
-        return facts;
+    private static boolean affects(RecordedFault fault, Effect effect, OptionalInt node) {
+        return node.isPresent()
+                ? fault.effects().on(node.getAsInt(), effect)
+                : fault.effects().any(effect);
     }
 }

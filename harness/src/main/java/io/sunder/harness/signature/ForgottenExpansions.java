@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Finds the offsets that a leader committed after it had forgotten a pending expansion of the ISR; see
@@ -28,10 +30,10 @@ final class ForgottenExpansions {
     private static final int ACKS_ALL = -1;
 
     private final ReplicaTimeline replicas;
-    private final TracedIncarnations incarnations = new TracedIncarnations();
     private final Map<String, List<IsrReset>> resets = new HashMap<>();
     private final Map<Long, TraceMessage> heldFetches = new HashMap<>();
-    private final Map<Long, ProduceApi.Request> writes = new HashMap<>();
+
+    private UnaryOperator<String> historyName = UnaryOperator.identity();
 
     private ForgottenExpansions(ReplicaTimeline replicas) {
         this.replicas = replicas;
@@ -42,13 +44,15 @@ final class ForgottenExpansions {
         return TraceSearch.run(trace, () -> new ForgottenExpansions(replicas), ForgottenExpansions::accept);
     }
 
-    /** Returns whether a leader had committed an offset in this way by an event. */
-    boolean explain(String partition, long offset, long event) {
-        return resets.getOrDefault(partition, List.of()).stream().anyMatch(reset -> reset.explains(offset, event));
+    /** Returns the offsets of a partition that leaders committed in this way. See {@link IsrReset#explanations}. */
+    Stream<BugOccurrence> of(String partition, boolean fromProposal) {
+        return resets.getOrDefault(partition, List.of()).stream()
+                .flatMap(reset -> reset.explanations(partition, fromProposal));
     }
 
-    private void accept(TraceEntry entry) {
-        incarnations.accept(entry);
+    private void accept(TraceSearch.Cursor cursor) {
+        TraceEntry entry = cursor.entry();
+        historyName = cursor::historyName;
         if (entry instanceof MetadataChange change && change.state() instanceof MetadataChange.Partition state) {
             resetsOf(state.partition()).forEach(reset -> reset.onState(state.partitionEpoch(), state.isr()));
         } else if (entry instanceof MessageDelivery delivery) {
@@ -56,11 +60,11 @@ final class ForgottenExpansions {
                     .filter(request -> delivery.delivered())
                     .ifPresent(request -> onArrival(request, delivery.timeNanos()));
         } else if (entry instanceof TraceMessage message && message.handling() != Handling.INJECTED) {
-            onMessage(message);
+            onMessage(message, cursor.request(ProduceApi.Request.class));
         }
     }
 
-    private void onMessage(TraceMessage message) {
+    private void onMessage(TraceMessage message, Optional<ProduceApi.Request> write) {
         MessageBody body = message.body();
         if (body instanceof FetchApi.Request && message.handling() == Handling.HELD) {
             heldFetches.put(message.sequence(), message);
@@ -68,17 +72,16 @@ final class ForgottenExpansions {
             onArrival(message, message.timeNanos());
         } else if (body instanceof FetchApi.Response fetched) {
             forEach(fetched.partitions(), (reset, result) -> reset.onCommitted(message, result.highWatermark()));
-        } else if (body instanceof ProduceApi.Request produce && produce.acks() == ACKS_ALL) {
-            writes.put(message.sequence(), produce);
+
         } else if (body instanceof ProduceApi.Response produced) {
-            Optional.ofNullable(writes.remove(message.request()))
+            write.filter(produce -> produce.acks() == ACKS_ALL)
                     .ifPresent(produce -> onProduced(message, produce, produced));
         } else if (body instanceof AlterPartitionApi.Request alter) {
             forEach(alter.partitions(), (reset, proposal) -> reset.onProposal(message, proposal));
         } else if (body instanceof AlterPartitionApi.Response altered) {
             altered.partitions().stream()
                     .filter(state -> state.error().equals(MessageBody.NO_ERROR))
-                    .forEach(this::onAltered);
+                    .forEach(state -> onAltered(state, message.eventsBefore()));
         }
     }
 
@@ -101,13 +104,13 @@ final class ForgottenExpansions {
         });
     }
 
-    private void onAltered(AlterPartitionApi.Result state) {
+    private void onAltered(AlterPartitionApi.Result state, long eventsBefore) {
         resetsOf(state.partition()).forEach(reset -> reset.onState(state.partitionEpoch(), state.isr()));
-        String partition = incarnations.historyName(state.partition());
+        String partition = historyName.apply(state.partition());
         replicas.changes(partition, ReappliedState.class).stream()
                 .filter(again -> again.broker() == state.leader() && again.partitionEpoch() == state.partitionEpoch())
                 .forEach(again -> resets.computeIfAbsent(partition, unused -> new ArrayList<>())
-                        .add(new IsrReset(state, again)));
+                        .add(new IsrReset(state, eventsBefore, again)));
     }
 
     private <T extends MessageBody.Part> void forEach(List<T> parts, BiConsumer<IsrReset, T> action) {
@@ -115,6 +118,6 @@ final class ForgottenExpansions {
     }
 
     private List<IsrReset> resetsOf(String kafkaName) {
-        return resets.getOrDefault(incarnations.historyName(kafkaName), List.of());
+        return resets.getOrDefault(historyName.apply(kafkaName), List.of());
     }
 }

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The effect of one metadata record that reset a leader's ISR to a state that it already had. This object receives the
@@ -21,6 +22,7 @@ final class IsrReset {
     private record Overtaken(long fromOffset, long toOffset, long eventsBefore) {}
 
     private final AlterPartitionApi.Result state;
+    private final long stateEvent;
     private final ReappliedState reset;
     private final Map<Integer, Long> fetchOffsets = new HashMap<>();
 
@@ -31,19 +33,26 @@ final class IsrReset {
     private List<Integer> nextIsr = List.of();
     private boolean ended;
 
-    IsrReset(AlterPartitionApi.Result state, ReappliedState reset) {
+    IsrReset(AlterPartitionApi.Result state, long stateEvent, ReappliedState reset) {
+        this.stateEvent = stateEvent;
         this.state = state;
         this.reset = reset;
     }
 
-    /** Returns whether the leader had committed an offset, by an event, without a follower whose join was accepted. */
-    boolean explains(long offset, long event) {
+    /**
+     * Returns the offsets that the leader committed without a follower whose join was accepted.
+     *
+     * @param fromProposal whether they count from the state on which the join was proposed, and not only from their commit
+     */
+    Stream<BugOccurrence> explanations(String partition, boolean fromProposal) {
         return nextIsr.stream()
-                .map(overtaken::get)
-                .anyMatch(range -> range != null
-                        && range.fromOffset <= offset
-                        && offset < range.toOffset
-                        && range.eventsBefore <= event);
+                .flatMap(member -> Stream.ofNullable(overtaken.get(member)))
+                .map(range -> BugOccurrence.ofReplica(
+                        state.leader(),
+                        partition,
+                        range.fromOffset,
+                        range.toOffset - 1,
+                        fromProposal ? stateEvent : range.eventsBefore));
     }
 
     /** Applies a committed state. Once the new member has left again, the leader need not wait for it. */

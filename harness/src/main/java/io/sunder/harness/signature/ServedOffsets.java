@@ -5,68 +5,53 @@ import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceMessage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
 import java.util.stream.Stream;
 
-/** The state of a partition's transactions, as the brokers reported it in their Fetch responses. */
+/** The Fetch responses without an error in a trace. */
 final class ServedOffsets {
-    /**
-     * One response.
-     *
-     * @param abortedFrom the first offsets of the transactions that it lists as aborted
-     */
-    record Served(
-            int broker,
-            long timeNanos,
-            long eventsBefore,
-            long highWatermark,
-            long lastStableOffset,
-            List<Long> abortedFrom) {
-        /** Returns the offsets at which the broker may have had an open or an aborted transaction. */
-        Stream<Long> transactionStarts() {
-            return Stream.concat(Stream.of(lastStableOffset), abortedFrom.stream());
-        }
-    }
+    /** The part of a response for one partition. */
+    private record Served(int broker, long eventsBefore, long highWatermark, boolean toConsumer) {}
 
-    private final String partition;
-    private final List<Served> responses = new ArrayList<>();
+    private final Map<String, List<Served>> responses = new HashMap<>();
 
-    private ServedOffsets(String partition) {
-        this.partition = partition;
-    }
+    private ServedOffsets() {}
 
-    /** Reads the responses of a trace, by partition. */
-    static Function<String, ServedOffsets> in(TraceFile trace) {
-        return TraceSearch.runByPartition(trace, ServedOffsets::new, ServedOffsets::accept);
-    }
-
-    /** Returns the responses of a broker from a time on. */
-    List<Served> since(int broker, long timeNanos) {
-        return responses.stream()
-                .filter(served -> served.broker == broker && served.timeNanos >= timeNanos)
-                .toList();
+    static ServedOffsets in(TraceFile trace) {
+        return TraceSearch.run(trace, ServedOffsets::new, ServedOffsets::accept);
     }
 
     /** Returns whether a broker had reported a high watermark beyond an offset before an event. */
-    boolean wasCommittedBefore(long offset, long event) {
-        return responses.stream().anyMatch(served -> served.eventsBefore < event && served.highWatermark > offset);
+    boolean wasCommittedBefore(String partition, long offset, long event) {
+        return of(partition).anyMatch(served -> served.eventsBefore < event && served.highWatermark > offset);
     }
 
-    private void accept(TraceMessage message) {
-        if (message.body() instanceof FetchApi.Response fetched) {
+    /** Returns whether a broker answered a consumer between two events. */
+    boolean servedConsumer(int broker, String partition, long fromEvent, long toEvent) {
+        return of(partition)
+                .anyMatch(served -> served.broker == broker
+                        && served.toConsumer
+                        && fromEvent <= served.eventsBefore
+                        && served.eventsBefore <= toEvent);
+    }
+
+    private Stream<Served> of(String partition) {
+        return responses.getOrDefault(partition, List.of()).stream();
+    }
+
+    private void accept(TraceSearch.Cursor cursor) {
+        if (cursor.entry() instanceof TraceMessage message && message.body() instanceof FetchApi.Response fetched) {
             fetched.partitions().stream()
-                    .filter(result -> result.partition().equals(partition)
-                            && result.error().equals(MessageBody.NO_ERROR))
-                    .forEach(result -> responses.add(new Served(
-                            message.fromNode(),
-                            message.timeNanos(),
-                            message.eventsBefore(),
-                            result.highWatermark(),
-                            result.lastStableOffset(),
-                            result.aborted().stream()
-                                    .map(FetchApi.Aborted::firstOffset)
-                                    .toList())));
+                    .filter(result -> result.error().equals(MessageBody.NO_ERROR))
+                    .forEach(result -> responses
+                            .computeIfAbsent(cursor.historyName(result.partition()), unused -> new ArrayList<>())
+                            .add(new Served(
+                                    message.fromNode(),
+                                    message.eventsBefore(),
+                                    result.highWatermark(),
+                                    TraceMessage.isClient(message.to()))));
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.sunder.harness.signature;
 
-import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TransactionApi;
@@ -31,8 +30,8 @@ final class SharedEpochs {
         return epochs.contains(new ProducerEpoch(producerId, epoch));
     }
 
-    private void accept(TraceEntry entry) {
-        if (entry instanceof TraceMessage message
+    private void accept(TraceSearch.Cursor cursor) {
+        if (cursor.entry() instanceof TraceMessage message
                 && message.body() instanceof TransactionApi.Request request
                 && request.api().equals(ApiKeys.END_TXN.name)
                 && message.version() < FIRST_BUMPING_VERSION) {

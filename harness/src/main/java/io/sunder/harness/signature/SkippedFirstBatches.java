@@ -22,7 +22,6 @@ import java.util.Set;
 final class SkippedFirstBatches {
     private static final String OUT_OF_ORDER = "OUT_OF_ORDER_SEQUENCE_NUMBER";
 
-    private final Map<Long, ProduceApi.Request> unanswered = new HashMap<>();
     private final Map<ReplicaId, ReceivedBatches> replicas = new HashMap<>();
     private final Set<BatchSequence> skipped = new HashSet<>();
     private boolean hasGap;
@@ -71,11 +70,16 @@ final class SkippedFirstBatches {
     private SkippedFirstBatches() {}
 
     /** Reads a trace up to its first gap. */
-    static Set<BatchSequence> in(TraceFile trace) {
-        return TraceSearch.run(trace, SkippedFirstBatches::new, SkippedFirstBatches::accept).skipped;
+    static SkippedFirstBatches in(TraceFile trace) {
+        return TraceSearch.run(trace, SkippedFirstBatches::new, SkippedFirstBatches::accept);
     }
 
-    private void accept(TraceEntry entry) {
+    boolean contain(BatchSequence sequence) {
+        return skipped.contains(sequence);
+    }
+
+    private void accept(TraceSearch.Cursor cursor) {
+        TraceEntry entry = cursor.entry();
         hasGap |= entry instanceof TraceGap gap && gap.kind() != TraceGap.Kind.METADATA;
         if (hasGap || !(entry instanceof TraceMessage message)) {
             return;
@@ -90,13 +94,12 @@ final class SkippedFirstBatches {
         } else if (message.body() instanceof FetchApi.Response fetched) {
             fetched.partitions().forEach(part -> onFetched(replica(message.toNode(), part), part));
         } else if (message.body() instanceof ProduceApi.Request produce) {
-            unanswered.put(message.sequence(), produce);
+
             produce.partitions().forEach(part -> onProduce(replica(message.toNode(), part), part));
         } else if (message.body() instanceof ProduceApi.Response produced) {
-            ProduceApi.Request request = unanswered.remove(message.request());
-            if (request != null) {
-                produced.partitions().forEach(part -> onProduced(replica(message.fromNode(), part), request, part));
-            }
+            cursor.request(ProduceApi.Request.class)
+                    .ifPresent(request -> produced.partitions()
+                            .forEach(part -> onProduced(replica(message.fromNode(), part), request, part)));
         }
     }
 

@@ -21,16 +21,15 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /**
  * Finds the transactions whose marker never reached the offsets topic, so that the marker of a later transaction gave
  * their offsets the opposite outcome (KAFKA-20734). Only transaction version 2 shows this, by the epoch of that marker.
+ * An explanation is the number of events before the end of such a transaction.
  */
 final class SkippedOffsetMarkers {
-    private final TracedIncarnations incarnations = new TracedIncarnations();
     private final Set<String> leaderless = new HashSet<>();
     private final Map<ProducerEpoch, Map<String, Long>> sentOffsets = new HashMap<>();
-    private final Map<Long, TransactionApi.Request> markerRequests = new HashMap<>();
     private final List<Ending> commits = new ArrayList<>();
     private final List<Ending> aborts = new ArrayList<>();
     private final List<Ending> withoutMarker = new ArrayList<>();
-    private final Map<Ending, Set<Fact>> skipped = new HashMap<>();
+    private final Set<Ending> skipped = new HashSet<>();
 
     /** The partitions that had no leader while a transaction waited for its marker. */
     private final Map<Ending, Set<String>> outages = new HashMap<>();
@@ -46,41 +45,41 @@ final class SkippedOffsetMarkers {
         return TraceSearch.run(trace, SkippedOffsetMarkers::new, SkippedOffsetMarkers::accept);
     }
 
-    /** Returns the facts of a lost commit, if the last transaction that committed the partition's offset had no marker. */
-    Optional<Set<Fact>> ofLostCommit(String partition, Violation violation) {
+    /** Explains a lost commit, if the last transaction that committed the partition's offset had no marker. */
+    Optional<Long> ofLostCommit(Violation violation) {
         return commits.stream()
-                .filter(commit ->
-                        commit.offsets.containsKey(partition) && commit.eventsBefore <= violation.firstEvent())
+                .filter(commit -> commit.offsets.containsKey(violation.subject())
+                        && commit.eventsBefore <= violation.firstEvent())
                 .reduce((earlier, later) -> later)
-                .map(skipped::get);
+                .filter(skipped::contains)
+                .map(Ending::eventsBefore);
     }
 
     /**
-     * Returns the facts of a record that was processed twice. Every commit beyond the record must have been dropped,
+     * Explains a record that was processed twice. Every commit beyond the record must have been dropped,
      * except for the last, which is that of the second transaction.
      */
-    Optional<Set<Fact>> ofTwiceProcessed(String partition, Violation violation) {
+    Optional<Long> ofTwiceProcessed(Violation violation) {
         List<Ending> beyond = commits.stream()
-                .filter(commit -> commit.offsets.getOrDefault(partition, -1L) > violation.offset()
+                .filter(commit -> commit.offsets.getOrDefault(violation.subject(), -1L) > violation.offset()
                         && commit.eventsBefore <= violation.lastEvent())
                 .toList();
-        return Fact.common(beyond.stream()
-                        .limit(Math.max(0, beyond.size() - 1))
-                        .map(commit -> skipped.getOrDefault(commit, Set.of())))
-                .filter(facts -> !facts.isEmpty());
+        return beyond.size() > 1 && skipped.containsAll(beyond.subList(0, beyond.size() - 1))
+                ? Optional.of(beyond.get(0).eventsBefore)
+                : Optional.empty();
     }
 
-    /** Returns the facts of skipped records, if a later marker committed {@code offset} for an aborted transaction. */
-    Optional<Set<Fact>> ofLostProcessing(String partition, long offset, Violation violation) {
-        return Fact.common(aborts.stream()
-                .filter(abort -> abort.offsets.getOrDefault(partition, -1L) == offset
-                        && abort.eventsBefore <= violation.lastEvent()
-                        && skipped.containsKey(abort))
-                .map(skipped::get));
+    /** Explains skipped records, if a later marker committed {@code offset} for an aborted transaction. */
+    Optional<Long> ofLostProcessing(Violation violation, long offset) {
+        return aborts.stream()
+                .filter(abort ->
+                        abort.offsets.getOrDefault(violation.subject(), -1L) == offset && skipped.contains(abort))
+                .map(Ending::eventsBefore)
+                .findFirst();
     }
 
-    private void accept(TraceEntry entry) {
-        incarnations.accept(entry);
+    private void accept(TraceSearch.Cursor cursor) {
+        TraceEntry entry = cursor.entry();
         if (entry instanceof MetadataChange change && change.state() instanceof MetadataChange.Partition state) {
             if (state.leader() < 0) {
                 leaderless.add(state.partition());
@@ -89,25 +88,22 @@ final class SkippedOffsetMarkers {
                 leaderless.remove(state.partition());
             }
         } else if (entry instanceof TraceMessage message) {
-            onMessage(message);
+            onMessage(message, cursor);
         }
     }
 
-    private void onMessage(TraceMessage message) {
+    private void onMessage(TraceMessage message, TraceSearch.Cursor cursor) {
         MessageBody body = message.body();
         if (body instanceof GroupApi.Request request && request.api().equals(ApiKeys.TXN_OFFSET_COMMIT.name)) {
             Map<String, Long> offsets = sentOffsets.computeIfAbsent(
                     new ProducerEpoch(request.producerId(), request.producerEpoch()), unused -> new HashMap<>());
-            request.partitions()
-                    .forEach(sent -> offsets.put(incarnations.historyName(sent.partition()), sent.offset()));
-        } else if (body instanceof TransactionApi.Request request) {
-            if (request.api().equals(ApiKeys.END_TXN.name)) {
-                request.transactions().forEach(step -> onEnd(step, message.eventsBefore()));
-            } else if (request.api().equals(ApiKeys.WRITE_TXN_MARKERS.name)) {
-                markerRequests.put(message.sequence(), request);
-            }
+            request.partitions().forEach(sent -> offsets.put(cursor.historyName(sent.partition()), sent.offset()));
+        } else if (body instanceof TransactionApi.Request request
+                && request.api().equals(ApiKeys.END_TXN.name)) {
+            request.transactions().forEach(step -> onEnd(step, message.eventsBefore()));
         } else if (body instanceof TransactionApi.Response response) {
-            Optional.ofNullable(markerRequests.remove(message.request()))
+            cursor.request(TransactionApi.Request.class)
+                    .filter(request -> request.api().equals(ApiKeys.WRITE_TXN_MARKERS.name))
                     .ifPresent(request -> response.partitions().forEach(result -> onMarker(request, result)));
         }
     }
@@ -145,12 +141,10 @@ final class SkippedOffsetMarkers {
         withoutMarker.removeAll(ended);
         for (Ending ending : ended) {
             // A marker has the epoch after that of its transaction.
-            if (aborted != ending.aborted && epoch > ending.producer.epoch + 1) {
-                skipped.put(
-                        ending,
-                        outagesOf(ending).contains(result.partition())
-                                ? Set.of(Fact.MARKER_MISSING, Fact.PARTITION_WITHOUT_LEADER)
-                                : Set.of(Fact.MARKER_MISSING));
+            if (aborted != ending.aborted
+                    && epoch > ending.producer.epoch + 1
+                    && outagesOf(ending).contains(result.partition())) {
+                skipped.add(ending);
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.sunder.harness.signature;
 
 import io.sunder.histories.trace.FetchApi;
+import io.sunder.histories.trace.ProduceApi;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TracedBatch;
@@ -24,7 +25,6 @@ final class TracedLog {
     private final AcknowledgedBatches acknowledged;
     private final NavigableMap<Long, TracedBatch> batches = new TreeMap<>();
     private final Map<TracedBatch, Long> firstFetchNanos = new HashMap<>();
-    private final Map<TracedBatch, Long> firstLogStarts = new HashMap<>();
     private final List<Hole> holes = new ArrayList<>();
 
     /** The latest leader epoch in which each batch was served. */
@@ -53,9 +53,15 @@ final class TracedLog {
         this.acknowledged = new AcknowledgedBatches(partition);
     }
 
-    /** Reads the logs of a trace, by partition. */
-    static Function<String, TracedLog> in(TraceFile trace) {
-        return TraceSearch.runByPartition(trace, TracedLog::new, TracedLog::accept);
+    /** The logs of all partitions. */
+    record All(Function<String, TracedLog> byPartition) {
+        TracedLog of(String partition) {
+            return byPartition.apply(partition);
+        }
+    }
+
+    static All in(TraceFile trace) {
+        return new All(TraceSearch.runByPartition(trace, TracedLog::new, TracedLog::accept));
     }
 
     static TracedLog empty() {
@@ -79,11 +85,6 @@ final class TracedLog {
         return firstFetchNanos.getOrDefault(batch, 0L);
     }
 
-    /** Returns the log start offset in the first Fetch response with an offset, or 0 if there is none. */
-    long logStartAtFirstFetch(long offset) {
-        return at(offset).map(firstLogStarts::get).orElse(0L);
-    }
-
     /** Returns the holes in the order of their responses. */
     List<Hole> holes() {
         return holes;
@@ -94,8 +95,9 @@ final class TracedLog {
         return acknowledged;
     }
 
-    private void accept(TraceMessage message) {
-        acknowledged.accept(message);
+    private void accept(TraceSearch.Cursor cursor) {
+        TraceMessage message = (TraceMessage) cursor.entry();
+        acknowledged.accept(message, cursor.request(ProduceApi.Request.class));
         if (message.body() instanceof FetchApi.Request fetch) {
             fetch.partitions().stream()
                     .filter(position -> position.partition().equals(partition))
@@ -119,8 +121,7 @@ final class TracedLog {
         int epoch = requestedEpochs.getOrDefault(response.connection(), -1);
         fetched.stream()
                 .filter(TracedLog::isComplete)
-                .forEach(batch -> add(
-                        batch, Math.max(epoch, batch.leaderEpoch()), response.timeNanos(), result.logStartOffset()));
+                .forEach(batch -> add(batch, Math.max(epoch, batch.leaderEpoch()), response.timeNanos()));
         Long position = positions.get(response.connection());
         if (position == null) {
             return;
@@ -147,7 +148,7 @@ final class TracedLog {
     }
 
     /** Adds a batch, unless it contradicts one that was served in the same or a later leader epoch. */
-    private void add(TracedBatch batch, int servingEpoch, long timeNanos, long logStartOffset) {
+    private void add(TracedBatch batch, int servingEpoch, long timeNanos) {
         List<TracedBatch> contradicting = contradicting(batch);
         if (contradicting.stream().anyMatch(other -> servingEpochs.getOrDefault(other, -1) >= servingEpoch)) {
             return;
@@ -156,7 +157,6 @@ final class TracedLog {
         TracedBatch first = batches.computeIfAbsent(batch.baseOffset(), offset -> batch);
         servingEpochs.merge(first, servingEpoch, Math::max);
         firstFetchNanos.putIfAbsent(first, timeNanos);
-        firstLogStarts.putIfAbsent(first, logStartOffset);
     }
 
     /** Returns the batches that cannot be in one log with a batch, because leader epochs never decrease within a log. */

@@ -9,14 +9,13 @@ import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.Contract.CleanupPolicy;
-import io.sunder.histories.history.HistoryHeader;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.CommonClientConfigs;
 
 /**
  * The evidence on a partition that has violations.
@@ -25,12 +24,7 @@ import org.apache.kafka.clients.CommonClientConfigs;
  * @param traced the log before its cleanup; empty if nothing can have been removed from it
  */
 record ViolatedPartition(
-        HistoryIndex history,
-        PartitionIndex index,
-        FinalLog log,
-        TracedLog traced,
-        List<ReplicaReport> truncations,
-        SegmentGaps gaps) {
+        HistoryIndex history, PartitionIndex index, FinalLog log, TracedLog traced, List<ReplicaReport> truncations) {
     private static final ReplicaDump NO_DUMP = new ReplicaDump(0, 0, 0, List.of(), List.of(), List.of());
 
     static ViolatedPartition of(
@@ -50,7 +44,7 @@ record ViolatedPartition(
         TracedLog traced = cleaned ? trace.get() : TracedLog.empty();
         List<Phase> phases = history.cluster().partition(name).phases();
         FinalLog log = new FinalLog(RestoredBatches.of(dump, traced, index.records(), phases), dump.end());
-        return new ViolatedPartition(history, index, log, traced, truncations, new SegmentGaps(history, name, dumps));
+        return new ViolatedPartition(history, index, log, traced, truncations);
     }
 
     Records records() {
@@ -94,13 +88,6 @@ record ViolatedPartition(
         return startOf(epoch).filter(phase -> phase.state().leader() == broker).isPresent();
     }
 
-    /** Returns the observer's reports of brokers that were still in an epoch that they led, after an event. */
-    Stream<ReplicaReport> leadersAfter(long event) {
-        return timeline().replicaReports().stream()
-                .filter(report ->
-                        report.isPolled() && report.asOfEvent() > event && led(report.broker(), report.epoch()));
-    }
-
     /** Returns the brokers' reports of their truncations between two events. */
     Stream<ReplicaReport> truncations(long fromEvent, long toEvent) {
         long fromNanos = history.times().earliestNanos(fromEvent);
@@ -108,13 +95,19 @@ record ViolatedPartition(
         return truncations.stream().filter(report -> fromNanos <= report.time() && report.time() <= toNanos);
     }
 
-    /** Returns {@link Fact#CLIENT_MAY_REBOOTSTRAP} if it holds for the {@code producer} or the {@code consumer}. */
-    Optional<Fact> rebootstrap(String client) {
-        return history.header()
-                .flatMap(HistoryHeader::provenance)
-                .filter(tested -> tested.settings().stream()
-                        .noneMatch(setting -> setting.scope().equals(client)
-                                && setting.name().equals(CommonClientConfigs.METADATA_RECOVERY_STRATEGY_CONFIG)))
-                .map(tested -> Fact.CLIENT_MAY_REBOOTSTRAP);
+    /** Returns the record of a violation, or else the one at its offset, or {@link Records#NONE}. */
+    int rowOf(Violation violation) {
+        return violation.hasRecord() ? violation.row() : records().at(violation.offset());
+    }
+
+    boolean haveOneKey(int row, int other) {
+        return index.sendAttributes().recordKey(records().original(row))
+                == index.sendAttributes().recordKey(records().original(other));
+    }
+
+    /** Returns {@code delete.retention.ms}, in nanoseconds. */
+    long tombstoneNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(
+                history.contract(index.name()).lifetimes().tombstoneMs());
     }
 }

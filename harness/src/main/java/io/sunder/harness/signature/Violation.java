@@ -1,23 +1,75 @@
 package io.sunder.harness.signature;
 
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
+import io.sunder.histories.history.Event;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.FaultyStep;
+import io.sunder.histories.verdict.Findings.AnomalyExample;
+import java.util.Optional;
 
 /**
- * One violation in a partition.
+ * One violation.
  *
+ * @param subject its partition, or the name of its node
  * @param offset the first affected offset; negative if it is unknown
- * @param row the affected record in {@link Records}, or {@link Records#NONE}
- * @param firstEvent index of the first event that proves the violation
- * @param lastEvent index of the last one
+ * @param row the affected record in {@link Records}, or {@link Records#NONE}. Of a duplicate, it is the later copy
+ * @param firstEvent index of the first event that shows the affected data, or 0 if none does
+ * @param lastEvent index of the last event that proves the violation
+ * @param step for a broken invariant, its faulty step
+ * @param exit for the exit of a node, that exit
  */
-record Violation(AnomalyKind kind, long offset, int row, long firstEvent, long lastEvent) {
+record Violation(
+        AnomalyKind kind,
+        String subject,
+        long offset,
+        int row,
+        long firstEvent,
+        long lastEvent,
+        Optional<FaultyStep> step,
+        Optional<Exit> exit) {
+    Violation(AnomalyKind kind, String subject, long offset, int row, long firstEvent, long lastEvent) {
+        this(kind, subject, offset, row, firstEvent, lastEvent, Optional.empty(), Optional.empty());
+    }
+
+    /** Returns a violation that was found at the end of a run, and has no place in a partition. */
+    static Violation unlocated(AnomalyKind kind, String subject) {
+        return new Violation(kind, subject, Event.UNKNOWN_OFFSET, Records.NONE, 0, EventIndex.NEVER);
+    }
+
+    static Violation of(Exit exit) {
+        return new Violation(
+                AnomalyKind.NODE_EXIT,
+                exit.name(),
+                Event.UNKNOWN_OFFSET,
+                Records.NONE,
+                exit.startedEvent(),
+                exit.exitedEvent(),
+                Optional.empty(),
+                Optional.of(exit));
+    }
+
+    static Violation ofInvariant(AnomalyKind kind, AnomalyExample example) {
+        return new Violation(
+                kind,
+                example.partition(),
+                example.offset().orElse(Event.UNKNOWN_OFFSET),
+                Records.NONE,
+                0,
+                example.events().get(0),
+                example.step(),
+                Optional.empty());
+    }
+
     boolean hasRecord() {
         return row != Records.NONE;
     }
 
-    /** Returns whether the violation is an end offset that is too low. Its last event is then the response. */
-    boolean isLowEndOffset() {
-        return kind == AnomalyKind.END_OFFSET_REGRESSION || kind == AnomalyKind.STALE_END_OFFSET;
+    /** Returns whether this is the exit of a node whose last error contains a text. */
+    boolean isExitWith(String error) {
+        return exit.flatMap(Exit::error)
+                .filter(logged -> logged.contains(error))
+                .isPresent();
     }
 }

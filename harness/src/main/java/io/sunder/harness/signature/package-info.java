@@ -1,7 +1,4 @@
-/**
- * Describes the cause of each violation by facts that follow from a run's history and replica dumps. The facts never
- * change a verdict. The entry point is {@link io.sunder.harness.signature.Signatures}.
- */
+/** The signatures of violations, and the recognizers of the known bugs of Kafka. */
 @NullMarked
 package io.sunder.harness.signature;
 

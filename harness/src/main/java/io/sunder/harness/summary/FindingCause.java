@@ -14,14 +14,16 @@ import java.util.Set;
  * The key by which new findings are grouped. One bug shows as several anomalies and in many circumstances, so the key
  * is the most specific thing known about its origin.
  *
- * @param anomaly present only if neither a mechanism nor an error is known
+ * @param anomaly present only if no cause is known
  */
-public record FindingCause(Set<Fact> mechanism, Optional<String> error, Optional<AnomalyKind> anomaly) {
+public record FindingCause(
+        Set<Fact> mechanism, List<String> bugs, Optional<String> error, Optional<AnomalyKind> anomaly) {
     /** Returns the cause of a group of a run, which is that of its {@linkplain #origin origin}. */
     static FindingCause of(ViolationGroup group, TrialResult run) {
         Signature origin = origin(group, run).signature();
         return new FindingCause(
                 origin.mechanism(),
+                origin.bugs(),
                 origin.error(),
                 Optional.of(origin.anomaly()).filter(kind -> !origin.hasCause()));
     }

@@ -137,7 +137,7 @@ public record FindingSummary(List<FindingSection> sections) {
         Signature first = sightings.get(0).group.signature();
         Set<Fact> facts = new HashSet<>(first.facts());
         sightings.forEach(sighting -> facts.retainAll(sighting.group.signature().facts()));
-        return new Signature(first.anomaly(), facts, first.error());
+        return first.with(first.anomaly(), facts);
     }
 
     /** Returns a text such as {@code duplicate 12, in 2 runs (hunt seed 4, hunt seed 9)}. */

@@ -57,18 +57,6 @@ public record LogPatterns(
     public static final Pattern COMPLETED_MOVE = Pattern.compile(
             "Attempting to replace current log .*logEndOffset=(?<leo>\\d{1,18})\\) for (?<partition>[\\w.-]+)");
 
-    /** A replica that starts from the remote tier reloads its producer snapshots. Has the group {@code partition}. */
-    public static final Pattern RELOADED_SNAPSHOTS = Pattern.compile(
-            "ProducerStateManager partition=(?<partition>[\\w.-]+)\\] Reloading the producer state snapshots");
-
-    /** A producer snapshot is deleted at once. The groups are {@code partition}, {@code offset} and optionally {@code future}. */
-    public static final Pattern DELETED_SNAPSHOT = Pattern.compile("Deleted producer state snapshot .*/"
-            + "(?<partition>[\\w.-]+?)(?<future>\\.\\w+-future)?/0*(?<offset>\\d{1,18})\\.snapshot(?!\\S)");
-
-    /** A flush has failed, which takes its log directory offline. The groups are {@code partition} and {@code offset}. */
-    public static final Pattern FAILED_FLUSH = Pattern.compile(
-            "\\] ERROR Error while flushing log for (?<partition>[\\w.-]+) in dir .* with offset (?<offset>\\d{1,18})");
-
     /** Log recovery empties a segment that it cannot recover. The groups are {@code partition} and {@code to}. */
     public static final Pattern FAILED_RECOVERY =
             Pattern.compile("LogLoader partition=(?<partition>[\\w.-]+), .*\\] Found"

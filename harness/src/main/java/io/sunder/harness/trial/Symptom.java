@@ -90,7 +90,7 @@ public final class Symptom {
     }
 
     private static Signature unifyLosses(Signature signature) {
-        return signature.anomaly().isLoss() ? new Signature(AnomalyKind.LOST_WRITE, signature.facts()) : signature;
+        return signature.anomaly().isLoss() ? signature.with(AnomalyKind.LOST_WRITE, signature.facts()) : signature;
     }
 
     private static Set<AnomalyKind> faultySteps(ViolationGroup finding, TrialResult run) {

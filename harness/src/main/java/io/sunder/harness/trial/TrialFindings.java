@@ -144,7 +144,9 @@ public record TrialFindings(
                 new Signature(
                         anomaly(node.required("anomaly").asString()),
                         facts,
-                        node.optional("error").map(JsonNode::asString)),
+                        node.optional("error").map(JsonNode::asString),
+                        strings(node.path("bugs")).toList(),
+                        node.optional("application").map(JsonNode::asString)),
                 node.required("count").asLong(),
                 strings(node.path("partitions")).toList(),
                 node.optional("ticket").map(JsonNode::asString));
@@ -168,6 +170,10 @@ public record TrialFindings(
                     .put("anomaly", group.signature().anomaly().json());
             group.signature().facts().stream().map(Fact::json).forEach(node.putArray("facts")::add);
             group.signature().error().ifPresent(error -> node.put("error", error));
+            group.signature()
+                    .bugs()
+                    .forEach(bug -> node.withArrayProperty("bugs").add(bug));
+            group.signature().application().ifPresent(name -> node.put("application", name));
             group.partitions().forEach(node.put("count", group.count()).putArray("partitions")::add);
             group.ticket().ifPresent(ticket -> node.put("ticket", ticket));
             attribution(group)

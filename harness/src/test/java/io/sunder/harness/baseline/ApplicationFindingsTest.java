@@ -39,18 +39,19 @@ class ApplicationFindingsTest {
     }
 
     @Test
-    void aBaselineAcceptsOneCauseAndNotTheOther() throws IOException {
+    void aBaselineAcceptsOneCauseOfOneApplication() throws IOException {
         Path file = Files.writeString(directory.resolve("baseline.yaml"), """
                 findings:
-                  - {ticket: BILLING-7, versions: {kafka: any}, anomalies: [lost-result], facts: [commit-before-result]}
+                  - {ticket: A-7, versions: {kafka: any}, application: in, anomalies: lost-result, facts: commit-before-result}
+                  - {ticket: B-1, versions: {kafka: any}, application: other, anomalies: lost-result, facts: result-dropped}
                 """);
-        BaselineEntry entry = Baseline.read(file).entries().get(0);
+        List<BaselineEntry> entries = Baseline.read(file).entries();
 
         List<ViolationGroup> groups = Signatures.of(HistoryCheck.examine(twoCauses()), Optional.empty());
 
         assertThat(groups)
                 .map(group -> group.describe() + ", " + group.signature().describeFacts() + ": "
-                        + entry.describes(group.signature()))
+                        + entries.stream().anyMatch(entry -> entry.describes(group.signature())))
                 .containsExactly(
                         "1 lost-result in in-0, facts: result-dropped: false",
                         "1 lost-result in in-0, facts: commit-before-result: true");

@@ -28,9 +28,11 @@ class BaselineFileTest {
             "two\nlines",
             Map.of("kafka", List.of(new VersionRange("3.9"), new VersionRange("4.1.."))),
             Set.of(AnomalyKind.G1A),
-            Set.of(Fact.MARKER_MISSING),
+            Set.of(Fact.AFTER_CRASH),
             Optional.empty(),
-            Optional.of("hunt"));
+            Optional.of("hunt"),
+            Optional.of("KAFKA-20734"),
+            Optional.of("in,out"));
 
     @TempDir
     private Path directory;
@@ -56,14 +58,16 @@ class BaselineFileTest {
     @CsvSource(delimiter = '|', textBlock = """
             versions: {kafka: 4.4.0}, anomalies: [duplicate]                               | would hide other causes
             versions: {kafka: 4.4.0}, anomalies: [duplicate], facts: [after-election]      | would hide other causes
-            versions: {kafka: 4.4.0}, anomalies: [duplicate], facts: [marker-misssing]     | marker-missing
-            versions: {kafka: 4.4.0}, anomalies: [], facts: [marker-missing]               | at least one
-            versions: {kafka: 4.4..3.9}, anomalies: [duplicate], facts: [marker-missing]   | is empty
-            versions: {kafka: latest}, anomalies: [duplicate], facts: [marker-missing]     | not a range
-            versions: {}, anomalies: [duplicate], facts: [marker-missing]                  | a program and its versions
+            versions: {kafka: 4.4.0}, anomalies: [duplicate], facts: [result-droppped]     | result-dropped
+            versions: {kafka: 4.4.0}, anomalies: [], facts: [result-dropped]               | at least one
+            versions: {kafka: 4.4..3.9}, anomalies: [duplicate], facts: [result-dropped]   | is empty
+            versions: {kafka: latest}, anomalies: [duplicate], facts: [result-dropped]     | not a range
+            versions: {}, anomalies: [duplicate], facts: [result-dropped]                  | a program and its versions
             versions: {kafka: 4.4.0}, anomalies: [duplicate], error: Unexpected            | only the anomaly node-exit
             versions: {kafka: 4.4.0}, anomalies: [node-exit], error: ' '                   | a part of a node's last error
-            anomalies: [duplicate], facts: [marker-missing]                                | key 'versions' is missing
+            versions: {kafka: 4.4.0}, anomalies: [lost-result], facts: [result-dropped]    | other applications
+            versions: {kafka: 4.5.0}, anomalies: [duplicate], bug: KAFKA-15592             | KAFKA-15591
+            anomalies: [duplicate], facts: [result-dropped]                                | key 'versions' is missing
             """)
     void anInvalidEntryIsRefusedWithItsPosition(String keys, String problem) {
         assertThatThrownBy(() -> BaselineFile.parse("known.yaml", "findings:\n  - {ticket: A-1, " + keys + "}"))
@@ -115,7 +119,15 @@ class BaselineFileTest {
     @Test
     void aShortErrorMatchesOnlyAsAWhole() {
         BaselineEntry entry = new BaselineEntry(
-                "A-1", "", Map.of(), Set.of(AnomalyKind.NODE_EXIT), Set.of(), Optional.of("exit 7"), Optional.empty());
+                "A-1",
+                "",
+                Map.of(),
+                Set.of(AnomalyKind.NODE_EXIT),
+                Set.of(),
+                Optional.of("exit 7"),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
 
         assertThat(entry.describes(exit("exit 9"))).isTrue();
         assertThat(entry.describes(exit("exit 7: the disk is full"))).isFalse();

@@ -76,33 +76,23 @@ class BaselineCommandTest {
         night(new SyntheticRun(SyntheticRun.KNOWN_AND_NEW));
 
         sunder("merge ~night --folder ~all --baseline kafka")
-                .expect(
-                        ExitCode.INVALID,
-                        "new        duplicate 1, in 1 run (quickstart seed 2); facts: appended-with-same-sequence");
+                .expect(ExitCode.INVALID, "new        duplicate 1, in 1 run (quickstart seed 2); no facts");
         assertThat(folder.resolve("all/summary.html"))
                 .content()
-                .containsSubsequence(
-                        "New findings", "appended-with-same-sequence", "Known findings", "matches KAFKA-15591")
+                .containsSubsequence("New findings", "duplicate 1", "Known findings", "matches KAFKA-15591")
                 .doesNotContain("No longer seen");
         assertThat(folder.resolve("all/junit.xml"))
                 .content()
                 .contains("failures=\"1\"", "new: 1 duplicate in orders-0");
 
-        String add = "baseline add ~run2 --ticket OURS-1 --file ~known.yaml";
-        sunder(add)
-                .expect(
-                        ExitCode.VALID,
-                        "already matches KAFKA-15591",
-                        "- appended-with-same-sequence",
-                        "kafka: [4.4.0]");
+        String add = "baseline add ~run2 --ticket OURS-1 --file ~known.yaml --force";
+        sunder(add).expect(ExitCode.VALID, "already matches KAFKA-15591", "scenario: synthetic", "kafka: [4.4.0]");
         String written = Files.readString(folder.resolve("known.yaml"));
         sunder(add).expect(ExitCode.VALID, "nothing was added");
         assertThat(folder.resolve("known.yaml")).hasContent(written);
-        sunder("merge ~night --folder ~all --baseline ~known.yaml")
+        sunder("baseline show ~run2 --baseline ~known.yaml")
                 .expect(ExitCode.VALID, "matches OURS-1", "matches KAFKA-15591");
-
-        new SyntheticRun(SyntheticRun.LAST_BATCH_REJECTED).writeTo(folder.resolve("third"));
-        sunder("baseline show ~third --baseline ~known.yaml").expect(ExitCode.VALID, "1 duplicate in orders-0: new\n");
+        sunder("merge ~night --folder ~all --baseline ~known.yaml").expect(ExitCode.INVALID, "new        duplicate 1");
     }
 
     @Test
@@ -133,6 +123,9 @@ class BaselineCommandTest {
 
         sunder(CAMPAIGN + " --baseline kafka")
                 .expect(ExitCode.INVALID, "has the signature of KAFKA-15591, which is known only for kafka ..4.4.0");
+        sunder("baseline add ~run2 --ticket OURS-3 --file ~known.yaml")
+                .expect(ExitCode.VALID, "bug: KAFKA-15591", "kafka: [4.5.0]");
+        sunder(CAMPAIGN + " --baseline ~known.yaml").expect(ExitCode.VALID, "matches OURS-3");
     }
 
     @Test
@@ -196,8 +189,8 @@ class BaselineCommandTest {
         assertThat(folder.resolve("known.yaml")).doesNotExist();
         sunder(add + " --force").expect(ExitCode.VALID, "warning", "scenario: synthetic");
 
-        new SyntheticRun(SyntheticRun.LAST_BATCH_REJECTED).writeTo(folder.resolve("other"));
+        new SyntheticRun(SyntheticRun.KAFKA_15591).version("4.5.0").writeTo(folder.resolve("other"));
         sunder("baseline show ~bare.jsonl --baseline ~known.yaml").expect(ExitCode.VALID, "known, matches OURS-2");
-        sunder("baseline show ~other --baseline ~known.yaml").expect(ExitCode.VALID, "1 duplicate in orders-0: new\n");
+        sunder("baseline show ~other --baseline ~known.yaml").expect(ExitCode.VALID, "1 duplicate in orders-0: new");
     }
 }

@@ -77,11 +77,7 @@ class ServerLogsTest {
                 + " Log(dir=/a/orders-0.13e7-future, logEndOffset=4) and removing Log(dir=/%s/orders-0, logEndOffset=9)\n";
         print(line.replace("%s", "a") + line.replace("%s", "b"));
         logs("2026-12-25T05:00:00Z", false).poll(Duration.ofSeconds(3));
-        assertEquals(
-                List.of(
-                        "orders-0 {replica=3, at=1000000000, promotion-blocked=true}",
-                        "orders-0 {replica=3, at=1000000000, truncated-to=4, leo=9, future-log=true}"),
-                rows);
+        assertEquals(List.of("orders-0 {replica=3, at=1000000000, truncated-to=4, leo=9, future-log=true}"), rows);
     }
 
     @Test
@@ -100,38 +96,12 @@ class ServerLogsTest {
     }
 
     @Test
-    void reportsOnlyTheSnapshotThatAFutureLogDeletesWhenItReloads() throws IOException {
-        String reload =
-                "[2026-12-25T05:00:01.000Z] INFO [ProducerStateManager partition=orders-1] Reloading the producer"
-                        + " state snapshots (ProducerStateManager)\n";
-        String delete = "[2026-12-25T05:00:01.000Z] INFO Deleted producer state snapshot /a/orders-1%s/%020d.snapshot%s"
-                + " (SnapshotFile)\n";
-        print(reload
-                + delete.formatted("", 5, "")
-                + delete.formatted(".c9ad-future", 9, "")
-                + reload
-                + delete.formatted("", 12, ".deleted")
-                + delete.formatted(".c9ad-future", 20, ""));
-        logs("2026-12-25T05:00:00Z", false).poll(Duration.ofSeconds(3));
-        assertEquals(List.of("orders-1 {replica=3, at=1000000000, future-start=20}"), rows);
-    }
-
-    @Test
     void reportsTheCreationOfAFutureLogAsTheStartOfAMove() throws IOException {
         String line =
                 "[2026-12-25T05:00:01.000Z] INFO Created log for partition orders-1 in /a/%s with properties {}\n";
         print(line.replace("%s", "orders-1") + line.replace("%s", "orders-1.ba25-future"));
         logs("2026-12-25T05:00:00Z", false).poll(Duration.ofSeconds(3));
         assertEquals(List.of("orders-1 {replica=3, at=1000000000, move-begun=true}"), rows);
-    }
-
-    @Test
-    void reportsAFailedFlushOnce() throws IOException {
-        String error = "Error while flushing log for orders-3 in dir /a with offset 5 (exclusive) and recovery point 5";
-        print("[2026-12-25T05:00:01.000Z] ERROR " + error + " (LogDirFailureChannel)\n"
-                + "org.apache.kafka.common.errors.KafkaStorageException: " + error + "\n");
-        logs("2026-12-25T05:00:00Z", false).poll(Duration.ofSeconds(3));
-        assertEquals(List.of("orders-3 {replica=3, at=1000000000, failed-flush=5}"), rows);
     }
 
     @Test

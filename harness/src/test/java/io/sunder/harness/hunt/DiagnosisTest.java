@@ -55,7 +55,7 @@ class DiagnosisTest {
     void aKnownBugHidesNoOtherCause() {
         Diagnosis diagnosis = diagnose(new SyntheticRun(SyntheticRun.KNOWN_AND_NEW).result(folder));
 
-        assertThat(diagnosis.symptom()).contains("duplicate (facts: appended-with-same-sequence)");
+        assertThat(diagnosis.symptom()).contains("duplicate");
         assertThat(diagnosis.known()).isFalse();
     }
 

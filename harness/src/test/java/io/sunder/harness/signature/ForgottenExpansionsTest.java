@@ -2,12 +2,9 @@ package io.sunder.harness.signature;
 
 import static io.sunder.histories.trace.TraceBuilder.batch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
-import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.TraceBuilder;
 import io.sunder.histories.trace.TraceFile;
@@ -105,8 +102,12 @@ class ForgottenExpansionsTest {
                 TraceFile.at(directory.resolve(TraceFile.NAME)),
                 check(250, 1, 10).history().cluster().replicas());
 
-        assertTrue(expansions.explain("orders-0", 19, EventIndex.NEVER));
-        assertFalse(expansions.explain("orders-0", 20, EventIndex.NEVER));
+        assertEquals(
+                List.of(19L),
+                expansions
+                        .of("orders-0", false)
+                        .map(cause -> cause.offsets().last())
+                        .toList());
     }
 
     @Test

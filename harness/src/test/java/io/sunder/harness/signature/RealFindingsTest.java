@@ -39,7 +39,6 @@ class RealFindingsTest {
         "kafka-20734, KAFKA-20734",
         "kafka-17754, KAFKA-17754",
         "kafka-reorder-without-retries, kafka-reorder-without-retries",
-        "kafka-uncommitted-outcome, kafka-uncommitted-outcome",
         "planted-forgotten-batches, new",
     })
     void aRunMatchesItsBugButNotWithoutItsDumps(String name, String ticket) {

@@ -14,7 +14,6 @@ import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,9 +56,9 @@ class SkippedOffsetMarkersTest {
         trace.state(1, 2, 1);
     }
 
-    private Optional<Set<Fact>> facts(String partition) {
+    private Optional<Long> causeOfLostCommit(String partition) {
         return SkippedOffsetMarkers.in(trace.write(directory.resolve(TraceFile.NAME)))
-                .ofLostCommit(partition, new Violation(AnomalyKind.LOST_COMMIT, -1, Records.NONE, 100, 200));
+                .ofLostCommit(new Violation(AnomalyKind.LOST_COMMIT, partition, -1, Records.NONE, 100, 200));
     }
 
     @Test
@@ -68,14 +67,14 @@ class SkippedOffsetMarkersTest {
         outage();
         marker(Action.ABORT, 3);
 
-        assertThat(facts("orders-0")).contains(Set.of(Fact.MARKER_MISSING, Fact.PARTITION_WITHOUT_LEADER));
-        assertThat(facts("orders-1")).isEmpty();
+        assertThat(causeOfLostCommit("orders-0")).isPresent();
+        assertThat(causeOfLostCommit("orders-1")).isEmpty();
     }
 
-    private Optional<Set<Fact>> factsOfTwiceProcessed(long offset) {
+    private Optional<Long> causeOfTwiceProcessed(long offset) {
         return SkippedOffsetMarkers.in(trace.write(directory.resolve(TraceFile.NAME)))
                 .ofTwiceProcessed(
-                        "orders-0", new Violation(AnomalyKind.TWICE_PROCESSED, offset, Records.NONE, 100, 200));
+                        new Violation(AnomalyKind.TWICE_PROCESSED, "orders-0", offset, Records.NONE, 100, 200));
     }
 
     @Test
@@ -86,8 +85,8 @@ class SkippedOffsetMarkersTest {
         commit(3);
         marker(Action.COMMIT, 4);
 
-        assertThat(factsOfTwiceProcessed(2)).contains(Set.of(Fact.MARKER_MISSING, Fact.PARTITION_WITHOUT_LEADER));
-        assertThat(factsOfTwiceProcessed(3)).isEmpty();
+        assertThat(causeOfTwiceProcessed(2)).isPresent();
+        assertThat(causeOfTwiceProcessed(3)).isEmpty();
     }
 
     @Test
@@ -99,7 +98,7 @@ class SkippedOffsetMarkersTest {
         marker(Action.COMMIT, 4);
         commit(4);
 
-        assertThat(factsOfTwiceProcessed(2)).isEmpty();
+        assertThat(causeOfTwiceProcessed(2)).isEmpty();
     }
 
     @Test
@@ -109,13 +108,13 @@ class SkippedOffsetMarkersTest {
         marker(Action.COMMIT, 3);
         commit(3);
 
-        assertThat(factsOfTwiceProcessed(2)).isEmpty();
+        assertThat(causeOfTwiceProcessed(2)).isEmpty();
     }
 
-    private Optional<Set<Fact>> factsOfSkipTo(long offset) {
+    private Optional<Long> causeOfSkipTo(long offset) {
         return SkippedOffsetMarkers.in(trace.write(directory.resolve(TraceFile.NAME)))
                 .ofLostProcessing(
-                        "orders-0", offset, new Violation(AnomalyKind.LOST_PROCESSING, 0, Records.NONE, 100, 200));
+                        new Violation(AnomalyKind.LOST_PROCESSING, "orders-0", 0, Records.NONE, 100, 200), offset);
     }
 
     @Test
@@ -125,9 +124,9 @@ class SkippedOffsetMarkersTest {
         outage();
         marker(Action.COMMIT, 5);
 
-        assertThat(factsOfSkipTo(3)).contains(Set.of(Fact.MARKER_MISSING, Fact.PARTITION_WITHOUT_LEADER));
-        assertThat(factsOfSkipTo(4)).isEmpty();
-        assertThat(facts("orders-0")).isEmpty();
+        assertThat(causeOfSkipTo(3)).isPresent();
+        assertThat(causeOfSkipTo(4)).isEmpty();
+        assertThat(causeOfLostCommit("orders-0")).isEmpty();
     }
 
     @Test
@@ -138,7 +137,7 @@ class SkippedOffsetMarkersTest {
         marker(Action.ABORT, 3);
         marker(Action.COMMIT, 4);
 
-        assertThat(factsOfSkipTo(3)).isEmpty();
+        assertThat(causeOfSkipTo(3)).isEmpty();
     }
 
     @Test
@@ -149,7 +148,7 @@ class SkippedOffsetMarkersTest {
         outage();
         marker(Action.COMMIT, 3);
 
-        assertThat(factsOfSkipTo(3)).isEmpty();
+        assertThat(causeOfSkipTo(3)).isEmpty();
     }
 
     @Test
@@ -158,7 +157,7 @@ class SkippedOffsetMarkersTest {
         commit(1);
         marker(Action.ABORT, 3);
 
-        assertThat(facts("orders-0")).contains(Set.of(Fact.MARKER_MISSING));
+        assertThat(causeOfLostCommit("orders-0")).isEmpty();
     }
 
     @Test
@@ -168,6 +167,6 @@ class SkippedOffsetMarkersTest {
         commit(2);
         marker(Action.COMMIT, 3);
 
-        assertThat(facts("orders-0")).isEmpty();
+        assertThat(causeOfLostCommit("orders-0")).isEmpty();
     }
 }

@@ -28,7 +28,9 @@ class TraceSearchTest {
         }
 
         Function<String, List<Long>> sequences = TraceSearch.runByPartition(
-                TraceFile.at(file), name -> new ArrayList<>(), (seen, message) -> seen.add(message.sequence()));
+                TraceFile.at(file),
+                name -> new ArrayList<>(),
+                (seen, cursor) -> seen.add(cursor.entry().sequence()));
 
         assertThat(sequences.apply("orders-0")).containsExactly(0L);
         assertThat(sequences.apply("orders~2-0")).containsExactly(2L);

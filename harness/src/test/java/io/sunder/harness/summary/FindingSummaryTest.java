@@ -36,21 +36,21 @@ class FindingSummaryTest {
     @Test
     void oneMechanismIsOneFindingWhateverItsAnomalyAndCircumstances() {
         List<String> lines = lines(
-                run(1, group(LOST_WRITE, "orders-0", Fact.LEADER_MISSED_EPOCH, Fact.AFTER_ELECTION, Fact.AFTER_CRASH)),
-                run(2, group(DUPLICATE, "orders-3", Fact.LEADER_MISSED_EPOCH, Fact.AFTER_ELECTION)));
+                run(1, group(LOST_WRITE, "orders-0", Fact.RESULT_TRUNCATED, Fact.AFTER_ELECTION, Fact.AFTER_CRASH)),
+                run(2, group(DUPLICATE, "orders-3", Fact.RESULT_TRUNCATED, Fact.AFTER_ELECTION)));
 
         assertThat(lines)
                 .singleElement()
                 .asString()
-                .contains("lost-write", "duplicate", "in 2 runs", "leader-missed-epoch", "after-election")
+                .contains("lost-write", "duplicate", "in 2 runs", "result-truncated", "after-election")
                 .doesNotContain("after-crash");
     }
 
     @Test
     void twoMechanismsOfOneAnomalyAreTwoFindings() {
         assertThat(lines(
-                        run(1, group(DUPLICATE, "orders-0", Fact.APPENDED_WITH_SAME_SEQUENCE)),
-                        run(2, group(DUPLICATE, "orders-0", Fact.RESENT_IN_NEW_PRODUCER_EPOCH))))
+                        run(1, group(DUPLICATE, "orders-0", Fact.RESULT_BEFORE_COMMIT)),
+                        run(2, group(DUPLICATE, "orders-0", Fact.INPUT_FETCHED_AGAIN))))
                 .hasSize(2);
     }
 
@@ -73,7 +73,7 @@ class FindingSummaryTest {
                 run(2, group(LOST_WRITE, "orders-1"), group(END_OFFSET_REGRESSION, "orders-2")),
                 run(
                         3,
-                        group(DUPLICATE, "orders-2", Fact.APPENDED_WITH_SAME_SEQUENCE),
+                        group(DUPLICATE, "orders-2", Fact.RESULT_BEFORE_COMMIT),
                         group(END_OFFSET_REGRESSION, "orders-2")));
 
         assertThat(lines).hasSize(3);

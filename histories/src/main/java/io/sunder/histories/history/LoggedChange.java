@@ -59,18 +59,6 @@ public sealed interface LoggedChange extends PartitionReport {
     record CompletedMove(
             int broker, long time, @JsonField("leo") long logEnd) implements LoggedChange {}
 
-    /** A future log has started at the end of a remote segment, and has deleted that segment's producer snapshot. */
-    record FutureStart(
-            int broker,
-            long time,
-
-            @JsonField(value = "future-start", identifies = true)
-            long offset) implements LoggedChange {}
-
-    /** The starting broker has tried to promote a future log that is in the same log directory as the current log. */
-    @Tag(key = "promotion-blocked", value = "true", position = 2)
-    record BlockedPromotion(int broker, long time) implements LoggedChange {}
-
     /** The leader has applied the metadata record of a state that it already had from an AlterPartition response. */
     record ReappliedState(
             int broker,
@@ -81,14 +69,6 @@ public sealed interface LoggedChange extends PartitionReport {
 
             @JsonField("hw") long highWatermark)
             implements LoggedChange {}
-
-    /** The broker has failed to flush its log up to an offset. */
-    record FailedFlush(
-            int broker,
-            long time,
-
-            @JsonField(value = "failed-flush", identifies = true)
-            long offset) implements LoggedChange {}
 
     /** The broker has unloaded the coordinator of the partition, because another broker leads it in {@code epoch}. */
     record Resignation(

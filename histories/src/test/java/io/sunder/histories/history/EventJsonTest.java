@@ -28,10 +28,7 @@ class EventJsonTest {
             Truncated replica {'a-0':{'replica':3,'at':9,'truncated-to':0,'recovery':true}}
             BegunMove replica {'a-0':{'replica':3,'at':9,'move-begun':true}}
             CompletedMove replica {'a-0':{'replica':3,'at':9,'moved':true,'leo':64}}
-            FutureStart replica {'a-0':{'replica':3,'at':9,'future-start':20}}
-            BlockedPromotion replica {'a-0':{'replica':3,'at':9,'promotion-blocked':true}}
             ReappliedState replica {'a-0':{'replica':3,'at':9,'reapplied':14,'hw':60}}
-            FailedFlush replica {'a-0':{'replica':3,'at':9,'failed-flush':60}}
             Resignation replica {'a-0':{'replica':3,'at':9,'resigned-in':1}}
             LocalStartOffsets local-start-offsets {'a-0':380}
             Started node {'node':101,'incarnation':1,'state':'started','role':'controller'}

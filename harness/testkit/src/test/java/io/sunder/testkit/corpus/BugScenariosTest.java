@@ -3,10 +3,12 @@ package io.sunder.testkit.corpus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.signature.Recognizers;
 import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -65,5 +67,29 @@ class BugScenariosTest {
         if (Files.exists(page) || !one.bug().ticket().matches("KAFKA-\\d+")) {
             assertThat(Files.readString(page)).containsPattern("\\./sunder " + one.command() + "(?! +--)");
         }
+    }
+
+    /** The nightly part {@code saved-runs} shows that new runs have the table's tickets. */
+    @Test
+    void noRecognizerMatchesTheSavedRunOfAnotherBugOrOfAMutant() throws IOException {
+        Map<String, String> reproduced = BugScenario.all()
+                .collect(Collectors.toMap(
+                        BugScenario::toString, one -> "ticket:" + one.bug().ticket()));
+        Set<String> matched = new HashSet<>();
+        for (String line : Files.readAllLines(Path.of("saved-runs.tsv"))) {
+            if (line.contains("ticket:") && !line.startsWith("#")) {
+                CorpusRow row = CorpusRow.parse(line);
+                row.counts().keySet().stream()
+                        .filter(name -> name.startsWith("ticket:") && !name.equals("ticket:none"))
+                        .forEach(ticket -> {
+                            assertThat(ticket).as(row.name()).isEqualTo(reproduced.get(row.name()));
+                            matched.add(ticket);
+                        });
+            }
+        }
+        assertThat(matched)
+                .containsAll(Recognizers.bugs().stream()
+                        .map(bug -> "ticket:" + bug.ticket())
+                        .toList());
     }
 }

@@ -1,0 +1,69 @@
+package io.sunder.harness.signature;
+
+import static io.sunder.histories.verdict.AnomalyKind.NO_PROGRESS;
+
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.history.FaultEffects.Effect;
+import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.RecoveryReport.PartitionStatus;
+import io.sunder.histories.history.RecoveryReport.ReplicaStatus;
+import io.sunder.histories.history.TopicIncarnations;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/** Recognizes KAFKA-17375. */
+final class ShrunkSegments implements Recognizer {
+    private static final KnownBug BUG = new KnownBug(
+            "KAFKA-17375",
+            "A follower stops fetching when a response exceeds a segment size that was lowered meanwhile.",
+            "..4.4.0",
+            NO_PROGRESS);
+
+    @Override
+    public KnownBug bug() {
+        return BUG;
+    }
+
+    @Override
+    public Stream<BugOccurrence> explain(Violation violation, ViolatedRun run) {
+
+        String topic = PartitionName.topicOf(TopicIncarnations.kafkaName(violation.subject()));
+        return run.history().faults().all().stream()
+                .filter(resize -> violation.lastEvent() == EventIndex.NEVER
+                        && resize.tookEffect()
+                        && resize.effects().on(topic, Effect.SEGMENT_RESIZE))
+                .flatMap(resize -> run.unrecovered(violation.subject()).flatMap(status -> {
+                    List<ReplicaStatus> stalled = status.replicas().stream()
+                            .filter(replica -> !replica.inSync())
+                            .toList();
+                    return stalled.stream()
+                            .filter(any -> stalled.stream()
+                                    .allMatch(follower -> isBehind(follower, status)
+                                            && !hasResumed(follower, resize, run.partition(status.name()))))
+                            .map(follower ->
+                                    BugOccurrence.at(violation, OptionalInt.of(follower.node()), resize.beginIndex()));
+                }));
+    }
+
+    /** Returns whether a follower is online, and lacks records of its leader. */
+    private static boolean isBehind(ReplicaStatus follower, PartitionStatus status) {
+        return status.replicas().stream()
+                .filter(replica -> replica.node() == status.leader().orElse(-1))
+                .anyMatch(leader -> follower.logEndOffset().orElse(Long.MAX_VALUE)
+                        < leader.logEndOffset().orElse(0));
+    }
+
+    /** Returns whether a follower has restarted since the size was restored, or has a record that was sent since. */
+    private static boolean hasResumed(ReplicaStatus follower, RecordedFault resize, ViolatedPartition partition) {
+        Records records = partition.records();
+        long restoredEvent = resize.endEventOrNever();
+        return partition.history().cluster().incarnations().of(follower.node()).stream()
+                        .anyMatch(start -> start.startedEvent() > restoredEvent)
+                || records.firstBetween(
+                                0, follower.logEndOffset().orElse(0), row -> records.invoked(row) > restoredEvent)
+                        != Records.NONE;
+    }
+}
