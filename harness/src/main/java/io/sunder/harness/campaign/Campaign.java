@@ -171,7 +171,7 @@ public final class Campaign {
                     jobs,
                     results,
                     time,
-                    (trial, result) -> keep.apply(compare(trial, result.against(baseline), runner, time)),
+                    (trial, result) -> keep.apply(compare(trial, result.against(baseline), results, runner, time)),
                     listener);
             directory.runs().unlink();
             CampaignReport own =
@@ -183,10 +183,12 @@ public final class Campaign {
         }
     }
 
-    private TrialResult compare(Trial trial, TrialResult result, TrialRunner runner, TimeBudget time)
+    /** A finding is saved first. If the campaign is killed during the comparison, it stays new. */
+    private TrialResult compare(
+            Trial trial, TrialResult result, ResultFile results, TrialRunner runner, TimeBudget time)
             throws InterruptedException {
-        return reference.isPresent()
-                ? reference.get().compare(trial.settings(), result, runner, time::isExhausted)
+        return reference.isPresent() && !result.newFindings().isEmpty()
+                ? reference.get().compare(trial.settings(), results.add(result), runner, time::isExhausted)
                 : result;
     }
 

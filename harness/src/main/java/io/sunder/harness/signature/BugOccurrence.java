@@ -12,8 +12,10 @@ import java.util.OptionalInt;
  * @param offsets the affected offsets
  * @param causeEvent all events below this index preceded the faulty step
  * @param untilEvent the bug affects nothing that first appears after this event
+ * @param repairedEvent the event that shows the node correct again, or {@link EventIndex#NEVER}
  */
-record BugOccurrence(OptionalInt node, String subject, OffsetRange offsets, long causeEvent, long untilEvent) {
+record BugOccurrence(
+        OptionalInt node, String subject, OffsetRange offsets, long causeEvent, long untilEvent, long repairedEvent) {
     /** Returns an explanation of offsets that a replica has mishandled, whenever they were written. */
     static BugOccurrence ofReplica(int broker, String partition, long firstOffset, long lastOffset, long causeEvent) {
         return new BugOccurrence(
@@ -21,6 +23,7 @@ record BugOccurrence(OptionalInt node, String subject, OffsetRange offsets, long
                 partition,
                 new OffsetRange(firstOffset, lastOffset),
                 causeEvent,
+                EventIndex.NEVER,
                 EventIndex.NEVER);
     }
 
@@ -31,12 +34,13 @@ record BugOccurrence(OptionalInt node, String subject, OffsetRange offsets, long
                 violation.subject(),
                 new OffsetRange(violation.offset(), violation.offset()),
                 causeEvent,
+                EventIndex.NEVER,
                 EventIndex.NEVER);
     }
 
     /**
      * The rule that all bugs share. The violation lies in the explained place and interval, the cause comes first, and
-     * the faulty replica has served or led afterwards, unless the violation is about that replica itself.
+     * the faulty replica has served or led before its repair, unless the violation is about that replica itself.
      */
     boolean covers(Violation violation, ViolatedRun run) {
         return subject.equals(violation.subject())
@@ -45,7 +49,8 @@ record BugOccurrence(OptionalInt node, String subject, OffsetRange offsets, long
                 && causeEvent <= violation.lastEvent()
                 && violation.firstEvent() <= untilEvent
                 && node.stream()
-                        .allMatch(faulty -> run.concerns(violation, faulty, causeEvent)
-                                || run.hasServed(faulty, subject, causeEvent, violation.lastEvent()));
+                        .allMatch(faulty -> (violation.lastEvent() <= repairedEvent && run.concerns(violation, faulty))
+                                || run.hasServed(
+                                        faulty, subject, causeEvent, Math.min(repairedEvent, violation.lastEvent())));
     }
 }

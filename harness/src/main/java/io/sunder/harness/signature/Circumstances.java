@@ -73,7 +73,7 @@ final class Circumstances {
         boolean upgraded = history.faults().all().stream()
                 .anyMatch(fault -> fault.kind().equals(UPGRADE)
                         && fault.beginIndex() < event
-                        && affects(fault, Effect.SHUTDOWN, node));
+                        && (affects(fault, Effect.SHUTDOWN, node) || affects(fault, Effect.CRASH, node)));
         return upgraded ? EnumSet.of(Fact.AFTER_UPGRADE) : EnumSet.noneOf(Fact.class);
     }
 

@@ -69,6 +69,7 @@ final class MissedEpoch implements Recognizer {
                                 example.partition(),
                                 range,
                                 example.events().get(0),
+                                EventIndex.NEVER,
                                 EventIndex.NEVER)));
     }
 

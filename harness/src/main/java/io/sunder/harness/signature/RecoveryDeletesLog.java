@@ -38,7 +38,7 @@ final class RecoveryDeletesLog implements Recognizer {
                             .filter(seen -> seen.time() <= cut.time())
                             .mapToLong(ReplicaReport::logEnd)
                             .reduce(cut.truncatedTo(), Math::max);
-            return run.truncation(cut, violation.subject(), lastOffset);
+            return run.truncation(cut, violation, lastOffset);
         });
     }
 

@@ -42,6 +42,7 @@ final class ShrunkSegments implements Recognizer {
                     return stalled.stream()
                             .filter(any -> stalled.stream()
                                     .allMatch(follower -> isBehind(follower, status)
+                                            && !hadStalled(follower, resize, run.partition(status.name()))
                                             && !hasResumed(follower, resize, run.partition(status.name()))))
                             .map(follower ->
                                     BugOccurrence.at(violation, OptionalInt.of(follower.node()), resize.beginIndex()));
@@ -56,14 +57,26 @@ final class ShrunkSegments implements Recognizer {
                         < leader.logEndOffset().orElse(0));
     }
 
-    /** Returns whether a follower has restarted since the size was restored, or has a record that was sent since. */
+    /** Returns whether a follower had left the ISR before the resize, although no other fault had begun. */
+    private static boolean hadStalled(ReplicaStatus follower, RecordedFault resize, ViolatedPartition partition) {
+        return partition.timeline().phases().stream()
+                        .filter(phase -> phase.observedEvent() < resize.beginIndex())
+                        .reduce((earlier, later) -> later)
+                        .filter(phase -> !phase.state().isr().contains(follower.node()))
+                        .isPresent()
+                && partition.history().faults().all().stream()
+                        .noneMatch(other -> other.beginIndex() < resize.beginIndex());
+    }
+
+    /** Returns whether a follower has restarted since the size was restored, or lacks only records that were sent since. */
     private static boolean hasResumed(ReplicaStatus follower, RecordedFault resize, ViolatedPartition partition) {
         Records records = partition.records();
         long restoredEvent = resize.endEventOrNever();
+        long logEnd = follower.logEndOffset().orElse(0);
+        int missing = records.firstBetween(logEnd, Long.MAX_VALUE, records::sent);
         return partition.history().cluster().incarnations().of(follower.node()).stream()
                         .anyMatch(start -> start.startedEvent() > restoredEvent)
-                || records.firstBetween(
-                                0, follower.logEndOffset().orElse(0), row -> records.invoked(row) > restoredEvent)
-                        != Records.NONE;
+                || (missing != Records.NONE && records.invoked(missing) > restoredEvent)
+                || records.firstBetween(0, logEnd, row -> records.invoked(row) > restoredEvent) != Records.NONE;
     }
 }

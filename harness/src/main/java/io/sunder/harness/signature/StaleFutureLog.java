@@ -30,6 +30,6 @@ final class StaleFutureLog implements Recognizer {
 
         return run.history().cluster().replicas().of(violation.subject()).stream()
                 .filter(cut -> cut.truncatedBy() == TruncatedBy.FUTURE_LOG)
-                .map(cut -> run.truncation(cut, violation.subject(), cut.logEnd() - 1));
+                .map(cut -> run.truncation(cut, violation, cut.logEnd() - 1));
     }
 }

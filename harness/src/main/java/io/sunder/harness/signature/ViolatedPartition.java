@@ -12,9 +12,11 @@ import io.sunder.histories.history.Contract.CleanupPolicy;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -109,5 +111,38 @@ record ViolatedPartition(
     long tombstoneNanos() {
         return TimeUnit.MILLISECONDS.toNanos(
                 history.contract(index.name()).lifetimes().tombstoneMs());
+    }
+
+    /** Returns whether a replica and the last leader differ at the offset of a violation or, if compacted, in its key. */
+    boolean differsFromLeader(int replica, Violation violation) {
+        int row = rowOf(violation);
+        boolean byKey = row != Records.NONE && history.contract(index.name()).cleanupPolicy() != CleanupPolicy.DELETE;
+        return differsFromLeader(replica, violation.offset())
+                || (byKey
+                        && IntStream.range(0, records().size())
+                                .anyMatch(other -> haveOneKey(row, other)
+                                        && differsFromLeader(replica, records().offset(other))));
+    }
+
+    private boolean differsFromLeader(int replica, long offset) {
+        return timeline().phases().stream()
+                .filter(phase -> phase.state().hasLeader())
+                .reduce((earlier, later) -> later)
+                .flatMap(last -> valueAt(last.state().leader(), offset))
+                .flatMap(leaders -> valueAt(replica, offset).filter(own -> !own.equals(leaders)))
+                .isPresent();
+    }
+
+    /** Returns the value that a replica has at an offset, or that it has none; empty if the replica was not read. */
+    private Optional<OptionalLong> valueAt(int replica, long offset) {
+        return index.replicas().logs().stream()
+                .filter(read -> read.replica() == replica)
+                .findFirst()
+                .map(read -> {
+                    int position = read.atOrBeyond(offset);
+                    return position < read.size() && read.offset(position) == offset
+                            ? OptionalLong.of(read.value(position))
+                            : OptionalLong.empty();
+                });
     }
 }

@@ -12,6 +12,7 @@ import io.sunder.histories.history.SunderException;
 import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Extent.OffsetRange;
 import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.Findings;
@@ -117,8 +118,8 @@ final class ViolatedRun {
                 || search(ServedOffsets.class, ServedOffsets::in).servedConsumer(broker, partition, fromEvent, toEvent);
     }
 
-    /** Returns whether a violation is about a node, or about the state of its replica since an event. */
-    boolean concerns(Violation violation, int node, long sinceEvent) {
+    /** Returns whether a violation is about a node, or about the state of its replica. */
+    boolean concerns(Violation violation, int node) {
         if (violation.kind().concernsNode()) {
             return violation.subject().endsWith("-" + node);
         }
@@ -126,8 +127,12 @@ final class ViolatedRun {
             return nodesOf(violation.step().get()).contains(node);
         }
         if (violation.kind().guarantee() == Guarantee.REPLICATION) {
-            return partition(violation.subject()).index().replicas().logs().stream()
-                    .anyMatch(log -> log.replica() == node && log.event() >= sinceEvent);
+            ViolatedPartition partition = partition(violation.subject());
+            return violation.kind() == AnomalyKind.COMMITTED_TRUNCATION
+                            || violation.kind() == AnomalyKind.HIGH_WATERMARK_REGRESSION
+                    ? partition.index().replicas().readsAfter(node, 0).stream()
+                            .anyMatch(read -> read.event() == violation.lastEvent())
+                    : partition.differsFromLeader(node, violation);
         }
         return violation.lastEvent() == EventIndex.NEVER
                 && unrecovered(violation.subject())
@@ -163,14 +168,23 @@ final class ViolatedRun {
         }
     }
 
-    /** Returns what a truncation explains: the offsets from its new end on that had been written before it. */
-    BugOccurrence truncation(ReplicaReport cut, String partition, long lastOffset) {
+    /**
+     * Returns what a truncation explains: the offsets from its new end on that had been written before it. The replica is
+     * repaired for a violation once it has that offset again.
+     */
+    BugOccurrence truncation(ReplicaReport cut, Violation violation, long lastOffset) {
+        long repairedEvent = history().cluster().replicas().of(violation.subject()).stream()
+                .filter(later -> later.broker() == cut.broker() && later.isPolled() && later.asOfEvent() > cut.event())
+                .filter(later -> later.logEnd() > violation.offset())
+                .mapToLong(ReplicaReport::event)
+                .reduce(EventIndex.NEVER, Math::min);
         return new BugOccurrence(
                 OptionalInt.of(cut.broker()),
-                partition,
+                violation.subject(),
                 new OffsetRange(cut.truncatedTo(), lastOffset),
                 firstEventFrom(cut.time()),
-                lastEventUntil(cut.time()));
+                lastEventUntil(cut.time()),
+                repairedEvent);
     }
 
     /** Returns the first event that may have followed a time, in nanoseconds since the start. */

@@ -60,16 +60,16 @@ public final class Reference {
 
     /** Throws a {@link UsageException} if a run tests the reference itself, so that every finding would be pre-existing. */
     public void requireOtherThan(RunSettings tested) {
-        RunSettings own = tested.withScenario(
-                tested.scenario()
-                        .withTarget(Target.parse(tested.scenario().target()).toString()),
-                "");
+        Target program = Target.parse(tested.scenario().target());
+        boolean sameProgram = program.toString().equals(target)
+                || (program.build().isPresent()
+                        && program.build().equals(Target.parse(target).build()));
         RunSettings other = tested.withUnmodifiedTarget(target);
-        boolean sameImage = !own.containers().runtime().mayUseContainers()
-                || own.containers().equals(other.containers());
-        if (own.scenario().target().equals(target)
+        boolean sameImage = !tested.containers().runtime().mayUseContainers()
+                || tested.containers().equals(other.containers());
+        if (sameProgram
                 && sameImage
-                && own.scenario()
+                && tested.scenario()
                         .cluster()
                         .properties()
                         .equals(other.scenario().cluster().properties())) {
@@ -91,7 +91,7 @@ public final class Reference {
         if (result.newFindings().isEmpty()) {
             return result;
         }
-        Runs runs = new Runs(runner, outOfTime);
+        Runs runs = new Runs(result.findings().groups(), runner, outOfTime);
         Optional<FindingAttribution> common = obstacle(settings);
         if (common.isEmpty() && settings.isSimulated()) {
             common = withOwnSeed(settings, result, runs);
@@ -111,13 +111,15 @@ public final class Reference {
             RunSettings settings, Symptom symptom, TrialRunner runner, BooleanSupplier outOfTime)
             throws InterruptedException {
         Optional<FindingAttribution> obstacle = obstacle(settings);
-        return obstacle.isPresent() ? obstacle.get() : byRates(settings, symptom, new Runs(runner, outOfTime));
+        return obstacle.isPresent()
+                ? obstacle.get()
+                : byRates(settings, symptom, new Runs(List.of(), runner, outOfTime));
     }
 
     /** Returns whether the reference shows a symptom with the scenario and the seed of a run. */
     public boolean shows(RunSettings settings, Symptom symptom, TrialRunner runner) throws InterruptedException {
         return obstacle(settings).isEmpty()
-                && new Runs(runner, () -> false)
+                && new Runs(List.of(), runner, () -> false)
                         .run(settings.withUnmodifiedTarget(target))
                         .map(TrialResult::deleteRun)
                         .filter(symptom::isShownBy)
@@ -129,7 +131,10 @@ public final class Reference {
         String tested = Target.parse(settings.scenario().target()).toString();
         return RunSettings.faultSupport(settings.scenario()).additionalTargets().stream()
                 .map(Target::toString)
-                .filter(other -> !other.equals(target) && (other.equals(tested) || !Target.isReleased(other)))
+                .filter(other -> !other.equals(target)
+                        && (other.equals(tested)
+                                || !Target.isReleased(other)
+                                || !Target.parse(other).isIdentified()))
                 .findFirst()
                 .map(other -> FindingAttribution.undecided(
                         "the scenario switches nodes to " + other + ", also on " + target));
@@ -166,9 +171,11 @@ public final class Reference {
     private static final class Runs {
         private final TrialRunner runner;
         private final BooleanSupplier outOfTime;
+        private final List<ViolationGroup> findings;
         private double seconds;
 
-        Runs(TrialRunner runner, BooleanSupplier outOfTime) {
+        Runs(List<ViolationGroup> findings, TrialRunner runner, BooleanSupplier outOfTime) {
+            this.findings = findings;
             this.runner = runner;
             this.outOfTime = outOfTime;
         }
@@ -214,7 +221,24 @@ public final class Reference {
                     break;
                 }
             }
-            return new FindingAttribution(rates.kind(), rates.describe(target));
+            Optional<ViolationGroup> other =
+                    rates.kind() == Kind.PRE_EXISTING ? onlyOnBuild(runs.findings) : Optional.empty();
+            return other.isPresent()
+                    ? FindingAttribution.undecided(rates.describe(target) + ", but only your build also showed "
+                            + other.get().describe())
+                    : new FindingAttribution(rates.kind(), rates.describe(target));
+        }
+
+        /** Returns a violation of the build's own runs that is no known bug, and that the reference has never shown.
+         * The findings that are being judged have their own results. */
+        private Optional<ViolationGroup> onlyOnBuild(List<ViolationGroup> judged) {
+            return ofBuild.stream()
+                    .flatMap(run -> run.newFindings().stream()
+                            .filter(group -> group.signature().bugs().isEmpty())
+                            .filter(group -> ofReference.stream().noneMatch(Symptom.ofFinding(group, run)::isShownBy)))
+                    .filter(group ->
+                            judged.stream().noneMatch(own -> own.signature().hasCauseOf(group.signature())))
+                    .findFirst();
         }
 
         /** Returns whether both builds have this number of results afterwards. */

@@ -86,7 +86,7 @@ public final class Symptom {
                 result -> result.findings().groups().stream()
                         .filter(group -> unifyLosses(group.signature()).hasCauseOf(unifyLosses(signature)))
                         .map(group -> faultySteps(group, result))
-                        .anyMatch(other -> other.containsAll(steps) && other.isEmpty() == steps.isEmpty()));
+                        .anyMatch(steps::equals));
     }
 
     private static Signature unifyLosses(Signature signature) {

@@ -56,10 +56,11 @@ public record TrialFindings(
         this(groups, undecided, expectedAnomalies, guarantees, Map.of(), 0);
     }
 
-    /** Returns a copy with more attributions, and with the time that they took added. */
+    /** Returns a copy with more attributions, and with the time that they took added. A regression stays one. */
     public TrialFindings withComparison(Map<Signature, FindingAttribution> more, double seconds) {
         Map<Signature, FindingAttribution> all = new HashMap<>(attributions);
-        all.putAll(more);
+        more.forEach((signature, later) -> all.merge(
+                signature, later, (old, next) -> old.kind() == FindingAttribution.Kind.REGRESSION ? old : next));
         return new TrialFindings(groups, undecided, expectedAnomalies, guarantees, all, comparisonSeconds + seconds);
     }
 

@@ -122,6 +122,14 @@ class ReferenceCampaignTest {
     }
 
     @Test
+    void anotherFindingInTheRunsOfTheComparisonIsNotDiscarded() throws Exception {
+        CampaignReport report = run(
+                seed -> seed > 2 && seed % 6 == 0 ? List.of(LOST_WRITE, DUPLICATE) : List.of(DUPLICATE),
+                seed -> List.of(DUPLICATE));
+        expect(report, CampaignOutcome.FAILED, "only your build also showed 1 lost-write");
+    }
+
+    @Test
     void aFindingThatDoesNotRecurFailsAsUndecided() throws Exception {
         LongFunction<List<AnomalyKind>> once = seed -> seed == 1 ? List.of(LOST_WRITE) : List.of();
         expect(run(once, once), CampaignOutcome.FAILED, "undecided  0 of 12 on your build, 0 of 12 on kafka:4.3.1");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Extent.OffsetRange;
 import java.nio.file.Path;
@@ -78,9 +79,18 @@ class RecognizersTest {
             """)
     void aBugCoversOnlyWhatItCanHaveCaused(
             String name, int node, String partition, long offset, long causeEvent, long untilEvent, boolean covered) {
-        BugOccurrence cause =
-                new BugOccurrence(OptionalInt.of(node), partition, new OffsetRange(offset, 9), causeEvent, untilEvent);
+        BugOccurrence cause = new BugOccurrence(
+                OptionalInt.of(node), partition, new OffsetRange(offset, 9), causeEvent, untilEvent, EventIndex.NEVER);
         assertThat(bugs(new Fake("A", () -> cause))).as(name).hasSize(covered ? 1 : 0);
+    }
+
+    /** Broker 2 loses the offset as a follower, and has it again before or after it is elected. */
+    @ParameterizedTest
+    @CsvSource({"0, 0", "4, 1"})
+    void aReplicaThatWasRepairedBeforeItLedExplainsNothing(long repairedEvent, int bugs) {
+        BugOccurrence cause =
+                new BugOccurrence(OptionalInt.of(2), "orders-0", new OffsetRange(5, 9), 0, 4, repairedEvent);
+        assertThat(bugs(new Fake("A", () -> cause))).hasSize(bugs);
     }
 
     @Test

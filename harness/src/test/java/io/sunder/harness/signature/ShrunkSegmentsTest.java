@@ -39,9 +39,12 @@ class ShrunkSegmentsTest {
     }
 
     @Test
-    void aFollowerThatHasReplicatedOrRestartedSinceIsNotExplained() {
-        assertThat(bugs(STALL.replace("recovery:", "1: send a-0 11 @ 4\nrecovery:")))
+    void aFollowerThatStalledEarlierOrLaterIsNotExplained() {
+        assertThat(bugs("1: send a-0 11 @ 4\n" + STALL.replace("1: send a-0 10 @ 0\n", "")))
                 .isNotEmpty();
+        assertThat(bugs(STALL.replace("recovery:", "1: send a-0 11 @ 4\nrecovery:")))
+                .isEmpty();
+        assertThat(bugs("controller: a-0 1 epoch=0 isr=1,2\n" + STALL)).isEmpty();
         assertThat(bugs(STALL.replace("recovery:", "1: send a-0 11 @ 3\nrecovery:")))
                 .isEmpty();
         assertThat(bugs(STALL.replace("recovery:", "node: 3 started\nrecovery:")))
