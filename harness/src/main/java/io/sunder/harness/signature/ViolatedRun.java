@@ -128,8 +128,9 @@ final class ViolatedRun {
         }
         if (violation.kind().guarantee() == Guarantee.REPLICATION) {
             ViolatedPartition partition = partition(violation.subject());
-            return violation.kind() == AnomalyKind.COMMITTED_TRUNCATION
-                            || violation.kind() == AnomalyKind.HIGH_WATERMARK_REGRESSION
+            boolean ofOneReplica = violation.kind() == AnomalyKind.COMMITTED_TRUNCATION
+                    || violation.kind() == AnomalyKind.HIGH_WATERMARK_REGRESSION;
+            return ofOneReplica
                     ? partition.index().replicas().readsAfter(node, 0).stream()
                             .anyMatch(read -> read.event() == violation.lastEvent())
                     : partition.differsFromLeader(node, violation);
