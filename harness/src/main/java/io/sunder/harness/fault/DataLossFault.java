@@ -84,6 +84,9 @@ public record DataLossFault(Scope scope, Selector nodes) implements BrokerFault 
                     List<Loss> losses = cluster.node(id).changeData(data -> lose(new DataDirectory(data)));
                     if (losses.stream().anyMatch(loss -> loss.bytes() > 0)) {
                         proofs.add(name(id) + " was killed, and " + summarize(losses));
+                    } else if (scope == Scope.EVERYTHING && losses.stream().anyMatch(loss -> loss.from() > 0)) {
+                        proofs.add(
+                                name(id) + " was killed, and its logs, which cleanup had emptied, lost their offsets");
                     } else {
                         intact.add(name(id) + " lost nothing");
                     }

@@ -268,7 +268,7 @@ class DataDirectoryTest {
     @Test
     void wipesEverythingAndReportsTheLoss() throws IOException {
         segment("t-0", 0, 4);
-        segment("t-1", 0);
+        segment("t-1", 31);
         Files.createFile(data.resolve("meta.properties"));
 
         List<Loss> losses = new DataDirectory(data).wipe();
@@ -276,7 +276,7 @@ class DataDirectoryTest {
         assertEquals(
                 List.of("t-0", "t-1"), losses.stream().map(Loss::partitionName).toList());
         assertTrue(losses.get(0).bytes() > 0);
-        assertEquals(0, losses.get(1).bytes());
+        assertEquals(new Loss("t-1", 31, 0, 0), losses.get(1));
         assertEquals(List.of(), DataDirectory.list(data));
     }
 }
