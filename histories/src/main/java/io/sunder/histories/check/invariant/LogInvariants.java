@@ -7,6 +7,7 @@ import io.sunder.histories.check.invariant.TracedReplica.Divergence;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TracedBatch;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.FaultyStep.Mechanism;
 import java.util.Optional;
@@ -137,17 +138,22 @@ final class LogInvariants {
      * Checks the latest fetch of a follower, which the leader has served. Up to the fetch offset, the two logs are then
      * the same ({@code LogMatchingProperty} in the TLA+ specification of KIP-966; KIP-101, KIP-279).
      *
-     * @param logStartOffset that of the leader, which cannot compare earlier records. Its response makes the follower
-     *     delete them.
+     * <p>The leader cannot compare records before its log start offset, and its response makes the follower delete them. A
+     * follower with an empty log starts again at a batch that begins before its fetch offset ({@code Partition.appendRecordsToFollowerOrFutureReplica}).
      */
     Optional<BrokenInvariant> ofAcceptedFetch(
             LeaderTenure leadership,
             TracedReplica follower,
             TraceMessage request,
             TraceMessage response,
-            long logStartOffset) {
-        long fetchOffset = follower.lastFetch().offset();
-        long commonOffset = Math.max(logStartOffset, follower.log().commonEndOffset(leadership.log()));
+            FetchApi.Position position,
+            FetchApi.Result result) {
+        long fetchOffset = result.batches().stream()
+                .limit(1)
+                .filter(first -> position.logStartOffset() >= position.fetchOffset())
+                .mapToLong(TracedBatch::baseOffset)
+                .reduce(follower.lastFetch().offset(), Math::min);
+        long commonOffset = Math.max(result.logStartOffset(), follower.log().commonEndOffset(leadership.log()));
         if (commonOffset >= fetchOffset) {
             return Optional.empty();
         }

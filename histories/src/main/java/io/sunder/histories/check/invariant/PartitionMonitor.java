@@ -218,7 +218,7 @@ final class PartitionMonitor {
             } else {
                 onServed(leadership, response, epoch);
                 if (latest) {
-                    report(logs.ofAcceptedFetch(leadership, follower, request, response, result.logStartOffset()));
+                    report(logs.ofAcceptedFetch(leadership, follower, request, response, position, result));
                 }
                 leadership.onAccepted(follower.id(), new Sighting(position.fetchOffset(), request.sequence()));
                 if (response.handling() != Handling.DROPPED) {

@@ -330,6 +330,16 @@ class LogInvariantsTest extends TracedRun {
     }
 
     @Test
+    void aFollowerWithAnEmptyLogStartsAgainAtAnOverlappingBatch() {
+        commitOnAll();
+        trace.state(2, 1, 1, 2, 3);
+        var empty = new FetchApi.Position("orders-0", 15, 1, -1, 15, 1000);
+        TraceMessage fetch = trace.request(1, 2, new FetchApi.Request(1, -1, false, 500, 1, 1000, List.of(empty)));
+        trace.fetched(fetch, 10, batch(10, 19, 1));
+        assertLegal();
+    }
+
+    @Test
     void logsMayDifferBelowTheLogStartOffsetOfTheLeader() {
         divergentFetchIsServedFrom(15);
         assertLegal();
