@@ -10,7 +10,6 @@ import static io.sunder.histories.history.Guarantee.ORDER;
 import static io.sunder.histories.history.Guarantee.PROCESSING;
 import static io.sunder.histories.history.Guarantee.REPLICATION;
 
-import io.sunder.histories.check.anomaly.CheckScope;
 import io.sunder.histories.check.anomaly.ClusterHealth;
 import io.sunder.histories.check.anomaly.DirtyReads;
 import io.sunder.histories.check.anomaly.Durability;
@@ -27,6 +26,7 @@ import io.sunder.histories.check.anomaly.MinIsrCommits;
 import io.sunder.histories.check.anomaly.NoProgress;
 import io.sunder.histories.check.anomaly.OffsetConflicts;
 import io.sunder.histories.check.anomaly.PartitionCheck;
+import io.sunder.histories.check.anomaly.PartitionCheck.Scope;
 import io.sunder.histories.check.anomaly.PollOrder;
 import io.sunder.histories.check.anomaly.Processing;
 import io.sunder.histories.check.anomaly.ReplicaAgreement;
@@ -112,7 +112,7 @@ final class Checkers {
             entry("dumped logs", LogStructure::check, Guarantee.values()),
             entry("final reads and outages", Checkers::summarize, DURABILITY, AVAILABILITY));
 
-    private static final List<Entry<CheckScope>> OF_TRANSACTIONS = List.of(
+    private static final List<Entry<Scope>> OF_TRANSACTIONS = List.of(
             entry("torn transactions", TornTransactions::check, ATOMICITY),
             entry("precommitted reads", DirtyReads::amongTransactions, ATOMICITY),
             entry("exactly-once processing", Processing::check, NO_DUPLICATES, PROCESSING),
@@ -155,7 +155,7 @@ final class Checkers {
      *     none
      */
     SortedMap<String, CheckResult> checkPartitions(IntPredicate selected, boolean transactions) {
-        CheckScope scope = new CheckScope(history, trace);
+        Scope scope = new Scope(history, trace);
         int[] numbers =
                 IntStream.range(0, history.partitionCount()).filter(selected).toArray();
         List<Report> checked = IntStream.of(numbers)
@@ -184,9 +184,9 @@ final class Checkers {
         return report;
     }
 
-    private Report check(CheckScope scope) {
+    private Report check(Scope scope) {
         Report report = new Report(history, maxExamples, filter);
-        for (Entry<CheckScope> entry : OF_TRANSACTIONS) {
+        for (Entry<Scope> entry : OF_TRANSACTIONS) {
             entry.run(scope, "", report);
             scope.endCheck();
         }

@@ -177,7 +177,7 @@ public final class DirtyReads {
     }
 
     /** Checks the reads of transactions that requested their commit before the writer did. */
-    public static void amongTransactions(CheckScope scope, Report report) {
+    public static void amongTransactions(PartitionCheck.Scope scope, Report report) {
         HistoryIndex history = scope.history();
         Transactions transactions = history.transactions();
         for (int read = 0; transactions.commitsTimed() && read < transactions.reads(); read++) {

@@ -2,6 +2,7 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
+import io.sunder.histories.check.finding.FindingContext;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
@@ -9,6 +10,7 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.RowsByOffset;
+import io.sunder.histories.check.index.ShareFetches;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.Losses;
@@ -23,20 +25,25 @@ import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Event;
+import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Findings.RecordValue;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
-import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The checkers' view of one partition: its evidence, its rules, and the records that already have a finding. */
 public final class PartitionCheck {
-    private final CheckScope scope;
+    private final Scope scope;
     private final int number;
     private final ReportedRecords reportedRecords;
     private final PartitionEvidence evidence;
@@ -45,11 +52,74 @@ public final class PartitionCheck {
 
     private ReportedRecords newlyReported = new ReportedRecords();
 
+    /** The state that the checks of all partitions of a history share, and what the checkers of transactions examine. */
+    public static final class Scope {
+        private final HistoryIndex history;
+        private final FindingContext context;
+        private final VisibleTransactions visible;
+        private final ShareFetches shareFetches;
+        private final List<ReportedRecords> reportedRecords;
+        private final Queue<MissingRecord> missing = new ConcurrentLinkedQueue<>();
+        private final Queue<MissingRecord> lost = new ConcurrentLinkedQueue<>();
+        private final Map<Integer, PartitionCheck> opened = new HashMap<>();
+
+        public Scope(HistoryIndex history, TraceFile trace) {
+            this.history = history;
+            this.context = new FindingContext(history);
+            this.visible = new VisibleTransactions(history);
+            this.shareFetches = new ShareFetches(trace);
+            this.reportedRecords = Stream.generate(ReportedRecords::new)
+                    .limit(history.partitionCount())
+                    .toList();
+        }
+
+        HistoryIndex history() {
+            return history;
+        }
+
+        FindingContext context() {
+            return context;
+        }
+
+        VisibleTransactions visible() {
+            return visible;
+        }
+
+        ShareFetches shareFetches() {
+            return shareFetches;
+        }
+
+        /** Returns the records that have a finding, by partition. */
+        List<ReportedRecords> reportedRecords() {
+            return reportedRecords;
+        }
+
+        /** Returns the missing records of transactions that had other records read, in no particular order. */
+        Queue<MissingRecord> missing() {
+            return missing;
+        }
+
+        /** Returns the lost records of committed transactions, whether or not they had been read. */
+        Queue<MissingRecord> lost() {
+            return lost;
+        }
+
+        /** Opens a partition for a checker of transactions. These run on one thread. */
+        PartitionCheck partition(int number) {
+            return opened.computeIfAbsent(number, unused -> new PartitionCheck(this, number));
+        }
+
+        /** Calls {@link PartitionCheck#endCheck} for the partitions that were opened. */
+        public void endCheck() {
+            opened.values().forEach(PartitionCheck::endCheck);
+        }
+    }
+
     /** A record, the ruling on it, and the number of records that were considered. */
     record RuledRecord(int row, Ruling ruling, int count) {}
 
     /** Creates the view of the partition with the given id, with the records that earlier checkers reported. */
-    public PartitionCheck(CheckScope scope, int number) {
+    public PartitionCheck(Scope scope, int number) {
         this.scope = scope;
         this.number = number;
         this.reportedRecords = scope.reportedRecords().get(number);
@@ -61,7 +131,7 @@ public final class PartitionCheck {
         return scope.history();
     }
 
-    CheckScope scope() {
+    Scope scope() {
         return scope;
     }
 
@@ -336,27 +406,5 @@ public final class PartitionCheck {
                 reader + " read from the beginning, and the first offset it received was " + gaps.to(gap) + " ("
                         + at(gaps.completed(gap)) + ")";
         };
-    }
-
-    /** For each position in a list of rows, the row from there on that was seen first. */
-    private static final class EarliestSeen {
-        private final RowsByOffset rows;
-        private final int[] firstFrom;
-
-        EarliestSeen(RowsByOffset rows, IntToLongFunction seenEvent) {
-            this.rows = rows;
-            this.firstFrom = new int[rows.size() + 1];
-            firstFrom[rows.size()] = Records.NONE;
-            for (int i = rows.size() - 1; i >= 0; i--) {
-                int next = firstFrom[i + 1];
-                boolean earlier =
-                        next == Records.NONE || seenEvent.applyAsLong(rows.row(i)) <= seenEvent.applyAsLong(next);
-                firstFrom[i] = earlier ? rows.row(i) : next;
-            }
-        }
-
-        int atOrBeyond(long offset) {
-            return firstFrom[rows.firstAtOrBeyond(offset)];
-        }
     }
 }

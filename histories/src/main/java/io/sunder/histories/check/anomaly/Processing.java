@@ -41,7 +41,7 @@ public final class Processing {
         this.history = history;
     }
 
-    public static void check(CheckScope scope, Report report) {
+    public static void check(PartitionCheck.Scope scope, Report report) {
         HistoryIndex history = scope.history();
         IntFunction<PartitionFindings> partitions = number -> new PartitionFindings(scope.partition(number), report);
         Processing processing = new Processing(history);

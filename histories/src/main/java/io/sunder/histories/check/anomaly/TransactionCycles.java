@@ -72,7 +72,7 @@ public final class TransactionCycles {
     private final Report report;
     private final BitSet reported = new BitSet();
 
-    private TransactionCycles(CheckScope scope, Dependencies dependencies, Report report) {
+    private TransactionCycles(PartitionCheck.Scope scope, Dependencies dependencies, Report report) {
         this.history = scope.history();
         this.context = scope.context();
         this.transactions = history.transactions();
@@ -82,7 +82,7 @@ public final class TransactionCycles {
     }
 
     /** Finds and reports all cycles, ignoring the records of each partition that already have a finding. */
-    public static void check(CheckScope scope, Report report) {
+    public static void check(PartitionCheck.Scope scope, Report report) {
         new TransactionCycles(scope, new Dependencies(scope.history(), scope.reportedRecords()), report).check();
     }
 
