@@ -5,7 +5,7 @@ variables:
   SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-25 # simulation needs a JDK 25
   SUNDER_FOLDER: sunder-source
   SUNDER_TARGET: kafka
-  SUNDER_REFERENCE: "" # for your own build: a release, such as kafka:4.4.0, whose findings do not fail the job
+  SUNDER_ARGUMENTS: "" # for your own build: --reference kafka:4.4.0, so that the findings of that release do not fail the job
   # Known findings do not fail the job. Write sunder-baseline.yaml once your repository has that file.
   SUNDER_BASELINE: kafka
 
@@ -39,8 +39,7 @@ sunder-shard:
     # Exit codes 1 and 2 are reported by the merge job.
     - >-
       "$SUNDER_FOLDER/sunder" hunt --runtime simulation --seed "$CI_PIPELINE_IID" --target "$SUNDER_TARGET" --budget 2h
-      ${SUNDER_REFERENCE:+--reference "$SUNDER_REFERENCE"}
-      --baseline "$SUNDER_BASELINE" --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL" --folder "shards/$CI_NODE_INDEX" || [ $? -le 2 ]
+      --baseline "$SUNDER_BASELINE" --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL" --folder "shards/$CI_NODE_INDEX" $SUNDER_ARGUMENTS || [ $? -le 2 ]
   artifacts:
     when: always
     paths: [shards]

@@ -88,8 +88,8 @@ public final class SharedOptions {
     static final class ReferenceOption {
         @Option(
                 names = "--reference",
-                paramLabel = "TARGET",
-                description = "Run the scenario of each new finding on this build too, such as kafka:4.4.0."
+                paramLabel = "BUILD",
+                description = "Run the scenario of each new finding on this target too, such as kafka:4.4.0."
                         + " A finding that both builds have does not fail the command.")
         private Optional<String> target = Optional.empty();
 

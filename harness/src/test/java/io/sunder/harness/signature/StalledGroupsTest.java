@@ -6,7 +6,6 @@ import io.sunder.harness.baseline.Baseline;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.notation.HistoryText;
-import io.sunder.histories.trace.TraceSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class StalledGroupsTest {
-    private static final TraceSummary COMPLETE = new TraceSummary(TraceSummary.Status.COMPLETE, "", 0, 0, 0, 0, 0, 0);
     private static final String SENT = "1: send a 0 @ 0\n1: send b 0 @ 0\n8: read a 0=0, b 0=0\n";
     private static final String LED = "observer: __consumer_offsets-0 1 epoch=0 isr=1\n";
     private static final String OFFLINE =

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,10 +81,25 @@ class TargetTest {
     }
 
     @Test
-    void aReleaseWithoutDynamicQuorumIsRefused() {
-        String message = assertThrows(IllegalArgumentException.class, () -> Target.parse("kafka:3.8.1"))
+    void aReleaseBefore33IsRefused() {
+        String message = assertThrows(IllegalArgumentException.class, () -> Target.parse("kafka:3.2.3"))
                 .getMessage();
-        assertTrue(message.contains("kafka:3.8.1") && message.contains("3.9"), message);
+        assertTrue(message.contains("kafka:3.2.3") && message.contains("3.3"), message);
+    }
+
+    @Test
+    void aReleaseBefore39IsFormattedByTheNameOfItsMetadataVersion() {
+        assertEquals(
+                7,
+                new KafkaValues(new ApacheKafka.Release("3.3.2"))
+                        .staticMetadataLevel()
+                        .orElseThrow());
+        assertTrue(new KafkaValues(new ApacheKafka.Release("3.9.0"))
+                .staticMetadataLevel()
+                .isEmpty());
+        assertEquals(
+                List.of("3.3-IV3", "3.4-IV0", "3.6-IV2", "3.8-IV0"),
+                Stream.of(7, 8, 14, 20).map(KafkaValues::metadataVersionName).toList());
     }
 
     @Test
