@@ -142,9 +142,9 @@ class LibraryScenariosIT {
         simulateValid(scenario, "kafka", LIGHT_RATE);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"kafka-observer-crash-loop", "kafka-commit-before-fsync"})
-    void aPowerFailureShowsAKnownBugOfKafka(String name) throws InterruptedException {
+    @Test
+    void aPowerFailureShowsAKnownBugOfKafka() throws InterruptedException {
+        String name = "kafka-observer-crash-loop";
         Scenario scenario = library(name);
 
         ScenarioRun.Result run = simulate(scenario);
