@@ -12,6 +12,8 @@ env:
   SUNDER_REF: ${{ vars.SUNDER_REF }} # a tag or a commit
   # Known findings do not fail the job. Write sunder-baseline.yaml once your repository has that file.
   BASELINE: kafka
+  TARGET: kafka
+  ARGUMENTS: "" # for your own build: --reference kafka:4.4.0, so that the findings of that release do not fail the job
 jobs:
   shard:
     strategy:
@@ -43,12 +45,12 @@ jobs:
       - if: matrix.work == 'hunt'
         run: >-
           sunder-source/sunder hunt --runtime simulation --seed "$GITHUB_RUN_NUMBER" --budget 2h --baseline "$BASELINE"
-          --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" || [ $? -le 2 ]
+          --target "$TARGET" --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" ${{ env.ARGUMENTS }} || [ $? -le 2 ]
       - if: matrix.work == 'campaign'
         run: >-
           sunder-source/sunder campaign quickstart leader-restart network-partition isr-flapping
           --seeds "${GITHUB_RUN_NUMBER}001..${GITHUB_RUN_NUMBER}100" --budget 2h --baseline "$BASELINE"
-          --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" || [ $? -le 2 ]
+          --target "$TARGET" --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" ${{ env.ARGUMENTS }} || [ $? -le 2 ]
       - uses: actions/upload-artifact@v6
         if: always()
         with:
