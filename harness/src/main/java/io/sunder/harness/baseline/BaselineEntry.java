@@ -27,8 +27,7 @@ import java.util.stream.Stream;
  * @param about a description for the reader; may be empty
  * @param versions the affected versions by the name of a broker or a client; all must have been tested
  * @param anomalies the anomalies that it causes
- * @param facts a violation must have exactly the mechanism among these facts, and at least the circumstances; without
- *     any, the entry matches only violations without any
+ * @param facts a violation without an error must have exactly these
  * @param error a part of the error with which a node exits; without it, the entry matches only violations without one
  * @param scenario the only scenario in which it is known, if there is such a limit
  * @param bug the ticket of a recognizer that must cover the violation; {@code facts} and {@code error} are then ignored
@@ -108,12 +107,9 @@ public record BaselineEntry(
         }
         boolean sameEvidence = error.isPresent()
                 ? signature.error().filter(text -> matches(error.get(), text)).isPresent()
-                : signature.error().isEmpty() && signature.facts().isEmpty() == facts.isEmpty();
-        return anomalies.contains(signature.anomaly())
-                && application.equals(signature.application())
-                && sameEvidence
-                && signature.facts().containsAll(facts)
-                && facts.containsAll(signature.mechanism());
+                        && signature.facts().containsAll(facts)
+                : signature.error().isEmpty() && signature.facts().equals(facts);
+        return anomalies.contains(signature.anomaly()) && application.equals(signature.application()) && sameEvidence;
     }
 
     /** A part of fewer than three words occurs in unrelated errors, so it must be the whole error. */

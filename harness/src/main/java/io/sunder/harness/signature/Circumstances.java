@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** Derives what happened to the cluster between the first and the last event that prove a violation. */
+/** Derives what happened between the first and the last event that prove a violation, and can have caused it. */
 final class Circumstances {
     private static final Map<Effect, Fact> BY_EFFECT = Map.ofEntries(
             Map.entry(Effect.CRASH, Fact.AFTER_CRASH),
@@ -31,18 +31,17 @@ final class Circumstances {
 
     private Circumstances() {}
 
-    /** Returns the circumstances of a violation. Those of an exit are the earlier faults on its node. */
+    /** Returns the circumstances of a violation. A fault counts if it obeys {@linkplain BugOccurrence#covers the rule of bugs}. */
     static Set<Fact> of(Violation violation, ViolatedRun run) {
-        HistoryIndex history = run.history();
         // A stall is proved by events after the last heal, so any earlier fault may have caused it.
         boolean stall =
                 violation.kind() == AnomalyKind.NO_PROGRESS || violation.kind() == AnomalyKind.HANGING_TRANSACTION;
         long fromEvent = stall || violation.exit().isPresent() ? 0 : violation.firstEvent();
         OptionalInt node = violation.exit().stream().mapToInt(Exit::node).findFirst();
-        Set<Fact> facts = ofUpgrades(history, node, violation.lastEvent());
-        for (RecordedFault fault : history.cluster().nodes().faults()) {
+        Set<Fact> facts = ofUpgrades(run.history(), node, violation.lastEvent());
+        for (RecordedFault fault : run.history().cluster().nodes().faults()) {
             BY_EFFECT.forEach((effect, fact) -> {
-                if (fault.overlaps(fromEvent, violation.lastEvent()) && affects(fault, effect, node)) {
+                if (fault.overlaps(fromEvent, violation.lastEvent()) && canHaveCaused(fault, effect, violation, run)) {
                     facts.add(fact);
                 }
             });
@@ -51,6 +50,14 @@ final class Circumstances {
             addOfPartition(run.partition(violation.subject()), violation, fromEvent, facts);
         }
         return facts;
+    }
+
+    private static boolean canHaveCaused(RecordedFault fault, Effect effect, Violation violation, ViolatedRun run) {
+        return effect == Effect.REASSIGNMENT
+                ? fault.effects().on(violation.subject(), effect)
+                : fault.effects().nodes(effect).stream()
+                        .anyMatch(node -> BugOccurrence.at(violation, OptionalInt.of(node), fault.beginIndex())
+                                .covers(violation, run));
     }
 
     private static void addOfPartition(

@@ -8,6 +8,8 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Extent.OffsetRange;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,6 +143,38 @@ class RecognizersTest {
                                 Signatures.of(checked, Optional.empty()),
                                 "a",
                                 checked.verdict().provenance()))
+                .isNotEmpty()
+                .allMatch(group -> group.isKnown() == known);
+    }
+
+    /** An entry accepts the loss of a record after a crash of the leader, broker 1. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            the leader crashes                      | 'crash':[1]                     | true
+            so does a follower, which is also slow  | 'crash':[1,3],'pause':[3]       | true
+            only a follower that never leads does   | 'crash':[3]                     | false
+            the leader is also cut off              | 'crash':[1],'partition':['2>1'] | false
+            only the followers are cut off          | 'crash':[1],'partition':['2>3'] | true
+            """)
+    void theCircumstancesOfAnEntryObeyTheRule(String name, String effects, boolean known) throws IOException {
+        lead(1, 0);
+        add("1", "invoke", "send", "[['send','orders-0',1]]");
+        add("1", "ok", "send", "[['send','orders-0',[0,1]]]");
+        fault("kill", effects, () -> {});
+        add("1", "invoke", "send", "[['send','orders-0',2]]");
+        add("1", "ok", "send", "[['send','orders-0',[0,2]]]");
+        CheckedHistory checked = check(SyntheticRun.header("4.4.0"));
+        Path file = Files.writeString(directory.resolve("baseline.yaml"), """
+                findings:
+                  - {ticket: A-1, versions: {kafka: any}, anomalies: [lost-write, inconsistent-offsets], facts: after-crash, scenario: a}
+                """);
+
+        assertThat(Baseline.read(file)
+                        .classify(
+                                Signatures.of(checked, Optional.empty()),
+                                "a",
+                                checked.verdict().provenance()))
+                .as(name)
                 .isNotEmpty()
                 .allMatch(group -> group.isKnown() == known);
     }

@@ -242,9 +242,10 @@ public final class FaultEffects {
                 .anyMatch(link -> !LINK.matcher(link).matches());
     }
 
-    /** Returns the ids of the nodes to which an effect applies. */
+    /** Returns the ids of the nodes to which an effect applies, or of those at the ends of its links. */
     public List<Integer> nodes(Effect effect) {
         return affected.getOrDefault(effect, List.of()).stream()
+                .flatMap(target -> ids(target, 2))
                 .map(Integer::valueOf)
                 .toList();
     }
