@@ -4,10 +4,8 @@ import io.sunder.harness.target.LogPatterns;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.histories.history.LoggedChange;
 import io.sunder.histories.history.PartitionName;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -24,9 +22,6 @@ final class LogParser {
     private final LogPatterns patterns;
     private final BiConsumer<PartitionName, LoggedChange> events;
     private final Set<String> seenWarnings = new HashSet<>();
-
-    /** The partition epoch of the last AlterPartition response that a leader has applied, by node and partition. */
-    private final Map<String, String> alteredEpochs = new HashMap<>();
 
     LogParser(LogPatterns patterns, BiConsumer<PartitionName, LoggedChange> events) {
         this.patterns = patterns;
@@ -46,7 +41,7 @@ final class LogParser {
         long nanos = TimeUnit.MILLISECONDS.toNanos(ms);
         boolean kept = reportReplicaEvent(node, line, nanos)
                 || reportReplacement(node, rawLine, nanos)
-                || reportReappliedState(node, rawLine, nanos)
+                || reportAppliedState(node, rawLine, nanos)
                 || isImportant(line)
                 || (seenWarnings.size() < MAX_WARNINGS
                         && patterns.warning().matcher(line).find()
@@ -124,19 +119,20 @@ final class LogParser {
         return false;
     }
 
-    /** Reports a line in which a leader applies a state that it already has from an AlterPartition response. */
-    private boolean reportReappliedState(int node, String rawLine, long nanos) {
+    /** Reports a line in which a leader applies a state within its leader epoch. */
+    private boolean reportAppliedState(int node, String rawLine, long nanos) {
         Matcher altered = LogPatterns.ALTERED_ISR.matcher(rawLine);
         if (altered.find()) {
-            alteredEpochs.put(node + " " + altered.group("partition"), altered.group("epoch"));
-            return false;
+            return report(
+                    altered,
+                    new LoggedChange.AppliedState(node, nanos, number(altered, "epoch"), OptionalLong.empty(), true));
         }
         Matcher update = LogPatterns.LEADER_UPDATE.matcher(rawLine);
-        if (!update.find() || !alteredEpochs.remove(node + " " + update.group("partition"), update.group("epoch"))) {
-            return false;
-        }
-        return report(
-                update, new LoggedChange.ReappliedState(node, nanos, number(update, "epoch"), number(update, "hw")));
+        return update.find()
+                && report(
+                        update,
+                        new LoggedChange.AppliedState(
+                                node, nanos, number(update, "epoch"), OptionalLong.of(number(update, "hw")), false));
     }
 
     /** Reports a change of the partition that a line names, and returns true. */

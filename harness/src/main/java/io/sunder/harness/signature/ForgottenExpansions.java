@@ -1,7 +1,7 @@
 package io.sunder.harness.signature;
 
 import io.sunder.histories.check.timeline.ReplicaTimeline;
-import io.sunder.histories.history.LoggedChange.ReappliedState;
+import io.sunder.histories.history.LoggedChange.AppliedState;
 import io.sunder.histories.trace.AlterPartitionApi;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MessageBody;
@@ -107,8 +107,11 @@ final class ForgottenExpansions {
     private void onAltered(AlterPartitionApi.Result state, long eventsBefore) {
         resetsOf(state.partition()).forEach(reset -> reset.onState(state.partitionEpoch(), state.isr()));
         String partition = historyName.apply(state.partition());
-        replicas.changes(partition, ReappliedState.class).stream()
-                .filter(again -> again.broker() == state.leader() && again.partitionEpoch() == state.partitionEpoch())
+        replicas.changes(partition, AppliedState.class).stream()
+                .filter(applied ->
+                        applied.broker() == state.leader() && applied.partitionEpoch() == state.partitionEpoch())
+                .dropWhile(applied -> !applied.fromResponse())
+                .filter(again -> !again.fromResponse())
                 .forEach(again -> resets.computeIfAbsent(partition, unused -> new ArrayList<>())
                         .add(new IsrReset(state, eventsBefore, again)));
     }

@@ -1,6 +1,6 @@
 package io.sunder.harness.signature;
 
-import io.sunder.histories.history.LoggedChange.ReappliedState;
+import io.sunder.histories.history.LoggedChange.AppliedState;
 import io.sunder.histories.trace.AlterPartitionApi;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.TraceMessage;
@@ -23,7 +23,8 @@ final class IsrReset {
 
     private final AlterPartitionApi.Result state;
     private final long stateEvent;
-    private final ReappliedState reset;
+    private final long resetNanos;
+    private final long highWatermark;
     private final Map<Integer, Long> fetchOffsets = new HashMap<>();
 
     /** The followers that the leader had proposed, or had reason to propose, before the reset. */
@@ -33,10 +34,11 @@ final class IsrReset {
     private List<Integer> nextIsr = List.of();
     private boolean ended;
 
-    IsrReset(AlterPartitionApi.Result state, long stateEvent, ReappliedState reset) {
+    IsrReset(AlterPartitionApi.Result state, long stateEvent, AppliedState reset) {
         this.stateEvent = stateEvent;
         this.state = state;
-        this.reset = reset;
+        this.resetNanos = reset.time();
+        this.highWatermark = reset.highWatermark().orElseThrow();
     }
 
     /**
@@ -79,8 +81,7 @@ final class IsrReset {
         if (request.toNode() == state.leader() && position.currentLeaderEpoch() >= state.leaderEpoch()) {
             // The broker may also lead later epochs, in which the follower keeps up.
             fetchOffsets.put(request.fromNode(), position.fetchOffset());
-            if (position.currentLeaderEpoch() == state.leaderEpoch()
-                    && position.fetchOffset() >= reset.highWatermark()) {
+            if (position.currentLeaderEpoch() == state.leaderEpoch() && position.fetchOffset() >= highWatermark) {
                 onCandidate(request.fromNode(), arrivalNanos);
             }
         } else if (request.fromNode() == state.leader()) {
@@ -89,19 +90,19 @@ final class IsrReset {
     }
 
     private void onCandidate(int follower, long nanos) {
-        if (nanos < reset.time() + LOG_RESOLUTION_NANOS && !state.isr().contains(follower)) {
+        if (nanos < resetNanos + LOG_RESOLUTION_NANOS && !state.isr().contains(follower)) {
             pending.add(follower);
         }
     }
 
     /** Applies a response that treats the records below an offset as committed. */
     void onCommitted(TraceMessage response, long offset) {
-        if (ended || response.fromNode() != state.leader() || response.timeNanos() < reset.time()) {
+        if (ended || response.fromNode() != state.leader() || response.timeNanos() < resetNanos) {
             return;
         }
         for (int follower : pending) {
             // What was committed before the reset has another cause.
-            long fromOffset = Math.max(reset.highWatermark(), fetchOffsets.getOrDefault(follower, 0L));
+            long fromOffset = Math.max(highWatermark, fetchOffsets.getOrDefault(follower, 0L));
             if (fromOffset < offset) {
                 overtaken.merge(
                         follower,

@@ -120,16 +120,19 @@ class ServerLogsTest {
     }
 
     @Test
-    void aLeaderReappliesOnlyTheStateOfItsLastAlterPartitionResponse() throws IOException {
+    void aLeaderAppliesStatesFromResponsesAndFromMetadata() throws IOException {
         String update = "[2026-12-25T05:00:02.000Z] INFO [Broker id=3] Skipped the become-leader state change for %s"
                 + " with topic id Some(x), partition registration PartitionRegistration(" + "x".repeat(400)
                 + ", leaderEpoch=0, partitionEpoch=%d) and isNew=false since it is already the leader with leader"
                 + " epoch 0. Current high watermark 63, ISR [3,2], adding replicas [] and removing replicas [].\n";
         print("[2026-12-25T05:00:01.000Z] INFO [Partition orders-0 broker=3] ISR updated to 3,2  and version updated"
-                + " to 14 (Partition)\n" + update.formatted("orders-1", 14) + update.formatted("orders-0", 14)
-                + update.formatted("orders-0", 15));
+                + " to 14 (Partition)\n" + update.formatted("orders-0", 15));
         logs("2026-12-25T05:00:00Z", false).poll(Duration.ofSeconds(3));
-        assertEquals(List.of("orders-0 {replica=3, at=2000000000, reapplied=14, hw=63}"), rows);
+        assertEquals(
+                List.of(
+                        "orders-0 {replica=3, at=1000000000, applied=14, from-response=true}",
+                        "orders-0 {replica=3, at=2000000000, applied=15, hw=63}"),
+                rows);
     }
 
     @Test

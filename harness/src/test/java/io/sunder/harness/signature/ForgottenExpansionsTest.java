@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Broker 3 leaves the ISR, reaches the high watermark 10 at 100 ms, and is proposed at 200 ms. */
 class ForgottenExpansionsTest {
     private final TraceBuilder trace = new TraceBuilder();
+    private int respondedEpoch = 1;
 
     @TempDir
     private Path directory;
@@ -42,13 +43,15 @@ class ForgottenExpansionsTest {
         trace.fetched(trace.at(300, 0).fetch(2, 1, 20, 0, 0), 20);
     }
 
-    /** Checks a run in which the leader logged that it applied a partition epoch again. */
+    /** Checks a run in which the leader applied the metadata record of a partition epoch, after a response. */
     private CheckedHistory check(int resetMs, int partitionEpoch, int highWatermark) {
         trace.write(directory.resolve(TraceFile.NAME));
+        String row =
+                "{'index':%d,'time':400000000,'process':'observer','type':'info','f':'replica','value':{'orders-0':"
+                        + "{'replica':1,'at':%d000000,'applied':%d,%s}}}\n";
         String history = SyntheticRun.header("4.4.0")
-                + "{'index':0,'time':400000000,'process':'observer','type':'info','f':'replica','value':{'orders-0':"
-                + "{'replica':1,'at':%d000000,'reapplied':%d,'hw':%d}}}\n"
-                        .formatted(resetMs, partitionEpoch, highWatermark);
+                + row.formatted(0, 10, respondedEpoch, "'from-response':true")
+                + row.formatted(1, resetMs, partitionEpoch, "'hw':" + highWatermark);
         return SyntheticRun.write(directory, history.replace('\'', '"'), List.of());
     }
 
@@ -117,5 +120,14 @@ class ForgottenExpansionsTest {
         commitWithoutTheThird();
 
         assertEquals("premature-commit new", tickets(250, 1, 10));
+    }
+
+    @Test
+    void aMetadataRecordResetsNothingIfTheLeaderHadNotAppliedItsState() {
+        respondedEpoch = 0;
+        commitWithoutTheThird();
+        trace.state(1, 0, 1, 2, 3);
+
+        assertEquals("premature-isr-join new", tickets(250, 1, 10));
     }
 }

@@ -95,7 +95,8 @@ final class EventJson {
         }
         Optional<LoggedChange> logged = RecordJson.read(
                 LoggedChange.class, NODES.objectNode().put("at", timeNanos).setAll((ObjectNode) row));
-        return logged.isPresent() ? logged : RecordJson.read(PartitionReport.Polled.class, row);
+        // Only a logged change has a time. One of an unknown kind is no response to the observer.
+        return logged.isPresent() || row.has("at") ? logged : RecordJson.read(PartitionReport.Polled.class, row);
     }
 
     /** Reads a nemesis event, which occurred at {@code timeNanos}. Returns empty for an unknown kind of note. */

@@ -59,15 +59,17 @@ public sealed interface LoggedChange extends PartitionReport {
     record CompletedMove(
             int broker, long time, @JsonField("leo") long logEnd) implements LoggedChange {}
 
-    /** The leader has applied the metadata record of a state that it already had from an AlterPartition response. */
-    record ReappliedState(
+    /**
+     * The leader has applied a state of the partition within its leader epoch.
+     *
+     * @param fromResponse whether the state came in an AlterPartition response, and not in a metadata record
+     */
+    record AppliedState(
             int broker,
             long time,
-
-            @JsonField(value = "reapplied", identifies = true)
-            long partitionEpoch,
-
-            @JsonField("hw") long highWatermark)
+            @JsonField(value = "applied", identifies = true) long partitionEpoch,
+            @JsonField("hw") OptionalLong highWatermark,
+            @JsonField(sparse = true) boolean fromResponse)
             implements LoggedChange {}
 
     /** The broker has unloaded the coordinator of the partition, because another broker leads it in {@code epoch}. */

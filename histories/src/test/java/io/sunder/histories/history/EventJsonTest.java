@@ -28,7 +28,8 @@ class EventJsonTest {
             Truncated replica {'a-0':{'replica':3,'at':9,'truncated-to':0,'recovery':true}}
             BegunMove replica {'a-0':{'replica':3,'at':9,'move-begun':true}}
             CompletedMove replica {'a-0':{'replica':3,'at':9,'moved':true,'leo':64}}
-            ReappliedState replica {'a-0':{'replica':3,'at':9,'reapplied':14,'hw':60}}
+            AppliedState replica {'a-0':{'replica':3,'at':9,'applied':14,'hw':60}}
+            AppliedState replica {'a-0':{'replica':3,'at':9,'applied':14,'from-response':true}}
             Resignation replica {'a-0':{'replica':3,'at':9,'resigned-in':1}}
             LocalStartOffsets local-start-offsets {'a-0':380}
             Started node {'node':101,'incarnation':1,'state':'started','role':'controller'}
@@ -79,6 +80,7 @@ class EventJsonTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             cluster  | {'partitions':{'a':{'leader':null,'isr':[1,'x']}}} | {'a':{'leader':-1,'epoch':-1,'isr':[1]}}
             replica  | {'a':{'replica':3,'resigned-in':1},'b':4}          | {'a':{'replica':3,'at':7,'resigned-in':1}}
+            replica  | {'a':{'replica':3,'at':1,'new':2,'hw':4}}          | {}
             node     | {'node':2,'state':'exited','cause':'new'}          | {'node':2,'incarnation':-1,'state':'exited','role':'node'}
             recovery | {'nodes':[{'node':3,'state':'new'}],'limit-ms':1}  | {'limit-ms':1,'retry-timeout-ms':9223372036854775807,'controller':'starting','nodes':[{'node':3,'state':'starting'}],'partitions':[]}
             kill     | {'id':1,'phase':'begin','targets':'n2','error':' '} | {'id':'1','targets':['n2'],'phase':'begin','effects':{'crash':[2]}}
