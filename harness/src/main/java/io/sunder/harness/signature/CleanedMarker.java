@@ -21,28 +21,26 @@ import java.util.stream.Stream;
 
 /** Recognizes {@code docs/findings/kafka-marker-cleaned.md}. */
 final class CleanedMarker implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-            "kafka-marker-cleaned",
-            "The log cleaner removes a transaction marker that a replica outside the ISR has not fetched.",
-            "..4.4.0",
-            REPLICA_DIVERGENCE,
-            G1A,
-            LOST_WRITE,
-            VANISHED_READ,
-            TORN_TXN,
-            POLL_SKIP,
-            INT_POLL_SKIP,
-            GROUP_SKIP,
-            LOST_PROCESSING,
-            HANGING_TRANSACTION,
-            NO_PROGRESS,
-            END_OFFSET_REGRESSION,
-            STALE_END_OFFSET,
-            COMMITTED_TRUNCATION);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                "kafka-marker-cleaned",
+                "The log cleaner removes a transaction marker that a replica outside the ISR has not fetched.",
+                "..4.4.0",
+                REPLICA_DIVERGENCE,
+                G1A,
+                LOST_WRITE,
+                VANISHED_READ,
+                TORN_TXN,
+                POLL_SKIP,
+                INT_POLL_SKIP,
+                GROUP_SKIP,
+                LOST_PROCESSING,
+                HANGING_TRANSACTION,
+                NO_PROGRESS,
+                END_OFFSET_REGRESSION,
+                STALE_END_OFFSET,
+                COMMITTED_TRUNCATION);
     }
 
     @Override

@@ -14,19 +14,17 @@ import java.util.stream.Stream;
 
 /** Recognizes {@code docs/findings/kafka-deleted-key-returns.md}, if the removal kept to {@code delete.retention.ms}. */
 final class CleanedTombstone implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-            "kafka-deleted-key-returns",
-            "The log cleaner removes a tombstone that a replica outside the ISR has not fetched.",
-            "..4.4.0",
-            REPLICA_DIVERGENCE,
-            LOST_WRITE,
-            VANISHED_READ,
-            TORN_TXN,
-            INT_POLL_SKIP);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                "kafka-deleted-key-returns",
+                "The log cleaner removes a tombstone that a replica outside the ISR has not fetched.",
+                "..4.4.0",
+                REPLICA_DIVERGENCE,
+                LOST_WRITE,
+                VANISHED_READ,
+                TORN_TXN,
+                INT_POLL_SKIP);
     }
 
     @Override

@@ -13,20 +13,18 @@ import java.util.stream.Stream;
 
 /** Recognizes KAFKA-17754. */
 final class DelayedEndTxn implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-            "KAFKA-17754",
-            "With transaction version 1, a delayed EndTxn request ends the producer's next transaction.",
-            "..4.4.0",
-            G1A,
-            PRECOMMITTED_READ,
-            LOST_WRITE,
-            TORN_TXN,
-            LOST_PROCESSING,
-            TWICE_PROCESSED);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                "KAFKA-17754",
+                "With transaction version 1, a delayed EndTxn request ends the producer's next transaction.",
+                "..4.4.0",
+                G1A,
+                PRECOMMITTED_READ,
+                LOST_WRITE,
+                TORN_TXN,
+                LOST_PROCESSING,
+                TWICE_PROCESSED);
     }
 
     @Override

@@ -9,15 +9,13 @@ import java.util.stream.Stream;
 
 /** Recognizes KAFKA-20961. A future log learns leader epochs only from records, so it lacks one that has none. */
 final class EpochLostInMove implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-            "KAFKA-20961",
-            "A leader that replaces its log with a future log forgets the leader epochs that have no records.",
-            "..4.4.0",
-            WRONG_EPOCH_END);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                "KAFKA-20961",
+                "A leader that replaces its log with a future log forgets the leader epochs that have no records.",
+                "..4.4.0",
+                WRONG_EPOCH_END);
     }
 
     @Override

@@ -26,20 +26,18 @@ import java.util.stream.Stream;
 
 /** Recognizes {@code docs/findings/kafka-missed-epoch.md}, by the trace or by the role changes of the replicas. */
 final class MissedEpoch implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-                    "kafka-missed-epoch",
-                    "A re-elected leader that missed a leader epoch commits records that a member of its ISR has truncated.",
-                    "..4.4.0",
-                    REPLICA_DIVERGENCE,
-                    INCOMPLETE_ISR_MEMBER,
-                    ACK_BELOW_MIN_ISR,
-                    COMMIT_BELOW_MIN_ISR,
-                    PREMATURE_COMMIT)
-            .and(KnownBug.LOST_RECORDS);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                        "kafka-missed-epoch",
+                        "A re-elected leader that missed a leader epoch commits records that a member of its ISR has truncated.",
+                        "..4.4.0",
+                        REPLICA_DIVERGENCE,
+                        INCOMPLETE_ISR_MEMBER,
+                        ACK_BELOW_MIN_ISR,
+                        COMMIT_BELOW_MIN_ISR,
+                        PREMATURE_COMMIT)
+                .and(KnownBug.LOST_RECORDS);
     }
 
     @Override

@@ -13,15 +13,13 @@ import java.util.stream.Stream;
 
 /** Recognizes {@code docs/findings/kafka-observer-crash-loop.md}. */
 final class ObserverCrashLoop implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-            "kafka-observer-crash-loop",
-            "A broker that knows the leader of a dynamic quorum, but not a voter set with it, exits at every start.",
-            "..4.4.0",
-            NODE_EXIT);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                "kafka-observer-crash-loop",
+                "A broker that knows the leader of a dynamic quorum, but not a voter set with it, exits at every start.",
+                "..4.4.0",
+                NODE_EXIT);
     }
 
     @Override

@@ -13,17 +13,15 @@ import java.util.stream.Stream;
 /** Recognizes {@code docs/findings/kafka-recovery-deletes-log.md} in the log of a partition. Kafka logs the same message
  * for a segment that is really corrupt, so the disk must have been failing. */
 final class RecoveryDeletesLog implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-                    "kafka-recovery-deletes-log",
-                    "Log recovery treats an I/O error as corruption, and deletes an intact segment and all later ones.",
-                    "4.0.0..4.4.0",
-                    UNSAFE_TRUNCATION,
-                    INCOMPLETE_LEADER)
-            .and(KnownBug.LOST_RECORDS);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                        "kafka-recovery-deletes-log",
+                        "Log recovery treats an I/O error as corruption, and deletes an intact segment and all later ones.",
+                        "4.0.0..4.4.0",
+                        UNSAFE_TRUNCATION,
+                        INCOMPLETE_LEADER)
+                .and(KnownBug.LOST_RECORDS);
     }
 
     @Override

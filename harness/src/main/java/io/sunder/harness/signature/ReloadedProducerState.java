@@ -13,16 +13,14 @@ import java.util.stream.Stream;
 
 /** Recognizes KAFKA-12207. */
 final class ReloadedProducerState implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-            "KAFKA-12207",
-            "A producer state snapshot has only the last batch of each producer, so the retry of an earlier one is rejected.",
-            "..4.4.0",
-            DUPLICATE,
-            NONMONOTONIC_SEND);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                "KAFKA-12207",
+                "A producer state snapshot has only the last batch of each producer, so the retry of an earlier one is rejected.",
+                "..4.4.0",
+                DUPLICATE,
+                NONMONOTONIC_SEND);
     }
 
     @Override

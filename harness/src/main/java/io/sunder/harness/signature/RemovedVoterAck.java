@@ -7,15 +7,13 @@ import java.util.stream.Stream;
 
 /** Recognizes {@code docs/findings/kafka-removed-voter-ack.md}. Only the faulty line throws its exception. */
 final class RemovedVoterAck implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-            "kafka-removed-voter-ack",
-            "The active controller exits when it receives a BeginQuorumEpoch response from a voter that it has removed.",
-            "..4.4.0",
-            NODE_EXIT);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                "kafka-removed-voter-ack",
+                "The active controller exits when it receives a BeginQuorumEpoch response from a voter that it has removed.",
+                "..4.4.0",
+                NODE_EXIT);
     }
 
     @Override

@@ -7,15 +7,13 @@ import java.util.stream.Stream;
 
 /** Recognizes {@code docs/findings/kafka-reorder-without-retries.md}. */
 final class ReorderWithoutRetries implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-            "kafka-reorder-without-retries",
-            "A re-elected leader appends a produce request that was sent to it in an earlier epoch.",
-            "..4.4.0",
-            NONMONOTONIC_SEND);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                "kafka-reorder-without-retries",
+                "A re-elected leader appends a produce request that was sent to it in an earlier epoch.",
+                "..4.4.0",
+                NONMONOTONIC_SEND);
     }
 
     @Override

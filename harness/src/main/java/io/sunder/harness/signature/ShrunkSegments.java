@@ -16,15 +16,13 @@ import java.util.stream.Stream;
 
 /** Recognizes KAFKA-17375. */
 final class ShrunkSegments implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-            "KAFKA-17375",
-            "A follower stops fetching when a response exceeds a segment size that was lowered meanwhile.",
-            "..4.4.0",
-            NO_PROGRESS);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                "KAFKA-17375",
+                "A follower stops fetching when a response exceeds a segment size that was lowered meanwhile.",
+                "..4.4.0",
+                NO_PROGRESS);
     }
 
     @Override

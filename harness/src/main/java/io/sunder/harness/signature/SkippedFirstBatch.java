@@ -11,16 +11,14 @@ import java.util.stream.Stream;
 
 /** Recognizes KAFKA-15591. */
 final class SkippedFirstBatch implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-            "KAFKA-15591",
-            "A broker accepts any sequence number from an unknown producer, and then rejects the retry of the first batch.",
-            "..4.4.0",
-            DUPLICATE,
-            NONMONOTONIC_SEND);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                "KAFKA-15591",
+                "A broker accepts any sequence number from an unknown producer, and then rejects the retry of the first batch.",
+                "..4.4.0",
+                DUPLICATE,
+                NONMONOTONIC_SEND);
     }
 
     @Override

@@ -22,23 +22,21 @@ import java.util.stream.Stream;
 
 /** Recognizes KAFKA-20734, in the partitions of a topic and in those of the offsets topic. */
 final class SkippedMarker implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-            "KAFKA-20734",
-            "The transaction coordinator skips the markers of a partition without a leader.",
-            "4.3.0..4.4.0",
-            G1A,
-            PRECOMMITTED_READ,
-            LOST_WRITE,
-            TORN_TXN,
-            HANGING_TRANSACTION,
-            NO_PROGRESS,
-            TWICE_PROCESSED,
-            LOST_COMMIT,
-            LOST_PROCESSING);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                "KAFKA-20734",
+                "The transaction coordinator skips the markers of a partition without a leader.",
+                "4.3.0..4.4.0",
+                G1A,
+                PRECOMMITTED_READ,
+                LOST_WRITE,
+                TORN_TXN,
+                HANGING_TRANSACTION,
+                NO_PROGRESS,
+                TWICE_PROCESSED,
+                LOST_COMMIT,
+                LOST_PROCESSING);
     }
 
     @Override

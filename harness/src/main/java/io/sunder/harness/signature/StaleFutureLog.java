@@ -10,19 +10,17 @@ import java.util.stream.Stream;
 
 /** Recognizes {@code docs/findings/kafka-stale-future-log.md}. */
 final class StaleFutureLog implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-                    "kafka-stale-future-log",
-                    "A restarted broker replaces its log with the future log of an unfinished move, although that is shorter.",
-                    "..4.4.0",
-                    REPLICA_DIVERGENCE,
-                    INCOMPLETE_ISR_MEMBER,
-                    UNSAFE_TRUNCATION,
-                    INCOMPLETE_LEADER)
-            .and(KnownBug.LOST_RECORDS);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                        "kafka-stale-future-log",
+                        "A restarted broker replaces its log with the future log of an unfinished move, although that is shorter.",
+                        "..4.4.0",
+                        REPLICA_DIVERGENCE,
+                        INCOMPLETE_ISR_MEMBER,
+                        UNSAFE_TRUNCATION,
+                        INCOMPLETE_LEADER)
+                .and(KnownBug.LOST_RECORDS);
     }
 
     @Override

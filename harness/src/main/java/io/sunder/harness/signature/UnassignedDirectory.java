@@ -17,15 +17,13 @@ import java.util.stream.Stream;
 
 /** Recognizes {@code docs/findings/kafka-unassigned-directory.md}, if it explains all misplaced replicas of a broker. */
 final class UnassignedDirectory implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-            "kafka-unassigned-directory",
-            "A broker does not report the log directory of a replica that a reassignment adds.",
-            "..4.4.0",
-            MISPLACED_REPLICA);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                "kafka-unassigned-directory",
+                "A broker does not report the log directory of a replica that a reassignment adds.",
+                "..4.4.0",
+                MISPLACED_REPLICA);
     }
 
     @Override

@@ -9,16 +9,14 @@ import java.util.stream.Stream;
 
 /** Recognizes KAFKA-9199. */
 final class UncachedRetry implements Recognizer {
-    private static final KnownBug BUG = new KnownBug(
-            "KAFKA-9199",
-            "After an election, a producer has more batches in flight than the five that a broker recognizes.",
-            "..4.4.0",
-            DUPLICATE,
-            NONMONOTONIC_SEND);
-
     @Override
     public KnownBug bug() {
-        return BUG;
+        return new KnownBug(
+                "KAFKA-9199",
+                "After an election, a producer has more batches in flight than the five that a broker recognizes.",
+                "..4.4.0",
+                DUPLICATE,
+                NONMONOTONIC_SEND);
     }
 
     @Override
