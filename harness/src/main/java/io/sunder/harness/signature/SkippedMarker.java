@@ -14,7 +14,6 @@ import io.sunder.harness.signature.TransactionMarkers.TransactionalBatch;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.timeline.EventIndex;
-import io.sunder.histories.check.timeline.Phase;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -92,9 +91,9 @@ final class SkippedMarker implements Recognizer {
         Optional<String> blocked = history.progress().stableOffsets().orphanedOffsetsPartition();
         return switch (violation.kind()) {
             case HANGING_TRANSACTION ->
-                blocked.filter(violation.subject()::equals).flatMap(name -> firstOutage(name, history));
+                blocked.filter(violation.subject()::equals).flatMap(name -> ofOrphans(name, run));
             case NO_PROGRESS ->
-                blocked.filter(name -> isStallOfGroup(violation, history)).flatMap(name -> firstOutage(name, history));
+                blocked.filter(name -> isStallOfGroup(violation, history)).flatMap(name -> ofOrphans(name, run));
             case LOST_COMMIT -> traced(run).ofLostCommit(violation);
             case TWICE_PROCESSED -> traced(run).ofTwiceProcessed(violation);
             case LOST_PROCESSING -> ofSkippedAbort(violation, run);
@@ -125,11 +124,15 @@ final class SkippedMarker implements Recognizer {
                         .anyMatch(stall -> stall.ofGroup() && stall.lastEvent() == violation.lastEvent());
     }
 
-    /** The history does not show which of its transactions hangs, so any earlier time without a leader counts. */
-    private static Optional<Long> firstOutage(String partition, HistoryIndex history) {
-        return history.cluster().partition(partition).phases().stream()
-                .filter(phase -> !phase.state().hasLeader())
-                .map(Phase::earliestEvent)
-                .findFirst();
+    /** The partition must have lost its leader after each transaction that hangs in it had sent its offsets. */
+    private static Optional<Long> ofOrphans(String partition, ViolatedRun run) {
+        List<Optional<Long>> causes = run.history().progress().stableOffsets().orphans(partition).stream()
+                .map(orphan -> traced(run)
+                        .openSince(orphan.transaction().producerId())
+                        .filter(event -> run.wasWithoutLeader(partition, event, EventIndex.NEVER)))
+                .toList();
+        return causes.contains(Optional.<Long>empty())
+                ? Optional.empty()
+                : causes.stream().flatMap(Optional::stream).min(Long::compare);
     }
 }

@@ -34,6 +34,9 @@ final class SkippedOffsetMarkers {
     /** The partitions that had no leader while a transaction waited for its marker. */
     private final Map<Ending, Set<String>> outages = new HashMap<>();
 
+    /** The number of events before the first TxnOffsetCommit request that no marker has followed, by producer id. */
+    private final Map<Long, Long> openSince = new HashMap<>();
+
     private record ProducerEpoch(long producerId, int epoch) {}
 
     private record Ending(ProducerEpoch producer, boolean aborted, Map<String, Long> offsets, long eventsBefore) {}
@@ -43,6 +46,11 @@ final class SkippedOffsetMarkers {
     /** Reads a trace. A damaged trace proves nothing. */
     static SkippedOffsetMarkers in(TraceFile trace) {
         return TraceSearch.run(trace, SkippedOffsetMarkers::new, SkippedOffsetMarkers::accept);
+    }
+
+    /** Returns the number of events before a producer sent the offsets that still have no marker at the end. */
+    Optional<Long> openSince(long producerId) {
+        return Optional.ofNullable(openSince.get(producerId));
     }
 
     /** Explains a lost commit, if the last transaction that committed the partition's offset had no marker. */
@@ -95,6 +103,7 @@ final class SkippedOffsetMarkers {
     private void onMessage(TraceMessage message, TraceSearch.Cursor cursor) {
         MessageBody body = message.body();
         if (body instanceof GroupApi.Request request && request.api().equals(ApiKeys.TXN_OFFSET_COMMIT.name)) {
+            openSince.putIfAbsent(request.producerId(), message.eventsBefore());
             Map<String, Long> offsets = sentOffsets.computeIfAbsent(
                     new ProducerEpoch(request.producerId(), request.producerEpoch()), unused -> new HashMap<>());
             request.partitions().forEach(sent -> offsets.put(cursor.historyName(sent.partition()), sent.offset()));
@@ -124,6 +133,7 @@ final class SkippedOffsetMarkers {
                 || !PartitionName.topicOf(result.partition()).equals(ClusterTimeline.OFFSETS_TOPIC)) {
             return;
         }
+        openSince.remove(result.producerId());
         int epoch = request.transactions().stream()
                 .filter(step -> step.producerId() == result.producerId())
                 .mapToInt(TransactionApi.Step::producerEpoch)

@@ -5,7 +5,6 @@ import io.sunder.histories.check.index.GroupProgress.Consumption;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.timeline.EventIndex;
-import io.sunder.histories.check.timeline.Phase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -132,12 +131,7 @@ final class TransactionMarkers {
                 .mapToLong(transactions::completed)
                 .findFirst()
                 .orElse(EventIndex.NEVER);
-        List<Phase> phases = partition.timeline().phases();
-        return IntStream.range(0, phases.size())
-                .anyMatch(i -> !phases.get(i).state().hasLeader()
-                        && phases.get(i).earliestEvent() <= endedEvent
-                        && (i + 1 == phases.size()
-                                || phases.get(i + 1).observedEvent() > transactions.invoked(transaction)));
+        return run.wasWithoutLeader(partition.index().name(), transactions.invoked(transaction), endedEvent);
     }
 
     /** Returns whether a marker is not the transaction's own, and has the outcome of an earlier one of its producer. */

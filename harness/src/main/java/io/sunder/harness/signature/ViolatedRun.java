@@ -110,12 +110,21 @@ final class ViolatedRun {
 
     /** Returns whether a broker led a partition, or returned its records to a consumer, between two events. */
     boolean hasServed(int broker, String partition, long fromEvent, long toEvent) {
+        return hadLeader(broker, partition, fromEvent, toEvent)
+                || search(ServedOffsets.class, ServedOffsets::in).servedConsumer(broker, partition, fromEvent, toEvent);
+    }
+
+    /** Returns whether a partition may have been without a leader between two events. */
+    boolean wasWithoutLeader(String partition, long fromEvent, long toEvent) {
+        return hadLeader(-1, partition, fromEvent, toEvent);
+    }
+
+    private boolean hadLeader(int leader, String partition, long fromEvent, long toEvent) {
         List<Phase> phases = history().cluster().partition(partition).phases();
         return IntStream.range(0, phases.size())
-                        .anyMatch(i -> phases.get(i).state().leader() == broker
-                                && phases.get(i).earliestEvent() <= toEvent
-                                && (i + 1 == phases.size() || phases.get(i + 1).observedEvent() >= fromEvent))
-                || search(ServedOffsets.class, ServedOffsets::in).servedConsumer(broker, partition, fromEvent, toEvent);
+                .anyMatch(i -> phases.get(i).state().leader() == leader
+                        && phases.get(i).earliestEvent() <= toEvent
+                        && (i + 1 == phases.size() || phases.get(i + 1).observedEvent() >= fromEvent));
     }
 
     /** Returns whether a violation is about a node, or about the state of its replica. */

@@ -6,6 +6,9 @@ import io.sunder.harness.baseline.Baseline;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.notation.HistoryText;
+import io.sunder.histories.trace.GroupApi;
+import io.sunder.histories.trace.TraceBuilder;
+import io.sunder.histories.trace.TraceFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,17 +33,21 @@ class StalledGroupsTest {
     @TempDir
     Path run;
 
-    private String version = "4.4.0";
+    private long sentEvent = 1;
+    private long sender = 5;
 
     /** Returns each violation with its ticket. */
     private List<String> tickets(String history, boolean orphan) throws IOException {
-        return tickets(SyntheticRun.header(version), history, orphan);
-    }
-
-    private List<String> tickets(String header, String history, boolean orphan) throws IOException {
+        TraceBuilder trace = new TraceBuilder();
+        trace.at(0, sentEvent)
+                .request(
+                        TraceBuilder.CLIENT,
+                        1,
+                        new GroupApi.Request("TxnOffsetCommit", "g", "m", 1, "pay", sender, 0, List.of()));
+        trace.write(run.resolve(TraceFile.NAME));
         List<String> lines = HistoryText.lines(history);
         int next = lines.size();
-        String text = header + String.join("\n", lines) + "\n"
+        String text = SyntheticRun.header("4.4.0") + String.join("\n", lines) + "\n"
                 + (orphan ? ORPHAN.formatted(next, next + 1) + ORPHAN.formatted(next + 2, next + 3) : "");
         CheckedHistory checked =
                 HistoryCheck.examine(Files.writeString(run.resolve("history.jsonl"), text.replace('\'', '"')));
@@ -78,5 +85,16 @@ class StalledGroupsTest {
         assertThat(tickets(LED + group, true)).containsExactly("no-progress new", "hanging-transaction new");
         assertThat(tickets(LED + OFFLINE + stalled("assign-beginning a b"), true))
                 .contains("no-progress new");
+    }
+
+    @Test
+    void anOutageExplainsOnlyATransactionThatHadSentItsOffsets() throws IOException {
+        String history = LED + OFFLINE + stalled("subscribe a b\n2: rebalanced a=0 b=0");
+
+        sentEvent = 10;
+        assertThat(tickets(history, true)).containsExactly("no-progress new", "hanging-transaction new");
+        sentEvent = 1;
+        sender = 6;
+        assertThat(tickets(history, true)).containsExactly("no-progress new", "hanging-transaction new");
     }
 }
