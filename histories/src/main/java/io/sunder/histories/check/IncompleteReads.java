@@ -32,14 +32,19 @@ final class IncompleteReads {
 
     /**
      * Describes a reread from the beginning that ended below an offset that had been read earlier. Without end offsets,
-     * the record may be either lost or temporarily invisible.
+     * the record may be either lost or temporarily invisible. The deletion of the topic ends a reread too.
      */
     static Optional<String> shortReread(HistoryIndex history, int partition) {
         if (history.finalRead(partition).filter(PartitionFinalRead::complete).isPresent()) {
             return Optional.empty();
         }
         Records records = history.partition(partition).records();
+        long deletionEvent =
+                history.faults().topicDeletionEvent(history.partition(partition).name());
         for (FinalReads.Reread reread : history.rereads()) {
+            if (reread.emptySince() > deletionEvent) {
+                continue;
+            }
             long highestOffset = reread.highestOffset().applyAsLong(partition);
             int missed = Records.NONE;
             for (int row = 0; row < records.size() && highestOffset >= 0 && missed == Records.NONE; row++) {

@@ -39,6 +39,15 @@ class RecreatedTopicTest extends HistoryCases {
     }
 
     @Test
+    void theDeletionMayEndARereadOfTheOldTopic() {
+        String reread = OLD_TOPIC + "2: read t-0 1=11\n4: assign-beginning t-0\n4: read t-0 0=10\n";
+        String emptyPoll = "4: read t-0\n";
+        String newTopic = "3: send t~2-0 20 @ 0\n" + finalRead(1, "0=20");
+        expectOutcome(Verdict.Outcome.VALID, reread + RECREATION + emptyPoll + newTopic);
+        expectOutcome(Verdict.Outcome.UNKNOWN, reread + emptyPoll + RECREATION + newTopic);
+    }
+
+    @Test
     void theDeletionExcusesNoLossOfTheNewTopic() {
         expect(
                 "invalid lost-write/violation*1 legal-loss/allowed*1",
