@@ -46,7 +46,7 @@ record BugOccurrence(
         return subject.equals(violation.subject())
                 && offsets.first() <= violation.offset()
                 && violation.offset() <= offsets.last()
-                && causeEvent <= violation.lastEvent()
+                && causeEvent <= Math.min(violation.lastEvent(), run.replacedEvent(violation))
                 && violation.firstEvent() <= untilEvent
                 && node.stream()
                         .allMatch(faulty -> (violation.lastEvent() <= repairedEvent && run.concerns(violation, faulty))

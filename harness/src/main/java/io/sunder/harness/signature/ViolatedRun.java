@@ -3,6 +3,7 @@ package io.sunder.harness.signature;
 import io.sunder.harness.evidence.ReplicaDump;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
@@ -195,6 +196,23 @@ final class ViolatedRun {
                 firstEventFrom(cut.time()),
                 lastEventUntil(cut.time()),
                 repairedEvent);
+    }
+
+    /**
+     * Returns the event that first read another record in the place of a violation's record, or {@link EventIndex#NEVER}.
+     * The record was gone by then, although only the final read proves a loss.
+     */
+    long replacedEvent(Violation violation) {
+        if (!violation.hasRecord()) {
+            return EventIndex.NEVER;
+        }
+        Records records = partition(violation.subject()).records();
+        long presentEvent = Math.max(records.invoked(violation.row()), records.lastRead(violation.row()));
+        return records.rowsAt(violation.offset())
+                .intStream()
+                .mapToLong(records::firstRead)
+                .filter(read -> read > presentEvent)
+                .reduce(EventIndex.NEVER, Math::min);
     }
 
     /** Returns the first event that may have followed a time, in nanoseconds since the start. */

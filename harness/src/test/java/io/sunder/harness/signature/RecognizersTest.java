@@ -147,6 +147,39 @@ class RecognizersTest {
                 .allMatch(group -> group.isKnown() == known);
     }
 
+    /** Log recovery deletes an acknowledged record, unless a consumer has already found another one in its place. */
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 1"})
+    void aRecordThatWasReplacedBeforeTheCauseIsNotExplained(boolean replaced, int bugs) {
+        lead(1, 0);
+        add("1", "invoke", "send", "[['send','orders-0',1]]");
+        add("1", "ok", "send", "[['send','orders-0',[0,1]]]");
+        if (replaced) {
+            sendAndRead(2, 2);
+        }
+        fault(
+                "disk-error",
+                "'exit':[1]",
+                () -> add(
+                        "'observer'",
+                        "info",
+                        "replica",
+                        "{'orders-0':{'replica':1,'truncated-to':0,'recovery':true}}"));
+        sendAndRead(3, 3);
+
+        assertThat(Signatures.of(check(SyntheticRun.header("4.4.0")), Optional.empty()))
+                .filteredOn(group -> group.signature().anomaly() == AnomalyKind.LOST_WRITE)
+                .isNotEmpty()
+                .allMatch(group -> group.signature().bugs().size() == bugs);
+    }
+
+    private void sendAndRead(int consumer, int value) {
+        add("1", "invoke", "send", "[['send','orders-0'," + value + "]]");
+        add("1", "ok", "send", "[['send','orders-0',[0," + value + "]]]");
+        add(Integer.toString(consumer), "invoke", "poll", "[['poll']]");
+        add(Integer.toString(consumer), "ok", "poll", "[['poll',{'orders-0':[[0," + value + "]]}]]");
+    }
+
     /** An entry accepts the loss of a record after a crash of the leader, broker 1. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
