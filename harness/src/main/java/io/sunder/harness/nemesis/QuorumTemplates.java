@@ -46,6 +46,8 @@ final class QuorumTemplates {
                     "voter-changes", 35, QUORUM, d -> new ShuffleVotersFault(Duration.ofMillis(d.oneOf(50, 150, 400)))),
             hunt("one-way-voter", 6, QUORUM, QuorumTemplates::oneWayPartition),
             hunt("raft-messages", 6, QUORUM, QuorumTemplates::blockedRaftMessages)
+                    .excluding(Precondition.COMBINED),
+            FaultTemplate.last("lagging-voter-returns", 30, QUORUM, QuorumTemplates::laggingVoterReturns)
                     .excluding(Precondition.COMBINED));
 
     private QuorumTemplates() {}
@@ -61,6 +63,19 @@ final class QuorumTemplates {
     private static Fault oneWayPartition(FaultDraw d) {
         return new NetworkPartitionFault(
                 Shape.ISOLATE, voter(d), new Stall(), false, d.oneOf(Flow.IN, Flow.OUT), LinkGroup.NODES);
+    }
+
+    /**
+     * Lets a voter miss commits, fails the leader, and heals the voter once the others have noticed that. Without such a
+     * gap, a voter with a complete log wins before the lagging one asks for a vote.
+     */
+    private static FaultChain laggingVoterReturns(FaultDraw d) {
+        return FaultChain.of(NetworkPartitionFault.isolate(STANDBY, blocked(d), false))
+                .lasting(1_600)
+                .and(d.<Fault>oneOf(
+                        new KillFault(d.controller), NetworkPartitionFault.isolate(d.controller, blocked(d), false)))
+                .delayed(600)
+                .lasting(1_600);
     }
 
     /** Holds or drops half of the messages of one Raft API, so that elections and replication proceed in part. */
