@@ -163,3 +163,31 @@ mutants:
     in: org.apache.kafka.storage.internals.log.LogCleanerManager.cleanableOffsets
     at: UnifiedLog.lastStableOffset
     calls: highWatermark
+
+  - name: vote-for-shorter-log
+    area: quorum
+    about: A voter grants its vote without comparing the candidate's log with its own.
+    breaks: [metadata]
+    in: org.apache.kafka.raft.KafkaRaftClient.handleVoteRequest
+    at: QuorumState.canGrantVote
+    argument: 2
+    passes: true
+
+  - name: commit-without-majority
+    area: quorum
+    about: The high watermark of the metadata log follows the most advanced voter, instead of a majority.
+    breaks: [metadata]
+    in: org.apache.kafka.raft.LeaderState.maybeUpdateHighWatermark
+    at: ArrayList.get
+    argument: 1
+    passes: 0
+
+  - name: diverging-epoch-ignored
+    area: quorum
+    about: A follower does not truncate its metadata log when the leader reports that it has diverged.
+    breaks: [metadata]
+    in: org.apache.kafka.raft.KafkaRaftClient.handleFetchResponse
+    at: FetchResponseData$EpochEndOffset.epoch
+    use: 1
+    of: 2
+    jump: true
