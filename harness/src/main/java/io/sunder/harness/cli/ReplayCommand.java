@@ -164,8 +164,8 @@ final class ReplayCommand implements Callable<Integer> {
                     .reduce(ExitCode.VALID, ExitCode::worse);
             ReplayOutput.printRates(byTarget, exitCode, console);
             if (json) {
-                byTarget.forEach((target, reproduction) -> System.out.println(
-                        reproduction.json(saved.directory(), times).put("target", target)));
+                byTarget.forEach((target, reproduction) ->
+                        System.out.println(reproduction.json(saved.directory(), times, target)));
             }
             return shutdown.exitWith(exitCode);
         }

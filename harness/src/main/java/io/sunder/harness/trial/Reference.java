@@ -210,7 +210,7 @@ public final class Reference {
                 int count = Math.max(round, ofReference.size());
                 boolean complete = extend(count, runs);
                 rates = rates(symptom);
-                if (!ofReference.isEmpty() && rates.reference().trials() == 0) {
+                if (!ofReference.isEmpty() && ofReference.stream().noneMatch(symptom::isDecidedBy)) {
                     return FindingAttribution.undecided(target + " cannot run the scenario: "
                             + ofReference.get(0).message());
                 }

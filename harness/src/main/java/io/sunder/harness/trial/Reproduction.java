@@ -9,6 +9,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -111,15 +113,22 @@ public final class Reproduction {
                 .stripTrailing();
     }
 
-    /** Returns the rate among the replays that are valid or show the symptom, or else why there is none. */
+    /** Returns the rate among the replays that show whether their target is affected, or else why there is none. */
     public String describeRate() {
-        Proportion rate = symptom.rate(replays.stream()
-                .filter(replay -> replay.status() != TrialResult.Status.UNKNOWN || symptom.isShownBy(replay))
-                .toList());
-        return rate.trials() > 0 || replays.isEmpty()
-                ? rate.toString()
-                : "cannot run the scenario: "
-                        + replays.get(0).message().lines().findFirst().orElse("");
+        return whyNoRate()
+                .map(reason -> "cannot run the scenario: " + reason)
+                .orElseGet(() -> symptom.rate(decisive()).toString());
+    }
+
+    private List<TrialResult> decisive() {
+        return replays.stream().filter(symptom::isDecidedBy).toList();
+    }
+
+    private Optional<String> whyNoRate() {
+        return replays.stream()
+                .findFirst()
+                .filter(first -> decisive().isEmpty())
+                .map(first -> first.message().lines().map(String::strip).collect(Collectors.joining(" ")));
     }
 
     /** Returns the overall rate, followed by the rate of each anomaly if there are several. */
@@ -145,6 +154,17 @@ public final class Reproduction {
 
     /** Returns an object in the format {@code sunder-replay/1}. */
     public ObjectNode json(Path run, int times) {
+        return json(run, times, symptom::counts);
+    }
+
+    /** Returns that object for one of several targets, with the rate of {@link #describeRate} or else {@code cannot-run}. */
+    public ObjectNode json(Path run, int times, String target) {
+        ObjectNode root = json(run, times, symptom::isDecidedBy).put("target", target);
+        whyNoRate().ifPresent(reason -> root.put("cannot-run", reason));
+        return root;
+    }
+
+    private ObjectNode json(Path run, int times, Predicate<TrialResult> counts) {
         ObjectNode root = JsonMapper.shared().createObjectNode();
         root.put("format", "sunder-replay/1").put("run", run.toString());
         root.put("looked-for", symptom.toString()).put("times", times);
@@ -153,7 +173,7 @@ public final class Reproduction {
             ObjectNode node = rows.addObject()
                     .put("verdict", replay.status().json())
                     .put("reproduced", symptom.isShownBy(replay))
-                    .put("counted", symptom.counts(replay));
+                    .put("counted", counts.test(replay));
             comparison(replay).ifPresent(comparison -> {
                 node.put("exact", comparison.exact());
                 comparison.differences().forEach(node.putArray("differences")::add);
@@ -164,9 +184,10 @@ public final class Reproduction {
                     .put("message", replay.message())
                     .put("folder", replay.runPath());
         }
-        put(root.putObject("reproduced"), symptom.rate(replays));
+        List<TrialResult> counted = replays.stream().filter(counts).toList();
+        put(root.putObject("reproduced"), symptom.rate(counted));
         ObjectNode byAnomaly = root.putObject("by-anomaly");
-        anomalies.forEach(one -> put(byAnomaly.putObject(one.toString()), one.rate(replays)));
+        anomalies.forEach(one -> put(byAnomaly.putObject(one.toString()), one.rate(counted)));
         return root;
     }
 

@@ -128,6 +128,17 @@ public final class Symptom {
         return isShownBy(result) || (result.hasVerdict() && result.liveness().tested());
     }
 
+    /**
+     * Returns whether a result shows that its target has or lacks the symptom. A run with an unknown verdict, or in which a
+     * node exited by itself, may never have reached the faulty step.
+     */
+    boolean isDecidedBy(TrialResult result) {
+        return isShownBy(result)
+                || (counts(result)
+                        && result.status() != Status.UNKNOWN
+                        && !of(AnomalyKind.NODE_EXIT).isShownBy(result));
+    }
+
     /** Returns how many of the results that {@linkplain #counts count} show the symptom. */
     public Proportion rate(List<TrialResult> results) {
         return new Proportion((int) results.stream().filter(this::isShownBy).count(), (int)

@@ -46,6 +46,21 @@ class ReproductionTest {
         return reproduction;
     }
 
+    private static TrialResult miss(Status status, Liveness liveness, String message) {
+        return new TrialResult(
+                VALID.key(),
+                status,
+                Status.VALID,
+                Map.of(),
+                liveness,
+                message,
+                0,
+                "",
+                List.of(),
+                Optional.empty(),
+                TrialFindings.NONE);
+    }
+
     private Reproduction mixed(boolean keepAll) throws InterruptedException {
         List<Symptom> anomalies = List.of(Symptom.of(AnomalyKind.LOST_WRITE), Symptom.of(AnomalyKind.DUPLICATE));
         return replay(
@@ -64,24 +79,29 @@ class ReproductionTest {
 
     @Test
     void aReplayThatTestedNothingIsNotAMiss() throws InterruptedException {
-        TrialResult vacuous = new TrialResult(
-                VALID.key(),
-                Status.UNKNOWN,
-                Status.VALID,
-                Map.of(),
-                new Liveness(0, true, false),
-                "",
-                0,
-                "",
-                List.of(),
-                Optional.empty(),
-                TrialFindings.NONE);
+        TrialResult vacuous = miss(Status.UNKNOWN, new Liveness(0, true, false), "");
         Reproduction reproduction = replay(
                 new Reproduction(Outcome.INVALID, List.of(Symptom.of(AnomalyKind.LOST_WRITE)), false), LOST, vacuous);
         String summary = reproduction.summary().get(0);
         assertTrue(summary.startsWith("reproduced lost-write: 1 of 1"), summary);
         assertTrue(reproduction.lastRow(2).contains("not counted"), reproduction.lastRow(2));
         assertEquals(new Proportion(0, 1), reproduction.symptom().rate(List.of(vacuous.asMiss())));
+    }
+
+    @Test
+    void aTargetThatCannotRunTheScenarioHasNoRate() throws InterruptedException {
+        Reproduction reproduction = replay(
+                new Reproduction(Outcome.INVALID, List.of(Symptom.of(AnomalyKind.LOST_WRITE)), false),
+                miss(Status.UNKNOWN, Liveness.OK, "cannot be run:\n    no share groups"),
+                Results.of("s", 1, Status.INVALID, Map.of("node-exit", 2L)),
+                ERROR);
+
+        assertEquals("cannot run the scenario: cannot be run: no share groups", reproduction.describeRate());
+        String json = reproduction.json(Path.of("run"), 3, "kafka:3.3.2").toString();
+        assertTrue(json.contains("\"reproduced\":{\"hits\":0,\"trials\":0,"), json);
+        assertTrue(json.contains("\"cannot-run\":\"cannot be run: no share groups\""), json);
+        String rate = replay(reproduction, VALID, OTHER).describeRate();
+        assertTrue(rate.startsWith("0 of 2"), rate);
     }
 
     @Test
