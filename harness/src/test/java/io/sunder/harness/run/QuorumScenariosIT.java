@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,7 +39,7 @@ class QuorumScenariosIT {
     @ParameterizedTest
     @ValueSource(strings = {"voter-changes", "combined-nodes"})
     void theMetadataSurvivesAChangeOfTheActiveController(String name) throws InterruptedException {
-        ScenarioRun.Result run = simulate(name);
+        ScenarioRun.Result run = simulate(library(name));
 
         assertThat(run.verdict().outcome()).as(run.verdict()::toJson).isEqualTo(Verdict.Outcome.VALID);
         assertThat(HistoryIndex.of(run.directory().history()).cluster().quorum().values().stream()
@@ -50,8 +51,19 @@ class QuorumScenariosIT {
                 .hasSizeGreaterThan(1);
     }
 
-    private ScenarioRun.Result simulate(String name) throws InterruptedException {
-        Scenario scenario = ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow());
+    /** The upgrade has a witness only if every node has logged the new version. */
+    @Test
+    void aStaticQuorumOfTheOldestSupportedVersionCanBeUpgraded() throws InterruptedException {
+        ScenarioRun.Result run = simulate(library("rolling-upgrade").withTarget("kafka:3.3.2"));
+
+        assertThat(run.verdict().outcome()).as(run.verdict()::toJson).isEqualTo(Verdict.Outcome.VALID);
+    }
+
+    private static Scenario library(String name) {
+        return ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow());
+    }
+
+    private ScenarioRun.Result simulate(Scenario scenario) throws InterruptedException {
         RunSettings settings = new RunSettings(
                 scenario,
                 ScenarioWriter.text(scenario),
