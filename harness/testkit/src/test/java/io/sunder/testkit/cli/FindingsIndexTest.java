@@ -39,7 +39,7 @@ class FindingsIndexTest {
         List<Finding> findings = new ArrayList<>();
         try (Stream<Path> files = Files.list(FINDINGS)) {
             for (Path page : files.sorted().toList()) {
-                if (!page.endsWith("README.md")) {
+                if (Files.isRegularFile(page) && !page.endsWith("README.md")) {
                     findings.add(read(page));
                 }
             }
