@@ -42,7 +42,7 @@ public final class Billing {
         }
     }
 
-    private static Properties settings(String[] args) {
+    static Properties settings(String[] args) {
         Properties settings = new Properties();
         settings.put("application.id", "billing");
         settings.put("bootstrap.servers", System.getenv().getOrDefault("KAFKA_BOOTSTRAP_SERVERS", "localhost:9092"));

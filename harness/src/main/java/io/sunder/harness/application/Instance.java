@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.cluster.LogTail;
 import io.sunder.harness.cluster.RunningProgram;
+import io.sunder.harness.cluster.SimulatedScheduler;
 import io.sunder.harness.files.ClusterException;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.history.event.ApplicationEvent.InstanceChanged;
@@ -97,6 +98,11 @@ public final class Instance {
     /** Returns the crash points of all instances. */
     public CrashPointLog crashPoints() {
         return crashPoints;
+    }
+
+    /** Returns the scheduler of its threads, which exists only in a simulation. */
+    public SimulatedScheduler scheduler() {
+        return host.scheduler(name()).orElseThrow(() -> new ClusterException(name() + " is not simulated"));
     }
 
     public State state() {

@@ -3,10 +3,12 @@ package io.sunder.harness.application;
 import io.sunder.harness.cluster.ConnectionTable;
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
 import io.sunder.harness.cluster.RunningProgram;
+import io.sunder.harness.cluster.SimulatedScheduler;
 import io.sunder.harness.cluster.process.ProcessSession;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Runs programs as processes of this machine. */
@@ -36,5 +38,10 @@ final class LocalHost implements RunningProgram.Host {
     @Override
     public boolean observe(RunningProgram.EffectObserver observer) {
         return false;
+    }
+
+    @Override
+    public Optional<SimulatedScheduler> scheduler(String name) {
+        return Optional.empty();
     }
 }

@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -47,6 +48,9 @@ public interface RunningProgram {
 
         /** Reports the effects of the programs that start from now on, and returns false if the host cannot see them. */
         boolean observe(EffectObserver observer);
+
+        /** Returns the scheduler of the programs that are started with a name, if they are simulated. */
+        Optional<SimulatedScheduler> scheduler(String name);
     }
 
     /** See {@link Host#outside}. */

@@ -22,7 +22,8 @@ public record InstanceSelector(int id) implements Selector {
     static final String KEYWORD = "instance";
 
     /** Completes an error message about an instance in the wrong place. */
-    static final String USES = "an instance can be the target of kill, pause and stop, and the 'from' of a link fault";
+    static final String USES =
+            "an instance can be the target of kill, pause, stop, preempt and stall-threads, and the 'from' of a link fault";
 
     /** Returns the selector with this text in its parentheses, if it is valid. */
     static Optional<Selector> of(String argument) {

@@ -37,8 +37,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Episodes that keep the cluster, the topics and the workload of a scenario, and replace its faults. Two sequences of
- * faults run concurrently: one on the cluster, and one on the instances of an application. Within a sequence, a fault
+ * Episodes that keep the cluster, the topics and the workload of a scenario, and replace its faults. Sequences of faults
+ * run concurrently: on the cluster, on the instances of an application, and on simulated threads. Within a sequence, a fault
  * waits for the heal of the previous one. Kills at requests come last, because a killed member stalls its group until
  * its session expires.
  */
@@ -62,6 +62,7 @@ final class ScenarioEpisodes implements Episodes {
     private final List<FaultTemplate> onCluster = new ArrayList<>(ScenarioTemplates.NODES);
     private final List<FaultTemplate> onInstances = new ArrayList<>();
     private final List<FaultTemplate> atRequests = new ArrayList<>();
+    private final List<FaultTemplate> onThreads = new ArrayList<>();
 
     /** Throws as {@link Episodes#of}. */
     ScenarioEpisodes(Scenario scenario, HuntSettings settings) {
@@ -80,10 +81,14 @@ final class ScenarioEpisodes implements Episodes {
             onCluster.addAll(ScenarioTemplates.REPLICAS);
         }
         base.workload().application().ifPresent(this::addInstanceTemplates);
+        if (settings.isSimulated()) {
+            onThreads.addAll(ScenarioTemplates.NODE_THREADS);
+            onThreads.addAll(base.instances() > 0 ? ScenarioTemplates.INSTANCE_THREADS : List.of());
+        }
         List<CustomFault> custom =
                 settings.faults().stream().map(CustomFault::new).toList();
         custom.forEach(fault -> onCluster.add(fault.template(topic -> base.names())));
-        Stream.of(onCluster, onInstances, atRequests)
+        Stream.of(onCluster, onInstances, atRequests, onThreads)
                 .forEach(templates -> templates.removeIf(
                         template -> settings.features().excluded().contains(template.name())));
         requireTemplates();
@@ -135,7 +140,7 @@ final class ScenarioEpisodes implements Episodes {
     }
 
     private Stream<FaultTemplate> templates() {
-        return Stream.of(onCluster, onInstances, atRequests).flatMap(List::stream);
+        return Stream.of(onCluster, onInstances, atRequests, onThreads).flatMap(List::stream);
     }
 
     @Override
@@ -151,6 +156,9 @@ final class ScenarioEpisodes implements Episodes {
             faults.addAll(drawFaults(onInstances, draws.oneOf(0, 1, 2), FaultTemplate::huntWeight, draws));
             faults.addAll(drawFaults(atRequests, 1, template -> 1, draws));
             faults.addAll(drawFaults(atCertainRequests(), draws.oneOf(0, 1, 2), template -> 1, draws));
+            if (!onThreads.isEmpty()) {
+                faults.addAll(drawFaults(onThreads, draws.oneOf(0, 1, 2, 3), FaultTemplate::huntWeight, draws));
+            }
         }
         return plan(faults);
     }
@@ -217,14 +225,16 @@ final class ScenarioEpisodes implements Episodes {
     public Scenario scenario(EpisodePlan plan, String topic, long seed) {
         Sequence cluster = new Sequence("f");
         Sequence instances = new Sequence("i");
+        Sequence threads = new Sequence("t");
         for (PlannedFault fault : plan.faults()) {
             FaultTemplate template = templates()
                     .filter(candidate -> candidate.name().equals(fault.template()))
                     .findFirst()
                     .orElseThrow();
-            (onCluster.contains(template) ? cluster : instances).add(steps(template, fault.seed()), fault);
+            (onCluster.contains(template) ? cluster : onThreads.contains(template) ? threads : instances)
+                    .add(steps(template, fault.seed()), fault);
         }
-        Duration limit = Collections.max(List.of(cluster.latestEnd, instances.latestEnd));
+        Duration limit = Collections.max(List.of(cluster.latestEnd, instances.latestEnd, threads.latestEnd));
         Scenario episode = new Scenario(
                 Hunt.NAME,
                 "An episode of the scenario " + base.name() + ".",
@@ -235,7 +245,8 @@ final class ScenarioEpisodes implements Episodes {
                 base.limits().endingAfterLastHeal(LOAD_AFTER_LAST_HEAL),
                 seed,
                 base.claim(),
-                Stream.concat(cluster.faults.stream(), instances.faults.stream())
+                Stream.of(cluster, instances, threads)
+                        .flatMap(sequence -> sequence.faults.stream())
                         .toList(),
                 Optional.empty(),
                 ExpectedVerdict.VALID);

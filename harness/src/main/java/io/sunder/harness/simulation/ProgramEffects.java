@@ -1,6 +1,7 @@
 package io.sunder.harness.simulation;
 
 import io.sunder.harness.cluster.RunningProgram;
+import io.sunder.simulator.application.JavaCommand;
 import io.sunder.simulator.hooks.MountedFiles;
 import io.sunder.simulator.hooks.MountedFiles.OpenFile;
 import io.sunder.simulator.kernel.SimulatedProcess;
@@ -25,17 +26,17 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
     private static final Pattern CLIENTS = Pattern.compile("org\\.apache\\.kafka\\.(clients|common)\\..*");
 
     private final SimulatedProcess process;
-    private final String mainPackage;
+    private final JavaCommand java;
     private final Map<String, String> variables;
     private final RunningProgram.EffectObserver observer;
 
     ProgramEffects(
             SimulatedProcess process,
-            String mainClass,
+            JavaCommand java,
             Map<String, String> variables,
             RunningProgram.EffectObserver observer) {
         this.process = process;
-        this.mainPackage = mainClass.substring(0, mainClass.lastIndexOf('.') + 1);
+        this.java = java;
         this.variables = variables;
         this.observer = observer;
     }
@@ -96,7 +97,7 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
                         .dropWhile(frame -> !thread.equals(current) && !is(CLIENTS, frame)))
                 .filter(frame -> !is(JDK, frame) && !is(CLIENTS, frame))
                 .toList();
-        return Stream.concat(callers.stream().filter(this::isOwn), callers.stream())
+        return Stream.concat(callers.stream().filter(frame -> java.owns(frame.getClassName())), callers.stream())
                 .findFirst()
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName() + "(" + frame.getFileName() + ":"
                         + frame.getLineNumber() + ")")
@@ -105,12 +106,6 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
 
     private static boolean is(Pattern classes, StackTraceElement frame) {
         return classes.matcher(frame.getClassName()).matches();
-    }
-
-    private boolean isOwn(StackTraceElement frame) {
-        return mainPackage.isEmpty()
-                ? !frame.getClassName().contains(".")
-                : frame.getClassName().startsWith(mainPackage);
     }
 
     /** A crash loses no write, so a sync has no effect. Writes to mapped memory are not seen. */

@@ -9,7 +9,6 @@ import io.sunder.simulator.application.ApplicationClasses;
 import io.sunder.simulator.application.JavaCommand;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.application.Input;
-import io.sunder.workloads.application.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,10 +56,7 @@ public final class SimulatedApplication {
         if (application.inputs().stream().anyMatch(input -> input.destination() instanceof Input.Command)) {
             obstacles.add("a command that sends the input");
         }
-        if (application.outputs().stream()
-                .anyMatch(output -> output.expected() instanceof Output.Expected.FaultFreeRun)) {
-            obstacles.add("the second cluster of 'expected: fault-free-run'");
-        }
+
         return obstacles;
     }
 

@@ -23,8 +23,8 @@ import java.util.function.LongSupplier;
  * local processes.
  */
 public final class SimulatedCluster extends BrokerCluster {
-    /** A simulation has a network of its own, so every cluster has the same addresses. */
-    private static final int CLUSTER_NUMBER = 2;
+    /** A simulation has a network of its own, so its first cluster always has the same addresses. */
+    private static final int FIRST_CLUSTER_NUMBER = 2;
 
     private static final int FIRST_PORT = 9092;
 
@@ -38,7 +38,8 @@ public final class SimulatedCluster extends BrokerCluster {
     /** Writes the nodes' files, without starting the cluster. Must be called by a thread of a worker's simulation. */
     public static SimulatedCluster create(ClusterSpec spec, Path runDirectory) {
         spec.target().requireControllers(spec.controllers());
-        Addresses addresses = new LoopbackAddresses(CLUSTER_NUMBER, FIRST_PORT, spec.topology());
+        Addresses addresses = new LoopbackAddresses(
+                FIRST_CLUSTER_NUMBER + WorkerContext.current().countCluster(), FIRST_PORT, spec.topology());
         List<SimulatedNode> members = spec.topology().hosts().stream()
                 .map(node -> new SimulatedNode(node, NodeFiles.of(runDirectory, node), spec, addresses))
                 .toList();

@@ -14,6 +14,7 @@ import io.sunder.harness.sut.JvmTarget;
 import io.sunder.harness.sut.Node;
 import io.sunder.harness.sut.NodeLayout;
 import io.sunder.harness.sut.NodeRecipe;
+import io.sunder.simulator.application.JavaProcess;
 import io.sunder.simulator.kernel.ProcessSpec;
 import io.sunder.simulator.kernel.SimulatedProcess;
 import io.sunder.simulator.kernel.Simulation;
@@ -21,7 +22,6 @@ import io.sunder.simulator.shim.ProcessLog;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.lang.reflect.InvocationTargetException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -82,23 +82,10 @@ final class SimulatedNode extends ClusterNode {
         arguments.addAll(program.formatArguments(layout, overrides, "simulation"));
         ProcessSpec spec = new ProcessSpec(
                 node().name(), addresses.bindAddress(node()), hosts(), append(files().log()), classes, true);
-        process = Simulation.current().start(spec, () -> runMain(classes, arguments));
+        process = Simulation.current().start(spec, () -> JavaProcess.runMain(classes, NodeJar.MAIN_CLASS, arguments));
         process.setClockOffset(clockSkew);
         machine.host(process);
         ProcessLog.configure(process, QUIET_LOGGERS, worker.logLevel(), worker.detailedLog(files()));
-    }
-
-    private static void runMain(ClassLoader classes, List<String> arguments) throws Exception {
-        try {
-            classes.loadClass(NodeJar.MAIN_CLASS)
-                    .getMethod("main", String[].class)
-                    .invoke(null, (Object) arguments.toArray(String[]::new));
-        } catch (InvocationTargetException e) {
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw (Exception) e.getCause();
-        }
     }
 
     private Map<String, InetAddress> hosts() {

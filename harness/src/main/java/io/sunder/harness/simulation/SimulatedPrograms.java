@@ -2,6 +2,7 @@ package io.sunder.harness.simulation;
 
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
 import io.sunder.harness.cluster.RunningProgram;
+import io.sunder.harness.cluster.SimulatedScheduler;
 import io.sunder.harness.files.ClusterException;
 import io.sunder.simulator.application.JavaCommand;
 import io.sunder.simulator.application.JavaProcess;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -28,6 +30,7 @@ final class SimulatedPrograms implements RunningProgram.Host {
     /** By their ids, which are negative so that none is that of a real process. */
     private final Map<Long, SimulatedProcess> processes = new LinkedHashMap<>();
 
+    private final Map<String, ThreadScheduler> schedulers = new HashMap<>();
     private RunningProgram.EffectObserver observer = (program, effect, after, checksum, frame) -> false;
 
     @Override
@@ -39,9 +42,10 @@ final class SimulatedPrograms implements RunningProgram.Host {
             JavaCommand java = JavaCommand.parse(command, directory, environment);
             SimulatedProcess process =
                     JavaProcess.start(name, java, environment, SimulatedNode.append(log), WorkerLoop.RUN_DIRECTORY);
-            ProgramEffects effects = new ProgramEffects(process, java.mainClass(), variables, observer);
+            ProgramEffects effects = new ProgramEffects(process, java, variables, observer);
             process.observeSockets(effects);
             process.mount(effects);
+            schedulerOf(name).host(process);
             long id = -1L - processes.size();
             processes.put(id, process);
             return new Started(id, process);
@@ -98,6 +102,15 @@ final class SimulatedPrograms implements RunningProgram.Host {
     public boolean observe(RunningProgram.EffectObserver effects) {
         observer = effects;
         return true;
+    }
+
+    @Override
+    public Optional<SimulatedScheduler> scheduler(String name) {
+        return Optional.of(schedulerOf(name));
+    }
+
+    private ThreadScheduler schedulerOf(String name) {
+        return schedulers.computeIfAbsent(name, any -> new ThreadScheduler());
     }
 
     private record Started(long id, SimulatedProcess process) implements RunningProgram {

@@ -20,6 +20,7 @@ final class WorkerContext implements AutoCloseable {
 
     private final WorkerRequest request;
     private final Map<NodeFiles, PrintStream> detailedLogs = new HashMap<>();
+    private int clusters;
 
     WorkerContext(Map<List<String>, ClassLoader> loaders, WorkerRequest request) {
         this.loaders = loaders;
@@ -41,6 +42,11 @@ final class WorkerContext implements AutoCloseable {
                         List.of(LibraryHooks.class.getName(), CoverageProbes.class.getName())));
         request.plugins().get(target.toString()).forEach(jar -> loader.append(Path.of(jar)));
         return loader;
+    }
+
+    /** Counts a new cluster, and returns how many were created before it. */
+    int countCluster() {
+        return clusters++;
     }
 
     LogLevel logLevel() {

@@ -1,12 +1,11 @@
 package io.sunder.harness.fault;
 
 import io.sunder.harness.cluster.SimulatedMachine;
+import io.sunder.harness.cluster.SimulatedScheduler;
 import io.sunder.simulator.disk.DiskFault;
 import io.sunder.simulator.disk.FileDamage;
-import io.sunder.simulator.kernel.Preemption;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 
 /** A simulated machine on which faults can be prepared, but not started. */
 record FakeMachine(boolean unsynced) implements SimulatedMachine {
@@ -31,17 +30,7 @@ record FakeMachine(boolean unsynced) implements SimulatedMachine {
     }
 
     @Override
-    public Interference preempt(Preemption.Intensity intensity) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Interference preempt(Preemption.Intensity intensity, Predicate<String> threads, Predicate<String> classes) {
-        return preempt(intensity);
-    }
-
-    @Override
-    public Interference stall(Predicate<String> names, int limit, RandomGenerator random) {
+    public SimulatedScheduler scheduler() {
         throw new UnsupportedOperationException();
     }
 }

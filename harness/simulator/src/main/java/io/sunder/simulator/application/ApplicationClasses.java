@@ -19,8 +19,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -40,16 +42,25 @@ public final class ApplicationClasses extends URLClassLoader {
     /** These pass objects of other libraries to the clients, so both must come from one loader. */
     private static final Pattern PREVENTS_KEEPING = Pattern.compile("(connect-runtime|kafka-server|kafka_)[-\\d].*");
 
+    /** Other libraries are not preempted, because their caches depend on the garbage collector. */
+    private static final Pattern PREEMPTED = Pattern.compile(".*\\bkafka\\b.*");
+
+    /** Only {@code RocksDB.open} has a hook, so these databases would outlive a kill. */
+    private static final Pattern REFUSED = Pattern.compile("org/rocksdb/(Ttl|Transaction|OptimisticTransaction)DB");
+
     private static final Map<List<Path>, ApplicationClasses> KEPT = new HashMap<>();
     private static @Nullable Instrumentation jvm;
     private static List<String> hookClasses = List.of();
 
     private final Optional<ApplicationClasses> kept;
+    private final Predicate<String> owned;
     private final Set<String> keptClasses = new HashSet<>();
 
-    private ApplicationClasses(List<Path> classPath, Optional<ApplicationClasses> kept) throws IOException {
+    private ApplicationClasses(List<Path> classPath, Optional<ApplicationClasses> kept, Predicate<String> owned)
+            throws IOException {
         super(new URL[0], getPlatformClassLoader());
         this.kept = kept;
+        this.owned = owned;
         for (Path entry : classPath) {
             addURL(entry.toUri().toURL());
         }
@@ -68,15 +79,16 @@ public final class ApplicationClasses extends URLClassLoader {
         }
     }
 
-    static ApplicationClasses forOneStart(List<Path> classPath) throws IOException {
+    static ApplicationClasses forOneStart(JavaCommand java) throws IOException {
+        List<Path> classPath = java.classPath();
         if (!KEPT.containsKey(classPath)) {
             KEPT.put(classPath, keptLoader(classPath));
         }
-        return new ApplicationClasses(classPath, Optional.of(KEPT.get(classPath)));
+        return new ApplicationClasses(classPath, Optional.of(KEPT.get(classPath)), java::owns);
     }
 
     private static ApplicationClasses keptLoader(List<Path> classPath) throws IOException {
-        ApplicationClasses loader = new ApplicationClasses(classPath, Optional.empty());
+        ApplicationClasses loader = new ApplicationClasses(classPath, Optional.empty(), name -> false);
         loader.addURL(RewriteCache.location(ProcessLog.class).toUri().toURL());
         if (classPath.stream().noneMatch(jar -> hasName(jar, PREVENTS_KEEPING))) {
             for (Path jar :
@@ -116,23 +128,41 @@ public final class ApplicationClasses extends URLClassLoader {
                 || NATIVE_PACKAGES.stream().anyMatch(name::startsWith);
     }
 
+    /** The JVM calls a class loader from native code, where a thread cannot wait for the lock of one that is held. */
+    private boolean isPreempted(String name) {
+        return (owned.test(name) || PREEMPTED.matcher(name).matches()) && !name.endsWith("ClassLoader");
+    }
+
     private static final class Rewriter implements ClassFileTransformer {
         private static final Pattern PROXY = Pattern.compile(".*\\$Proxy\\d+");
 
-        private final JarRewriter ofProcess;
-        private final JarRewriter ofJvm;
-        private final Map<ByteBuffer, byte[]> byContent = new HashMap<>();
+        /** How a class is rewritten. It is shared if its loader is kept. */
+        private record Mode(boolean shared, boolean preempted) {}
+
+        private final Map<Mode, JarRewriter> rewriters = new HashMap<>();
+        private final Map<Map.Entry<Mode, ByteBuffer>, byte[]> byContent = new HashMap<>();
 
         Rewriter(Class<?> libraryHooks) {
-            ofProcess = rewriter(libraryHooks, NativeHooks.class);
-            ofJvm = rewriter(libraryHooks, ProcessLog.class);
+            for (boolean shared : List.of(true, false)) {
+                for (boolean preempted : List.of(true, false)) {
+                    List<Class<?>> hooks = List.of(
+                            libraryHooks,
+                            ApplicationHooks.class,
+                            RocksDbHooks.class,
+                            shared ? ProcessLog.class : NativeHooks.class);
+                    rewriters.put(
+                            new Mode(shared, preempted),
+                            new JarRewriter(hooks, preempted, io.sunder.simulator.rewrite.Instrumentation.NONE));
+                }
+            }
         }
 
-        private static JarRewriter rewriter(Class<?> libraryHooks, Class<?> more) {
-            return new JarRewriter(
-                    List.of(libraryHooks, ApplicationHooks.class, RocksDbHooks.class, more),
-                    false,
-                    io.sunder.simulator.rewrite.Instrumentation.NONE);
+        private byte[] rewrite(byte[] file, Mode mode) {
+            JarRewriter rewriter = Objects.requireNonNull(rewriters.get(mode));
+            return mode.shared()
+                    ? rewriter.rewrite(file, true)
+                    : byContent.computeIfAbsent(
+                            Map.entry(mode, ByteBuffer.wrap(file)), key -> rewriter.rewrite(file, false));
         }
 
         @Override
@@ -148,6 +178,8 @@ public final class ApplicationClasses extends URLClassLoader {
             }
             if (name != null && (PROXY.matcher(name).matches() || name.startsWith("io/sunder/simulator/"))) {
                 return null;
+            } else if (name != null && REFUSED.matcher(name).matches()) {
+                throw Simulation.current().unsupported("the database " + name);
             } else if (owner == null) {
                 if (loader instanceof URLClassLoader
                         && Fiber.running() instanceof SimulatedThread thread
@@ -159,9 +191,10 @@ public final class ApplicationClasses extends URLClassLoader {
             }
             Isolation.enterInitializer();
             try {
-                return ((ApplicationClasses) owner).kept.isEmpty()
-                        ? ofJvm.rewrite(file, true)
-                        : byContent.computeIfAbsent(ByteBuffer.wrap(file), key -> ofProcess.rewrite(file, false));
+                ApplicationClasses classes = (ApplicationClasses) owner;
+                return rewrite(
+                        file,
+                        new Mode(classes.kept.isEmpty(), name != null && classes.isPreempted(name.replace('/', '.'))));
             } catch (RuntimeException | LinkageError e) { // the JVM would silently use the original
                 throw Simulation.current().unsupported("the class " + name + ": " + e);
             } finally {

@@ -89,6 +89,12 @@ public record JavaCommand(
         return new JavaCommand(withReferences(List.of(jar)), boot, mainClass, List.copyOf(words), properties);
     }
 
+    /** Returns whether a class, given by its binary name, is in or below the package of the main class. */
+    public boolean owns(String className) {
+        String mainPackage = mainClass.substring(0, mainClass.lastIndexOf('.') + 1);
+        return mainPackage.isEmpty() ? !className.contains(".") : className.startsWith(mainPackage);
+    }
+
     private static String next(Deque<String> words) {
         if (words.isEmpty()) {
             throw new IllegalArgumentException("it ends before its main class");

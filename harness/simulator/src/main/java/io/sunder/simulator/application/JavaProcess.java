@@ -40,7 +40,7 @@ public record JavaProcess(
             String name, JavaCommand command, Map<String, String> environment, PrintStream output, Path stableDirectory)
             throws IOException {
         JavaCommand java = command.unpacked(stableDirectory.resolveSibling(""));
-        ApplicationClasses classes = ApplicationClasses.forOneStart(java.classPath());
+        ApplicationClasses classes = ApplicationClasses.forOneStart(java);
         Properties properties = (Properties) System.getProperties().clone();
         properties.put(
                 "java.io.tmpdir",
@@ -53,18 +53,20 @@ public record JavaProcess(
 
         InetAddress loopback = InetAddress.getLoopbackAddress();
         ProcessSpec spec = new ProcessSpec(name, loopback, Map.of("localhost", loopback), output, classes, false);
-        SimulatedProcess process = Simulation.current().start(spec, () -> runMain(classes, java));
+        SimulatedProcess process =
+                Simulation.current().start(spec, () -> runMain(classes, java.mainClass(), java.arguments()));
         JavaProcess own = new JavaProcess(new TreeMap<>(environment), properties, stableDirectory, new ArrayList<>());
         process.local(JavaProcess.class, JavaProcess.class, () -> own);
         onExit(process, classes);
         return process;
     }
 
-    private static void runMain(ClassLoader classes, JavaCommand java) throws Exception {
-        Method main = classes.loadClass(java.mainClass()).getMethod("main", String[].class);
+    /** Runs the main method of a class, and throws what that throws. */
+    public static void runMain(ClassLoader classes, String mainClass, List<String> arguments) throws Exception {
+        Method main = classes.loadClass(mainClass).getMethod("main", String[].class);
         main.setAccessible(true);
         try {
-            main.invoke(null, (Object) java.arguments().toArray(String[]::new));
+            main.invoke(null, (Object) arguments.toArray(String[]::new));
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof Error error) {
                 throw error;

@@ -2,8 +2,8 @@ package io.sunder.harness.fault.node;
 
 import static io.sunder.harness.yaml.KeySyntax.key;
 
-import io.sunder.harness.cluster.SimulatedMachine;
-import io.sunder.harness.cluster.SimulatedMachine.Interference;
+import io.sunder.harness.cluster.SimulatedScheduler;
+import io.sunder.harness.cluster.SimulatedScheduler.Interference;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.Declaration;
 import io.sunder.harness.fault.Fault;
@@ -11,13 +11,11 @@ import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.fault.NameSyntax;
-import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.yaml.MappingSyntax;
 import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue.Entries;
-import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.simulator.kernel.Preemption;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,7 +24,7 @@ import java.util.random.RandomGenerator;
 import org.apache.commons.io.FilenameUtils;
 
 /**
- * Raises the {@link Preemption} of nodes until the heal, also across restarts. The witness counts the holds.
+ * Raises the {@link Preemption} of nodes or instances until the heal, also across restarts. The witness counts the holds.
  *
  * @param percent the share of all lock acquisitions and volatile accesses in the code at which threads are held
  * @param maxHold the maximum time of one hold
@@ -42,7 +40,10 @@ public record PreemptFault(Selector nodes, int percent, Duration maxHold, String
                     "holds threads at a share of the locks and volatile accesses in the code: nodes, percent, max-hold, threads, classes",
                     "{nodes: [1, 2, 3], percent: 10, max-hold: 50ms}",
                     MappingSyntax.withShorthand(
-                            key("nodes", NameSyntax.NODES, "The nodes whose threads are held.")
+                            key(
+                                            "nodes",
+                                            NameSyntax.NODES_OR_INSTANCES,
+                                            "The nodes or instances whose threads are held.")
                                     .required()
                                     .withSynonyms("node"),
                             key(
@@ -70,7 +71,7 @@ public record PreemptFault(Selector nodes, int percent, Duration maxHold, String
             throw entries.required("max-hold").error("a time above 0s and below 1h was expected");
         }
         return new PreemptFault(
-                names.nodes(entries.required("nodes")),
+                names.nodesOrInstances(entries.required("nodes")),
                 entries.integer("percent"),
                 maxHold,
                 entries.text("threads"),
@@ -104,19 +105,18 @@ public record PreemptFault(Selector nodes, int percent, Duration maxHold, String
 
     @Override
     public Declaration declaration() {
-        return Declaration.confined(PossibleEffects.of(Effect.SLOWDOWN));
+        return ThreadInjection.declaration(nodes);
     }
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         return Optional.of(new ThreadInjection(context, nodes) {
             @Override
-            Interference interfere(int id) {
-                SimulatedMachine machine = cluster.node(id).machine();
+            Interference interfere(SimulatedScheduler scheduler) {
                 Preemption.Intensity intensity = new Preemption.Intensity(percent / 100.0, maxHold);
                 return threads.equals(ALL) && classes.equals(ALL)
-                        ? machine.preempt(intensity)
-                        : machine.preempt(
+                        ? scheduler.preempt(intensity)
+                        : scheduler.preempt(
                                 intensity,
                                 name -> FilenameUtils.wildcardMatch(name, threads),
                                 name -> FilenameUtils.wildcardMatch(name, classes));

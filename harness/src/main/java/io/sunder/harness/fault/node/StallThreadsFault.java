@@ -2,7 +2,8 @@ package io.sunder.harness.fault.node;
 
 import static io.sunder.harness.yaml.KeySyntax.key;
 
-import io.sunder.harness.cluster.SimulatedMachine.Interference;
+import io.sunder.harness.cluster.SimulatedScheduler;
+import io.sunder.harness.cluster.SimulatedScheduler.Interference;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.Declaration;
 import io.sunder.harness.fault.Fault;
@@ -10,13 +11,11 @@ import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.fault.NameSyntax;
-import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.yaml.MappingSyntax;
 import io.sunder.harness.yaml.ScalarSyntax;
 import io.sunder.harness.yaml.YamlMapping;
 import io.sunder.harness.yaml.YamlValue.Entries;
-import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
@@ -36,10 +35,13 @@ public record StallThreadsFault(Selector nodes, String threads, OptionalInt coun
 
     public static final FaultKind KIND = FaultKind.of(
                     "stall-threads",
-                    "stalls the threads of nodes that match a name, or random ones: nodes, threads, count",
+                    "stalls the threads of nodes or instances that match a name, or random ones: nodes, threads, count",
                     "{nodes: 2, threads: 'ReplicaFetcherThread-*', count: 1}",
                     MappingSyntax.withShorthand(
-                            key("nodes", NameSyntax.NODES, "The nodes whose threads are stalled.")
+                            key(
+                                            "nodes",
+                                            NameSyntax.NODES_OR_INSTANCES,
+                                            "The nodes or instances whose threads are stalled.")
                                     .required()
                                     .withSynonyms("node"),
                             key("threads", ScalarSyntax.TEXT, "A pattern with * and ? for the names of the threads.")
@@ -54,7 +56,7 @@ public record StallThreadsFault(Selector nodes, String threads, OptionalInt coun
 
     private static Fault read(Entries entries, ClusterNames names) {
         return new StallThreadsFault(
-                names.nodes(entries.required("nodes")),
+                names.nodesOrInstances(entries.required("nodes")),
                 entries.text("threads"),
                 entries.has("threads") && !entries.has("count")
                         ? OptionalInt.empty()
@@ -84,21 +86,22 @@ public record StallThreadsFault(Selector nodes, String threads, OptionalInt coun
 
     @Override
     public Declaration declaration() {
-        return Declaration.confined(PossibleEffects.of(Effect.SLOWDOWN));
+        return ThreadInjection.declaration(nodes);
     }
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         return Optional.of(new ThreadInjection(context, nodes) {
             @Override
-            Interference interfere(int id) {
-                requireRunning(id, "stall threads of");
-                return cluster.node(id)
-                        .machine()
-                        .stall(
-                                name -> FilenameUtils.wildcardMatch(name, threads),
-                                count.orElse(Integer.MAX_VALUE),
-                                random);
+            public void start() {
+                ids.forEach(id -> requireRunning(id, "stall threads of"));
+                super.start();
+            }
+
+            @Override
+            Interference interfere(SimulatedScheduler scheduler) {
+                return scheduler.stall(
+                        name -> FilenameUtils.wildcardMatch(name, threads), count.orElse(Integer.MAX_VALUE), random);
             }
 
             @Override

@@ -1,8 +1,13 @@
 package io.sunder.harness.fault.node;
 
-import io.sunder.harness.cluster.SimulatedMachine.Interference;
+import io.sunder.harness.application.Instance;
+import io.sunder.harness.cluster.SimulatedScheduler;
+import io.sunder.harness.cluster.SimulatedScheduler.Interference;
+import io.sunder.harness.fault.Declaration;
 import io.sunder.harness.fault.FaultContext;
+import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Selector;
+import io.sunder.histories.history.event.FaultEffects;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,34 +15,60 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Interferes with the threads of simulated nodes until the heal. The witness is the threads that had to wait. */
+/** Interferes with the threads of simulated nodes or instances until the heal. The witness is the threads that had to wait. */
 abstract class ThreadInjection extends NodeInjection {
     private static final int MAX_LISTED_THREADS = 4;
 
-    private final Map<Integer, Interference> interferences = new LinkedHashMap<>();
+    private final List<Instance> instances;
+    private final Map<String, Interference> interferences = new LinkedHashMap<>();
 
-    ThreadInjection(FaultContext context, Selector nodes) {
-        super(context, nodes, List.of(Effect.SLOWDOWN));
+    ThreadInjection(FaultContext context, Selector selected) {
+        super(context, selected.isInstance() ? Selector.of(List.of()) : selected, List.of(Effect.SLOWDOWN));
+        this.instances = selected.isInstance()
+                ? selected.ids().stream().map(context::instance).toList()
+                : List.of();
     }
 
-    /** Starts the interference with one node. */
-    abstract Interference interfere(int id);
+    static Declaration declaration(Selector selected) {
+        return Declaration.confined(
+                selected.isInstance()
+                        ? PossibleEffects.of().with(PossibleEffects.Trait.ON_INSTANCES)
+                        : PossibleEffects.of(Effect.SLOWDOWN));
+    }
+
+    @Override
+    public List<String> targets() {
+        return instances.isEmpty()
+                ? super.targets()
+                : instances.stream().map(Instance::name).toList();
+    }
+
+    /** A slow instance excuses nothing in the cluster. */
+    @Override
+    public FaultEffects effects() {
+        return instances.isEmpty() ? super.effects() : FaultEffects.NONE;
+    }
+
+    /** Starts the interference with one node or instance. */
+    abstract Interference interfere(SimulatedScheduler scheduler);
 
     /** Completes the sentence "a node ...", given {@link Interference#count}. */
     abstract String describe(long count);
 
     @Override
     public void start() {
-        ids.forEach(id -> interferences.put(id, interfere(id)));
+        ids.forEach(id ->
+                interferences.put(name(id), interfere(cluster.node(id).machine().scheduler())));
+        instances.forEach(one -> interferences.put(one.name(), interfere(one.scheduler())));
     }
 
     /** One affected node suffices: without a witness, the checkers would not know what has happened to it. */
     @Override
     public Optional<String> witness() {
         List<String> found = new ArrayList<>();
-        interferences.forEach((id, interference) -> {
+        interferences.forEach((name, interference) -> {
             if (interference.count() > 0) {
-                found.add(name(id) + " " + describe(interference.count()) + ": "
+                found.add(name + " " + describe(interference.count()) + ": "
                         + abbreviate(interference.threads(), MAX_LISTED_THREADS));
             }
         });

@@ -14,6 +14,8 @@ import io.sunder.harness.fault.LinkGroup;
 import io.sunder.harness.fault.link.LinkFault;
 import io.sunder.harness.fault.link.LinkFault.Links;
 import io.sunder.harness.fault.node.PauseFault;
+import io.sunder.harness.fault.node.PreemptFault;
+import io.sunder.harness.fault.node.StallThreadsFault;
 import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.FrameEffect.FrameFilter;
@@ -21,6 +23,7 @@ import io.sunder.harness.link.Stall;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -50,18 +53,39 @@ public final class ScenarioTemplates {
                             onInstance("expire-session", 5, ScenarioTemplates::expiredSession)))
             .toList();
 
+    /** The faults on the threads of nodes, which need a simulation. */
+    public static final List<FaultTemplate> NODE_THREADS = ofKinds(NemesisKind.THREADS);
+
+    /** The faults on the threads of instances, which need a simulation. */
+    public static final List<FaultTemplate> INSTANCE_THREADS = List.of(
+            onInstance(
+                    "preempt-instance",
+                    20,
+                    d -> FaultChain.of(new PreemptFault(
+                            InstanceSelector.ANY, d.oneOf(2, 5, 20), Duration.ofMillis(d.oneOf(20, 100, 500))))),
+            onInstance(
+                    "stall-instance-threads",
+                    8,
+                    d -> FaultChain.of(
+                            new StallThreadsFault(InstanceSelector.ANY, "*", OptionalInt.of(d.oneOf(1, 2, 4))))));
+
     private ScenarioTemplates() {}
 
     /** Returns the names of all templates. */
     public static List<String> names() {
-        return Stream.of(NODES, REPLICAS, INSTANCES, List.of(InstanceTemplates.cutOffService(List.of())))
+        return Stream.of(
+                        NODES,
+                        REPLICAS,
+                        INSTANCES,
+                        INSTANCE_THREADS,
+                        List.of(InstanceTemplates.cutOffService(List.of())))
                 .flatMap(List::stream)
                 .map(FaultTemplate::name)
                 .toList();
     }
 
     private static List<FaultTemplate> ofKinds(NemesisKind... kinds) {
-        return FaultTemplates.ALL.stream()
+        return Stream.concat(FaultTemplates.ALL.stream(), FaultTemplates.SIMULATED.stream())
                 .filter(template ->
                         template.nemesisKind().filter(Set.of(kinds)::contains).isPresent())
                 .toList();
