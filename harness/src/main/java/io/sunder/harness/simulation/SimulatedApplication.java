@@ -95,7 +95,6 @@ public final class SimulatedApplication {
         });
         return List.of(
                 "-javaagent:" + agent + "=" + build,
-                "-XX:TieredStopAtLevel=1", // each start has new classes, which are not worth optimizing
                 "-Duser.dir=" + application.directory(),
                 SimulationWorker.IN_DIRECTORY + application.directory());
     }

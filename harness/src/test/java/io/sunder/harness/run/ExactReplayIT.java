@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.files.DirectoryTree;
 import io.sunder.harness.nemesis.random.NemesisKind;
 import io.sunder.harness.run.ReplayTally.Totals;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.simulation.SimulationWorker;
 import io.sunder.harness.sut.Target;
 import io.sunder.simulator.shim.ProcessLog.LogLevel;
@@ -13,6 +16,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
@@ -21,6 +25,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -38,8 +43,8 @@ import org.junit.jupiter.api.parallel.Isolated;
  * JVM, order, directory, time zone, locale and core count, and logs at DEBUG for every fourth seed.
  *
  * <p>The system properties {@code sunder.replay.seeds}, {@code .first-seed}, {@code .target}, {@code .jobs} (1 runs the
- * passes in turn) and {@code .folder} select the work. The folder receives {@code progress.txt}, and the runs that
- * differ or are not valid.
+ * passes in turn) and {@code .folder} select the work. {@code .application} names the scenario of an application, which
+ * replaces the built-in workloads. The folder receives {@code progress.txt}, and the runs that differ or are not valid.
  */
 @Tag("ci")
 @Isolated("other simulations would displace the idle workers of the two passes")
@@ -48,8 +53,15 @@ class ExactReplayIT {
     private static final long FIRST_SEED = Long.getLong("sunder.replay.first-seed", 1);
     private static final int JOBS = Integer.getInteger("sunder.replay.jobs", 2);
     private static final Target TARGET = Target.parse(System.getProperty("sunder.replay.target", "kafka"));
+    private static final Optional<Path> APPLICATION =
+            Optional.ofNullable(System.getProperty("sunder.replay.application")).map(Path::of);
     private static final Path FOLDER = Path.of(System.getProperty("sunder.replay.folder", "target/exact-replay"))
-            .resolve(TARGET.toString().replaceAll("[^\\w.]", "-") + "-from-" + FIRST_SEED)
+            .resolve(APPLICATION
+                            .map(Path::getFileName)
+                            .map(String::valueOf)
+                            .orElse(TARGET.toString())
+                            .replaceAll("[^\\w.]", "-")
+                    + "-from-" + FIRST_SEED)
             .toAbsolutePath();
 
     /** The order is reversed within each block, so that an interrupted test has compared most of its runs. */
@@ -138,8 +150,15 @@ class ExactReplayIT {
             Consumer<String> progress) {
         return () -> {
             for (long seed : seeds) {
-                String description = workload(seed).replace("name: ", "") + "; replayed at " + secondLogLevel(seed);
-                tally.add(seed, description, pass.run(scenario(seed), level.apply(seed)));
+                String description =
+                        APPLICATION.map(String::valueOf).orElse(workload(seed).replace("name: ", "")) + "; replayed at "
+                                + secondLogLevel(seed);
+                tally.add(
+                        seed,
+                        description,
+                        pass.run(
+                                APPLICATION.map(file -> scenario(file, seed)).orElseGet(() -> scenario(seed)),
+                                level.apply(seed)));
                 if (pass.count() == 1 || pass.count() == SEEDS || pass.count() % RUNS_PER_MEMORY_SAMPLE == 0) {
                     progress.accept(pass.describeMemory());
                 }
@@ -164,6 +183,20 @@ class ExactReplayIT {
         return workloads
                 .get(Math.floorMod(seed - 1, workloads.size()))
                 .replace("CODEC", CODECS.get(Math.floorMod(seed, CODECS.size())));
+    }
+
+    private static String scenario(Path application, long seed) {
+        Scenario base = ScenarioFile.parse(application.toString(), ScenarioFile.text(application))
+                .withSeed(seed)
+                .withFaults(List.of())
+                .withoutNemesis()
+                .withTimeLimit(Duration.ofSeconds(8));
+        return ScenarioWriter.text(base) + """
+        faults:
+          - {at: 500ms, preempt: {nodes: instance(any), percent: 10}, for: 5s, optional: true}
+          - {at: %dms, kill: instance(1), restart-after: 500ms, optional: true}
+        nemesis: {kinds: [instance, kill, link, elect, threads], interval: 1500ms}
+        """.formatted(1_000 + 100 * Math.floorMod(seed, 30));
     }
 
     private static String scenario(long seed) {

@@ -8,6 +8,8 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.lang.ref.Reference;
+import java.lang.ref.ReferenceQueue;
 import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -153,6 +155,19 @@ public final class ApplicationHooks {
             + "Ljava/util/concurrent/ExecutorService;")
     public static ExecutorService singleThread(ThreadFactory threads) {
         return Executors.unconfigurableExecutorService(Executors.newFixedThreadPool(1, threads));
+    }
+
+    /** No reference ever arrives: the garbage collector is not simulated, and the JDK would block the whole simulation. */
+    @Hook("java/lang/ref/ReferenceQueue.remove(J)Ljava/lang/ref/Reference;")
+    public static @Nullable Reference<?> awaitReference(ReferenceQueue<?> queue, long millis)
+            throws InterruptedException {
+        Thread.sleep(millis == 0 ? Long.MAX_VALUE : millis);
+        return null;
+    }
+
+    @Hook("java/lang/ref/ReferenceQueue.remove()Ljava/lang/ref/Reference;")
+    public static @Nullable Reference<?> awaitReference(ReferenceQueue<?> queue) throws InterruptedException {
+        return awaitReference(queue, 0);
     }
 
     /** H2 names a thread after the real path of its file, which would differ in each run. */

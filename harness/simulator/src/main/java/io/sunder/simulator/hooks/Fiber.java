@@ -73,11 +73,6 @@ public abstract class Fiber {
         JdkInternals.yieldContinuation(scope);
     }
 
-    /** Returns whether this fiber, which must be running, is below native code, where it cannot be suspended. */
-    public final boolean isPinned() {
-        return JdkInternals.isPinned(scope);
-    }
-
     /** Returns the stack of this fiber, which must be the current one or suspended. */
     public final StackTraceElement[] stackTrace() {
         if (Thread.currentThread().equals(thread)) {

@@ -63,9 +63,6 @@ public final class JdkInternals {
     @Internal("jdk/internal/vm/Continuation.yield(Ljdk/internal/vm/ContinuationScope;)Z")
     static native boolean yieldContinuation(Object scope);
 
-    @Internal("jdk/internal/vm/Continuation.isPinned(Ljdk/internal/vm/ContinuationScope;)Z")
-    static native boolean isPinned(Object scope);
-
     @Internal("jdk/internal/vm/Continuation.getStackTrace()[Ljava/lang/StackTraceElement;")
     static native StackTraceElement[] stackTrace(Object continuation);
 

@@ -82,7 +82,7 @@ public final class Preemption {
 
     private void hold(SimulatedThread thread, int site, Intensity intensity, double restFactor, Listener listener) {
         long nowNanos = thread.process().simulation().nowNanos();
-        if (nowNanos < restsUntilNanos.getOrDefault(site, 0L) || thread.isPinned()) {
+        if (nowNanos < restsUntilNanos.getOrDefault(site, 0L)) {
             return;
         }
         long maxNanos = Math.max(MAX_TO_MIN_HOLD, intensity.maxHold().toNanos());
