@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,12 +72,19 @@ public final class SimulatedApplication {
 
     /** Returns a checksum of the jars and classes of all programs. */
     public static String build(Application application) {
+        return ProgramFiles.checksum(commands(application).stream()
+                .flatMap(java -> java.classPath().stream())
+                .distinct()
+                .toList());
+    }
+
+    private static List<JavaCommand> commands(Application application) {
         return ClusterException.wrapIo("the application's jars cannot be read", () -> {
-            Set<Path> files = new LinkedHashSet<>();
+            List<JavaCommand> commands = new ArrayList<>();
             for (Application.Launch launch : application.launches()) {
-                command(application, launch).ifPresent(java -> files.addAll(java.classPath()));
+                command(application, launch).ifPresent(commands::add);
             }
-            return ProgramFiles.checksum(List.copyOf(files));
+            return commands;
         });
     }
 
@@ -93,9 +99,11 @@ public final class SimulatedApplication {
             new JarOutputStream(Files.newOutputStream(written), manifest).close();
             return Files.move(written, agent, StandardCopyOption.ATOMIC_MOVE);
         });
-        return List.of(
+        List<String> options = new ArrayList<>(List.of(
                 "-javaagent:" + agent + "=" + build,
                 "-Duser.dir=" + application.directory(),
-                SimulationWorker.IN_DIRECTORY + application.directory());
+                SimulationWorker.IN_DIRECTORY + application.directory()));
+        commands(application).forEach(java -> options.addAll(java.moduleOptions()));
+        return options;
     }
 }

@@ -114,7 +114,9 @@ class ExactReplayIT {
             throws IOException, InterruptedException, ExecutionException {
         Path elsewhere = Files.createDirectories(FOLDER.resolve("second pass/in a deeper directory"));
         List<String> options = new ArrayList<>(OTHER_MACHINE);
-        options.add("-Duser.dir=" + elsewhere);
+        if (APPLICATION.isEmpty()) {
+            options.add("-Duser.dir=" + elsewhere);
+        }
         ReplayPass first = new ReplayPass("first", FOLDER.resolve("first"), List.of());
         ReplayPass second = new ReplayPass("second", elsewhere, options);
         ReplayTally tally = new ReplayTally(progress);
@@ -191,7 +193,8 @@ class ExactReplayIT {
                 .withFaults(List.of())
                 .withoutNemesis()
                 .withTimeLimit(Duration.ofSeconds(8));
-        return ScenarioWriter.text(base) + """
+        return ScenarioWriter.text(base).replace("faults: []\n", "")
+                + """
         faults:
           - {at: 500ms, preempt: {nodes: instance(any), percent: 10}, for: 5s, optional: true}
           - {at: %dms, kill: instance(1), restart-after: 500ms, optional: true}

@@ -20,27 +20,31 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * A {@code java} command line, as a POSIX shell would run it. Of the JVM's options, only system properties have an effect.
+ * A {@code java} command line, as a POSIX shell would run it. Of the JVM's options, only system properties and access to
+ * modules have an effect.
  *
  * @param classPath absolute paths, including those of a manifest's {@code Class-Path}
  * @param bootJar whether the only entry of the class path is an executable jar of Spring Boot
+ * @param moduleOptions such as {@code --add-opens=java.base/java.lang=ALL-UNNAMED}, including those of a manifest
  */
 public record JavaCommand(
         List<Path> classPath,
         boolean bootJar,
         String mainClass,
         List<String> arguments,
-        Map<String, String> properties) {
+        Map<String, String> properties,
+        List<String> moduleOptions) {
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)}|(\\w+))");
     private static final Pattern TOKEN =
             Pattern.compile("(\\s+)|'([^']*)'|\"((?:[^\"`\\\\])*)\"|([^\\s'\"`\\\\|&;<>()]+)|(.)");
     private static final Pattern UNSUPPORTED_OPTION =
             Pattern.compile("-javaagent:.*|-agent(lib|path):.*|-p|-m|--module(-path)?(=.*)?|--add-modules(=.*)?|@.*");
     private static final Set<String> CLASS_PATH_OPTIONS = Set.of("-cp", "-classpath", "--class-path");
-    private static final Set<String> OPTIONS_WITH_VALUE = Set.of("--add-opens", "--add-exports");
+    private static final List<String> MODULE_OPTIONS = List.of("add-opens", "add-exports");
 
     /**
      * Parses a command, and reads the manifests of its jars.
@@ -60,6 +64,7 @@ public record JavaCommand(
         }
         List<Path> classPath = paths(environment.getOrDefault("CLASSPATH", "."), directory);
         Map<String, String> properties = new TreeMap<>();
+        List<String> modules = new ArrayList<>();
         String word = next(words);
         for (; word.matches("[-@].*") && !word.equals("-jar"); word = next(words)) {
             if (UNSUPPORTED_OPTION.matcher(word).matches()) {
@@ -69,12 +74,12 @@ public record JavaCommand(
                 properties.put(parts[0], parts.length > 1 ? parts[1] : "");
             } else if (CLASS_PATH_OPTIONS.contains(word)) {
                 classPath = paths(next(words), directory);
-            } else if (OPTIONS_WITH_VALUE.contains(word)) {
-                next(words);
+            } else if (MODULE_OPTIONS.contains(word.replaceAll("^--|=.*", ""))) {
+                modules.add(word.contains("=") ? word : word + "=" + next(words));
             }
         }
         if (!word.equals("-jar")) {
-            return new JavaCommand(withReferences(classPath), false, word, List.copyOf(words), properties);
+            return new JavaCommand(withReferences(classPath), false, word, List.copyOf(words), properties, modules);
         }
         Path pattern = directory.resolve(next(words)).normalize();
         Path jar = matching(pattern.resolveSibling(""), pattern.getFileName().toString()).stream()
@@ -86,7 +91,12 @@ public record JavaCommand(
         if (mainClass == null) {
             throw new IllegalArgumentException(jar + " has no Main-Class");
         }
-        return new JavaCommand(withReferences(List.of(jar)), boot, mainClass, List.copyOf(words), properties);
+        for (String option : MODULE_OPTIONS) {
+            Stream.ofNullable(manifest.getValue(option))
+                    .flatMap(Pattern.compile(" +")::splitAsStream)
+                    .forEach(name -> modules.add("--" + option + "=" + name + "=ALL-UNNAMED"));
+        }
+        return new JavaCommand(withReferences(List.of(jar)), boot, mainClass, List.copyOf(words), properties, modules);
     }
 
     /** Returns whether a class, given by its binary name, is in or below the package of the main class. */
@@ -197,6 +207,6 @@ public record JavaCommand(
         for (String line : Files.readAllLines(root.resolve("BOOT-INF/classpath.idx"))) {
             unpacked.add(root.resolve(line.split("\"", -1)[1]));
         }
-        return new JavaCommand(unpacked, false, mainClass, arguments, properties);
+        return new JavaCommand(unpacked, false, mainClass, arguments, properties, moduleOptions);
     }
 }

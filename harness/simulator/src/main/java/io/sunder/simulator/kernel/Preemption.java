@@ -90,7 +90,7 @@ public final class Preemption {
         restsUntilNanos.put(site, nowNanos + holdNanos + random.nextLong(1 + (long) (2 * restFactor * holdNanos)));
         holds++;
         listener.holding(site, Duration.ofNanos(holdNanos));
-        thread.delay(holdNanos);
+        thread.delayIfPossible(holdNanos);
     }
 
     public Intensity intensity() {

@@ -44,6 +44,18 @@ class JavaCommandTest {
     }
 
     @Test
+    void opensThePackagesOfTheCommandAndOfTheManifest() throws IOException {
+        jar("app.jar", "Main-Class: Main\nAdd-Opens: java.base/java.lang java.base/java.io\n");
+        assertEquals(
+                List.of(
+                        "--add-exports=a/b=c",
+                        "--add-opens=d/e=f",
+                        "--add-opens=java.base/java.lang=ALL-UNNAMED",
+                        "--add-opens=java.base/java.io=ALL-UNNAMED"),
+                parse("java --add-exports a/b=c --add-opens=d/e=f -jar app.jar").moduleOptions());
+    }
+
+    @Test
     void followsWildcardsAndManifests() throws IOException {
         List<Path> jars = List.of(
                 jar("app-1.jar", "Main-Class: Main\nClass-Path: lib/b.jar missing.jar lib/a.jar\n"),
