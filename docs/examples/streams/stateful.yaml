@@ -6,7 +6,7 @@ workload:
   name: application
   command: >-
     java -cp target/billing.jar example.Totals state.dir=$SUNDER_DATA/state-$SUNDER_INSTANCE
-    replication.factor=3 num.standby.replicas=1 num.stream.threads=2 $SETTINGS
+    replication.factor=3 num.standby.replicas=1 num.stream.threads=2
   instances: 2
   reads: orders
   guarantee: exactly-once

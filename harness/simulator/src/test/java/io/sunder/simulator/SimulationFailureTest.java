@@ -167,6 +167,22 @@ class SimulationFailureTest {
     }
 
     @InSimulatorJvm
+    void aRealThreadMustNotWakeASimulatedOne() {
+        CountDownLatch latch = new CountDownLatch(1);
+        SimulationFailure failure = failureOf(() -> {
+            // An event runs outside all simulated threads, so the thread that it starts is real.
+            Simulation.current()
+                    .schedule(
+                            1_000_000,
+                            () -> CompletableFuture.runAsync(latch::countDown, work -> new Thread(work, "real").start())
+                                    .join());
+            latch.await();
+        });
+
+        assertThat(failure).hasMessageContaining("thread real, which is not simulated, has woken test/main");
+    }
+
+    @InSimulatorJvm
     void whatIsNotSimulatedFailsEvenIfTheProgramCatchesTheException() {
         Map<String, Simulation.Program> programs = Map.of(
                 "UDP", DatagramChannel::open,

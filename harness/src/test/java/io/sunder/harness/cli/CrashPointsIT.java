@@ -1,19 +1,16 @@
 package io.sunder.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.cli.option.ExitCode;
-import io.sunder.simulator.RewriteCache;
 import io.sunder.simulator.SimulatorJdk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +18,6 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.Logger;
 
 @Tag("applications")
 class CrashPointsIT {
@@ -36,25 +32,7 @@ class CrashPointsIT {
     }
 
     private Ended simulate(String mode) throws IOException, InterruptedException {
-        String classPath = Stream.of(LedgerApplication.class, KafkaConsumer.class, Logger.class)
-                .map(type -> RewriteCache.location(type).toString())
-                .collect(Collectors.joining(":"));
-        Files.writeString(
-                folder.resolve("ledger.yaml"), """
-                name: ledger
-                brokers: 1
-                workload:
-                  name: application
-                  command: java -cp %s %s %s
-                  bootstrap: localhost:19092
-                  reads: in
-                  results: cat "$SUNDER_DATA/ledgerList"
-                  guarantee: exactly-once
-                  rate: 2
-                time-limit: 3s
-                min-acknowledged: 1
-                """.formatted(classPath, LedgerApplication.class.getName(), mode));
-        return SunderProcess.run(folder, LIMIT, "run", "ledger.yaml", "--runtime=simulation");
+        return LedgerScenario.simulate(folder, mode, "");
     }
 
     private Ended sweep(String mode) throws IOException, InterruptedException {
@@ -90,6 +68,24 @@ class CrashPointsIT {
     }
 
     @Test
+    void anInterruptedSweepOfAllPointsContinues() throws IOException, InterruptedException {
+        simulate("idempotent");
+        String[] command = {"replay", "latest", "--crash-points=all"};
+        try (SunderProcess sunder = SunderProcess.start(folder, command)) {
+            await().atMost(LIMIT).until(() -> sunder.output().contains(" safe "));
+            sunder.signal("INT");
+            assertThat(sunder.await(LIMIT).output()).doesNotContain("Safe at");
+        }
+
+        Ended ended = SunderProcess.run(folder, LIMIT, command);
+
+        assertThat(ended.output())
+                .contains("results of an interrupted command count")
+                .containsPattern("(?s)trying (\\d+) of \\1\n.*Safe at \\1 of \\1 points");
+        assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.VALID);
+    }
+
+    @Test
     void aPointIsNotSafeIfItsRunHasDiverged() throws IOException, InterruptedException {
         simulate("idempotent");
         Path points = folder.resolve("store/latest/application/crash-points.jsonl");
@@ -99,15 +95,6 @@ class CrashPointsIT {
 
         assertThat(ended.output()).contains("Safe at 0 of", "the run diverged before the crash");
         assertThat(ended.exitCode()).isEqualTo(ExitCode.UNKNOWN);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"initializer, LedgerApplication$Waits", "database, localhost:5432", "native, rdkafka"})
-    void whatCannotBeSimulatedIsRefusedByName(String feature, String name) throws IOException, InterruptedException {
-        Ended ended = simulate(feature);
-
-        assertThat(ended.output()).contains("instance-1 cannot be simulated", name, "use --runtime process");
-        assertThat(ended.exitCode()).isEqualTo(254);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.sunder.harness.cli;
 
 import java.io.IOException;
+import java.lang.ref.ReferenceQueue;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ final class LedgerApplication {
         switch (arguments[0]) {
             case "initializer" -> SEEN.add(Waits.VALUE);
             case "database" -> new Socket("localhost", 5432).close();
+
             case "native" -> System.loadLibrary("rdkafka");
             default -> useTheJdk();
         }
@@ -65,7 +67,7 @@ final class LedgerApplication {
         }
     }
 
-    private static void useTheJdk() throws IOException {
+    private static void useTheJdk() throws IOException, InterruptedException {
         CompletableFuture<Boolean> later = new CompletableFuture<>();
         Timer timer = new Timer(true);
         timer.schedule(
@@ -77,6 +79,9 @@ final class LedgerApplication {
                 },
                 100);
         later.join();
+        if (new ReferenceQueue<>().remove(100) != null) {
+            throw new IOException("a reference has arrived");
+        }
         try (ServerSocket server = new ServerSocket(Integer.parseInt(System.getenv("SUNDER_PORT")));
                 Socket client = new Socket("localhost", server.getLocalPort());
                 Socket accepted = server.accept()) {

@@ -7,6 +7,7 @@ import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.console.Console;
 import io.sunder.harness.directory.RunDirectory;
 import io.sunder.harness.fault.PossibleEffects;
+import io.sunder.harness.fault.node.PreemptFault;
 import io.sunder.harness.hunt.feature.FeatureChoice;
 import io.sunder.harness.nemesis.FaultSpec;
 import io.sunder.harness.nemesis.random.RandomDraws;
@@ -215,5 +216,16 @@ class ScenarioEpisodesTest {
 
         @Override
         public void close() {}
+    }
+
+    @Test
+    void onlyASimulationPreemptsThreads() {
+        assertThat(faults(COPY)).noneMatch(spec -> spec.fault() instanceof PreemptFault);
+        runtime = RuntimeKind.SIMULATION;
+        assertThat(faults(COPY.replace("./copy", "java Copy"))
+                        .map(FaultSpec::fault)
+                        .filter(PreemptFault.class::isInstance)
+                        .map(fault -> ((PreemptFault) fault).nodes().isInstance()))
+                .contains(true, false);
     }
 }

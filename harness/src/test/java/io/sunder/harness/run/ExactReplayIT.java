@@ -71,8 +71,8 @@ class ExactReplayIT {
     private static final int SEEDS_PER_DEBUG_RUN = 4;
 
     /** A worker fixes these settings. They are overridden here, which is more than another machine could do. */
-    private static final List<String> OTHER_MACHINE = List.of(
-            "-Duser.timezone=Asia/Kathmandu", "-Duser.language=de", "-Duser.country=DE", "-XX:ActiveProcessorCount=7");
+    private static final List<String> OTHER_LOCALE =
+            List.of("-Duser.timezone=Asia/Kathmandu", "-Duser.language=de", "-Duser.country=DE");
 
     private static final List<String> WORKLOADS = List.of(
             "name: log",
@@ -113,8 +113,9 @@ class ExactReplayIT {
     private static Totals runBothPasses(Consumer<String> progress)
             throws IOException, InterruptedException, ExecutionException {
         Path elsewhere = Files.createDirectories(FOLDER.resolve("second pass/in a deeper directory"));
-        List<String> options = new ArrayList<>(OTHER_MACHINE);
-        if (APPLICATION.isEmpty()) {
+        List<String> options = new ArrayList<>(List.of("-XX:ActiveProcessorCount=7"));
+        if (APPLICATION.isEmpty()) { // an application may depend on what a simulation fixes for it
+            options.addAll(OTHER_LOCALE);
             options.add("-Duser.dir=" + elsewhere);
         }
         ReplayPass first = new ReplayPass("first", FOLDER.resolve("first"), List.of());
