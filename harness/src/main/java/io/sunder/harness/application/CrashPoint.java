@@ -15,11 +15,13 @@ import java.util.List;
  * @param instance the instance's number
  * @param effect the name of a Kafka API, or a description of another write
  * @param occurrence counts this effect of this instance since the start of the schedule, from 1
+ * @param followsFetch whether the instance has sent a Fetch request since its previous effect
+ * @param inSchedule false while the application catches up, when no fault can be injected
  * @param hash of the times and the data of all effects up to this one; it is reproducible only in a simulation
  * @param frame the application's stack frame; empty except at the point of a simulated crash
  */
 public record CrashPoint(
-        int number, long millis, int instance, String effect, boolean after, int occurrence, long hash, String frame) {
+        int number, long millis, int instance, String effect, boolean after, int occurrence, boolean followsFetch, boolean inSchedule, long hash, String frame) {
     /** The file with one point per line, in the application's directory of a run. */
     static final String FILE = "crash-points.jsonl";
 

@@ -1,5 +1,7 @@
 package io.sunder.harness.application;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.sunder.harness.files.ClusterException;
 import io.sunder.histories.history.InstanceNames;
 import java.nio.file.Files;
@@ -18,7 +20,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Numbers the {@link CrashPoint}s of an application during the schedule. A simulation reports the writes to sockets and to
+ * Numbers the {@link CrashPoint}s of an application from the start of the schedule. A simulation reports the writes to sockets and to
  * {@code SUNDER_DATA}. Otherwise, only the requests to Kafka are known. Thread-safe.
  */
 public final class CrashPointLog {
@@ -33,7 +35,8 @@ public final class CrashPointLog {
     private final boolean observed;
     private final List<CrashPoint> points = new ArrayList<>();
     private final Map<String, Integer> occurrences = new HashMap<>();
-    private BooleanSupplier ended = () -> true;
+    private final Set<String> fetched = new HashSet<>();
+private Optional<BooleanSupplier> ended = Optional.empty();
     private long startNanos;
     private long hash;
     private int armed;
@@ -44,10 +47,10 @@ public final class CrashPointLog {
         this.observed = environment.host().observe(this::add);
     }
 
-    /** Starts the numbering, which lasts until the schedule has ended. */
+    /** Starts the numbering. */
     public synchronized void begin(BooleanSupplier scheduleEnded) {
         startNanos = System.nanoTime();
-        ended = scheduleEnded;
+        ended = Optional.of(scheduleEnded);
     }
 
     /** Notes a request that a link has carried. */
@@ -61,7 +64,8 @@ public final class CrashPointLog {
     private synchronized boolean add(
             String program, String effect, boolean after, int checksum, Supplier<String> frame) {
         OptionalInt instance = InstanceNames.number(program);
-        if (ended.getAsBoolean()
+        if (effect.equals("Fetch")) { fetched.add(program); }
+if (ended.isEmpty()
                 || instance.isEmpty()
                 || points.size() == LIMIT
                 || NO_EFFECT.matcher(effect).matches()) {
@@ -76,7 +80,7 @@ public final class CrashPointLog {
                 instance.getAsInt(),
                 effect,
                 after,
-                occurrences.merge(program + after + effect, 1, Integer::sum),
+                occurrences.merge(program + after + effect, 1, Integer::sum), !after && fetched.remove(program), !ended.get().getAsBoolean(),
                 hash,
                 crashes ? frame.get() : "");
         points.add(point);

@@ -94,13 +94,13 @@ public final class CrashSweep {
         this.sequence = new PointSequence(
                 recorded.stream()
                         .filter(point -> point.millis() > CrashTrials.LEAD.toMillis() && point.millis() < lastMillis)
-                        .filter(trials::canTry)
+                        .filter(CrashPoint::inSchedule).filter(trials::canTry)
                         .toList(),
                 instance -> application.instances().get(instance - 1).name());
         Set<String> tried = sequence.all().stream().map(CrashPoint::effect).collect(Collectors.toSet());
         this.omitted = recorded.stream()
                 .filter(point -> trials.canTry(point) && !tried.contains(point.effect()))
-                .map(point -> point.effect() + " occurs only at the very start or end of the schedule")
+                .map(point -> point.effect() + " occurs only outside the schedule; raise the 'time-limit'")
                 .distinct()
                 .toList();
         this.chosen = scope == Scope.ALL ? sequence.all() : sequence.distinct();
@@ -125,7 +125,8 @@ public final class CrashSweep {
         for (int number = 1; Files.exists(scenarioFile(number)); number++) {
             FileUtils.deleteQuietly(scenarioFile(number).toFile());
         }
-        int earlier = file.latest(chosen.stream().map(trials::key).toList()).size();
+        List<TrialKey> keys = chosen.stream().map(trials::key).toList();
+int earlier = file.latest(keys).size();
         if (earlier > 0) {
             console.note(earlier + " results of an interrupted command count; delete " + directory
                     + " if the code has changed");
@@ -140,7 +141,7 @@ public final class CrashSweep {
                 new TimeBudget(TimeBudget.UNLIMITED),
                 (trial, result) -> conclude(Objects.requireNonNull(byKey.get(trial.key())), result),
                 (trial, result) -> console.print(row(Objects.requireNonNull(byKey.get(trial.key())), result)));
-        file.latest(chosen.stream().map(trials::key).toList())
+        file.latest(keys)
                 .forEach(result -> results.put(byKey.get(result.key()), result));
         if (results.size() < chosen.size()) {
             return Optional.empty();
@@ -335,12 +336,14 @@ public final class CrashSweep {
             lines.add("one example of each pair of successive effects; --crash-points=all tries all "
                     + sequence.all().size() + " points");
         }
-        if (truncated) {
+        lines.add("only the batches and the timing of this run; a fault 'pause' adds a backlog" + (trials.isSimulated() ? ", and 'stall-threads' a slow thread" : ""));
+application.services().forEach(service -> lines.add("no crash of the service " + service.name()));
+if (truncated) {
             lines.add("only the first " + CrashPointLog.LIMIT + " points of the run");
         }
         lines.add(
                 trials.isSimulated()
-                        ? "writes to sockets and to files in SUNDER_DATA; not renames, native writes or a power loss"
+                        ? "sockets, and files in SUNDER_DATA; not native or mapped writes, class initializers or a power loss"
                         : "only the requests "
                                 + chosen.stream()
                                         .map(CrashPoint::effect)

@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 
-/** The crash points of a run. Two points are of one kind if the same effect precedes them in the same program. */
+/**
+ * The crash points of a run. Two points are of one kind if the same effect precedes them in the same program. A fetch in
+ * between makes another kind, because the first record of a batch cannot stand for the later ones.
+ */
 final class PointSequence {
     private final Map<CrashPoint, String> kinds = new LinkedHashMap<>();
 
@@ -21,7 +24,7 @@ final class PointSequence {
         Map<Integer, String> current = new HashMap<>();
         for (CrashPoint point : points) {
             if (!point.after()) {
-                previous.put(point.instance(), current.getOrDefault(point.instance(), ""));
+                previous.put(point.instance(), current.getOrDefault(point.instance(), "") + (point.followsFetch() ? ", Fetch" : ""));
                 current.put(point.instance(), point.effect());
             }
             kinds.put(

@@ -1,5 +1,8 @@
 package io.sunder.harness.simulation;
 
+import java.util.Locale;
+import java.util.HashMap;
+import java.io.File;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.simulator.application.JavaCommand;
 import io.sunder.simulator.hooks.MountedFiles;
@@ -29,6 +32,9 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
     private final JavaCommand java;
     private final Map<String, String> variables;
     private final RunningProgram.EffectObserver observer;
+
+/** The effect on a file that each thread has begun. */
+private final Map<Long, String> begun = new HashMap<>();
 
     ProgramEffects(
             SimulatedProcess process,
@@ -69,14 +75,44 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
     }
 
     @Override
-    public void opening(String path, boolean mayCreate) {}
+    public void opening(String path, boolean mayCreate) {
+ if (mayCreate) { changing(Change.CREATION, path); }
+}
 
-    @Override
-    public @Nullable OpenFile opened(String path, Descriptor descriptor) {
-        return path.startsWith(variables.get("SUNDER_DATA") + "/")
-                ? new DataFile("a write to " + path.replaceFirst(".*/", "").replaceAll("\\d{2,}", "N"))
-                : null;
-    }
+@Override
+public @Nullable OpenFile opened(String path, Descriptor descriptor) {
+ changed();
+ return isData(path) ? new DataFile("a write to " + name(path)) : null;
+}
+
+@Override
+public void changing(Change change, String path) {
+ if (isData(path) && switch (change) {
+   case CREATION -> !new File(path).exists();
+   case DELETION -> new File(path).exists();
+   case REPLACEMENT -> true; }) {
+  begin("the " + change.name().toLowerCase(Locale.ROOT) + " of " + name(path), 0);
+ }
+}
+
+private void begin(String effect, int checksum) {
+ if (!SimulatedThread.current().isolation().isActive()) {
+ reach(effect, false, checksum);
+ begun.put(SimulatedThread.current().id(), effect);
+ }
+}
+
+@Override
+public void changed() {
+ SimulatedThread thread = SimulatedThread.current();
+ String effect = thread.isolation().isActive() ? null : begun.remove(thread.id());
+ if (effect != null) { reach(effect, true, 0); }
+}
+
+private boolean isData(String path) { return path.startsWith(variables.get("SUNDER_DATA") + "/"); }
+
+/** Files whose names differ only in their numbers are of one kind. */
+private static String name(String path) { return path.replaceFirst(".*/", "").replaceAll("\\d+", "N"); }
 
     /** A thread cannot stand still in a class initializer, and logging is not part of every replay. */
     private void reach(String effect, boolean after, int checksum) {
@@ -118,7 +154,7 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
 
         @Override
         public void write(long position, long length) {
-            reach(effect, false, Long.hashCode(length));
+            begin(effect, Long.hashCode(length));
         }
 
         @Override

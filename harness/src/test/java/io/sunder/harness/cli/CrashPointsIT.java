@@ -56,7 +56,7 @@ class CrashPointsIT {
     @ParameterizedTest
     @CsvSource({
         "early-commit, A crash after OffsetCommit and before a write to ledgerList loses results.",
-        "late-commit, A crash just before OffsetCommit duplicates results."
+        "late-commit, A crash after a write to ledgerList and before OffsetCommit duplicates results."
     })
     void thePlantedWindowIsNamedAndConfirmed(String bug, String window) throws IOException, InterruptedException {
         Ended ended = sweep(bug);
@@ -68,6 +68,26 @@ class CrashPointsIT {
     }
 
     @Test
+void aWindowBetweenAWriteAndARenameIsFound() throws IOException, InterruptedException {
+ assertThat(sweep("marker").output()).contains("A crash after a write to ledgerList and before the replacement of done-N duplicates results.");
+}
+
+@Test
+void aCommitInsideABatchIsFoundIfTheRunHasABacklog() throws IOException, InterruptedException {
+ LedgerScenario.simulate(folder, "commit-each", "faults: [{at: 1s, pause: instance(1), for: 1600ms}]");
+
+ assertThat(SunderProcess.run(folder, LIMIT, "replay", "latest", "--crash-points").output()).contains("loses results.");
+}
+
+@Test
+void anEffectAfterTheTimeLimitIsUndecided() throws IOException, InterruptedException {
+ Ended ended = sweep("rare-commit");
+
+ assertThat(ended.output()).contains("OffsetCommit occurs only outside the schedule");
+ assertThat(ended.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+}
+
+@Test
     void anInterruptedSweepOfAllPointsContinues() throws IOException, InterruptedException {
         simulate("idempotent");
         String[] command = {"replay", "latest", "--crash-points=all"};

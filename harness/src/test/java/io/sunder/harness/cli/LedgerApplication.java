@@ -1,5 +1,7 @@
 package io.sunder.harness.cli;
 
+import java.util.logging.StreamHandler;
+import java.util.logging.Logger;
 import java.io.IOException;
 import java.lang.ref.ReferenceQueue;
 import java.net.ServerSocket;
@@ -33,20 +35,23 @@ final class LedgerApplication {
         switch (arguments[0]) {
             case "initializer" -> SEEN.add(Waits.VALUE);
             case "database" -> new Socket("localhost", 5432).close();
-
-            case "native" -> System.loadLibrary("rdkafka");
+case "native" -> System.loadLibrary("rdkafka");
             default -> useTheJdk();
         }
         Path ledger = Path.of(System.getenv("SUNDER_DATA"), "ledgerList");
-        if (arguments[0].equals("idempotent") && Files.exists(ledger)) {
+        if (!Set.of("late-commit", "marker").contains(arguments[0]) && Files.exists(ledger)) {
             SEEN.addAll(Files.readAllLines(ledger));
         }
-        Map<String, Object> properties = Map.of(
+        if (Logger.getGlobal().getHandlers().length > 0) {
+ throw new IllegalStateException("the log handler of an earlier process has survived");
+}
+Logger.getGlobal().addHandler(new StreamHandler());
+Map<String, Object> properties = Map.of(
                 "bootstrap.servers", "localhost:19092",
                 "group.id", "ledger",
                 "auto.offset.reset", "earliest",
                 "session.timeout.ms", 6000,
-                "enable.auto.commit", false);
+                "auto.commit.interval.ms", 20_000, "enable.auto.commit", arguments[0].equals("rare-commit"));
         try (var consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("in"));
             while (true) {
@@ -55,12 +60,17 @@ final class LedgerApplication {
                     consumer.commitSync();
                 }
                 for (var record : records) {
-                    if (SEEN.add(record.value())) {
-                        Files.writeString(
-                                ledger, record.value() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-                    }
+                    Path marker = ledger.resolveSibling("done-" + record.value());
+if (SEEN.add(record.value()) && !Files.exists(marker)) {
+ Files.writeString(ledger, record.value() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+ switch (arguments[0]) {
+  case "marker" -> Files.move(Files.write(ledger.resolveSibling("draft"), new byte[0]), marker);
+  case "commit-each" -> consumer.commitSync();
+  default -> {}
+ }
+}
                 }
-                if (!records.isEmpty() && !arguments[0].equals("early-commit")) {
+                if (!records.isEmpty() && !Set.of("early-commit", "commit-each", "rare-commit").contains(arguments[0])) {
                     consumer.commitSync();
                 }
             }

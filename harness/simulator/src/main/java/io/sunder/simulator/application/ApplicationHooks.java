@@ -1,5 +1,8 @@
 package io.sunder.simulator.application;
 
+import java.util.logging.Filter;
+import java.util.logging.Handler;
+import java.util.logging.Logger;
 import io.sunder.simulator.hooks.Fiber;
 import io.sunder.simulator.hooks.Hook;
 import io.sunder.simulator.kernel.SimulatedProcess;
@@ -195,7 +198,7 @@ public final class ApplicationHooks {
     /** These would change the whole JVM. Tomcat sets the factory, which a JVM allows only once. */
     @Hook({
         "java/net/URL.setURLStreamHandlerFactory(Ljava/net/URLStreamHandlerFactory;)V",
-        "java/lang/System.setOut(Ljava/io/PrintStream;)V",
+        "java/util/TimeZone.setDefault(Ljava/util/TimeZone;)V", "java/util/Locale.setDefault(Ljava/util/Locale;)V", "java/lang/System.setOut(Ljava/io/PrintStream;)V",
         "java/lang/System.setErr(Ljava/io/PrintStream;)V"
     })
     public static void skip() {}
@@ -205,7 +208,19 @@ public final class ApplicationHooks {
         SimulatedProcess.current().setDefaultHandler(handler);
     }
 
-    /** The JVM orders methods by the addresses of their names. */
+    /** The JDK's loggers are shared. A handler must see only its own process, and a kill must lose what it has buffered. */
+@Hook("java/util/logging/Logger.addHandler(Ljava/util/logging/Handler;)V")
+public static void addHandler(Logger logger, Handler handler) {
+ logger.addHandler(handler);
+ if (logger.getClass().getClassLoader() == null) {
+  SimulatedProcess owner = SimulatedProcess.current();
+  Filter own = handler.getFilter();
+  handler.setFilter(line -> Fiber.running() instanceof SimulatedThread thread && thread.process().equals(owner) && (own == null || own.isLoggable(line)));
+  JavaProcess.onExit(owner, () -> logger.removeHandler(handler));
+ }
+}
+
+/** The JVM orders methods by the addresses of their names. */
     @Hook("java/lang/Class.getDeclaredMethods()[Ljava/lang/reflect/Method;")
     public static Method[] declaredMethods(Class<?> type) {
         return sorted(type.getDeclaredMethods());

@@ -1,5 +1,6 @@
 package io.sunder.simulator.application;
 
+import io.sunder.simulator.kernel.Simulation;
 import io.sunder.simulator.hooks.Hook;
 import io.sunder.simulator.kernel.Isolation;
 import io.sunder.simulator.kernel.SimulatedProcess;
@@ -45,7 +46,10 @@ public final class RocksDbHooks {
 
     private static Object openDatabase(List<Class<?>> parameters, Object... arguments) throws Throwable {
         Class<?> type = parameters.get(0).getClassLoader().loadClass(ROCKSDB);
-        try {
+if ((Boolean) parameters.get(0).getMethod("manualWalFlush").invoke(arguments[0])) {
+ throw Simulation.current().unsupported("RocksDB's manual_wal_flush, whose buffer would survive a kill");
+}
+try {
             Object database =
                     type.getMethod("open", parameters.toArray(Class<?>[]::new)).invoke(null, arguments);
             JavaProcess.onExit(SimulatedProcess.current(), () -> abandon(type, database));

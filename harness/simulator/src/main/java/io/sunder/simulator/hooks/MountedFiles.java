@@ -60,4 +60,15 @@ public interface MountedFiles {
     /** Follows the opening of a file, and returns null if the file is not observed. */
     @Nullable
     OpenFile opened(String path, Descriptor descriptor) throws IOException;
+
+/** What an operation other than an opening does to a name in a directory. */
+enum Change { CREATION, DELETION, 
+/** Another file is renamed or copied to the name. */
+REPLACEMENT }
+
+/** Precedes an attempt to change a directory. */
+default void changing(Change change, String path) {}
+
+/** Follows a change of a directory, a write or a change of length, unless it has thrown an exception. */
+default void changed() {}
 }
