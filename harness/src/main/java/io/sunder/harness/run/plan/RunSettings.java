@@ -1,5 +1,6 @@
 package io.sunder.harness.run.plan;
 
+import io.sunder.histories.verdict.Printable;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.fault.Capabilities;
@@ -214,20 +215,21 @@ public record RunSettings(
     public String scenarioFile() {
         boolean secrets = !scenario.withoutSecrets().equals(scenario);
         // The paths of an application are relative to the original file, so a copy must name that directory.
-        if (!secrets && scenario.workload().application().isEmpty() && textMatchesScenario()) {
-            return COMMENT.matcher(text)
-                    .replaceAll(comment -> Matcher.quoteReplacement(SecretSettings.maskedText(comment.group())));
-        }
+        if (!secrets && scenario.workload().application().isEmpty()) {
+ String masked = COMMENT.matcher(text).replaceAll(comment -> Matcher.quoteReplacement(SecretSettings.maskedText(comment.group())));
+ if (describesScenario(masked)) { return masked; }
+}
         String comments = text.lines()
                 .takeWhile(line -> line.startsWith("#"))
-                .map(line -> SecretSettings.maskedText(line) + "\n")
+                .map(line -> Printable.line(SecretSettings.maskedText(line)) + "\n")
                 .collect(Collectors.joining());
         return comments + ScenarioWriter.text(scenario);
     }
 
-    private boolean textMatchesScenario() {
+    /** Masking can change the meaning of YAML, since a {@code #} may be inside a string. The result is sealed. */
+private boolean describesScenario(String yaml) {
         try {
-            Scenario written = ScenarioFile.parse("scenario.yaml", text);
+            Scenario written = ScenarioFile.parse("scenario.yaml", yaml);
             return withNormalizedTarget(written).equals(withNormalizedTarget(scenario));
         } catch (ScenarioException e) {
             // The text may be valid only with the overrides, such as a fault on broker 5 with --brokers 5.
