@@ -49,7 +49,7 @@ class ModuleDirectionsTest {
             up: sut cluster directory fault nemesis scenario run
             trial: sut cluster simulation directory trust scenario run signature baseline runner
             shrink: sut directory trust nemesis scenario run report trial
-            crash: trace simulation application directory fault nemesis scenario run report runner trial
+            crash: trace simulation application directory trust fault nemesis scenario run report runner trial
             summary: directory signature baseline report trial
             campaign: sut docker directory nemesis scenario run baseline trial summary
             hunt: link sut cluster docker directory trust fault nemesis scenario run signature baseline report runner trial shrink summary campaign

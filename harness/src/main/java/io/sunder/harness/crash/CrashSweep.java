@@ -1,5 +1,7 @@
 package io.sunder.harness.crash;
 
+import io.sunder.harness.trial.DirectoryLock;
+import io.sunder.harness.trust.Seal;
 import io.sunder.harness.application.CrashPoint;
 import io.sunder.harness.application.CrashPointLog;
 import io.sunder.harness.console.Console;
@@ -116,7 +118,15 @@ public final class CrashSweep {
 
     /** Tries the points, confirms the windows on processes, and saves the summary. Returns empty if it was stopped. */
     public Optional<CrashPointSummary> execute(TrialRunner runner, Console console) throws InterruptedException {
-        ResultFile file = new ResultFile(directory);
+        if (Files.isSymbolicLink(directory)) {
+ throw new UsageException(directory + " is a link; remove it");
+}
+DirectoryLock lock = DirectoryLock.acquire(directory);
+try (lock) { return sweep(runner, console); }
+}
+
+private Optional<CrashPointSummary> sweep(TrialRunner runner, Console console) throws InterruptedException {
+ResultFile file = new ResultFile(directory);
         Path saved = CrashPointSummary.file(run.directory());
         if (RunException.wrapIo(saved + " cannot be deleted", () -> Files.deleteIfExists(saved))) {
             file.clear();
@@ -326,7 +336,7 @@ int earlier = file.latest(keys).size();
     }
 
     private static void write(Path file, CrashTrials trials, CrashPoint point) {
-        RunDirectory.write(file, ScenarioWriter.text(trials.scenario(point).withoutSecrets()));
+        Seal.ofThisUser().write(file, ScenarioWriter.text(trials.scenario(point).withoutSecrets()));
     }
 
     private List<String> coverage() {

@@ -36,7 +36,7 @@ public final class Seal {
     private static final String KEY = "seal.key";
     private static final String ALGORITHM = "HmacSHA256";
     private static final int KEY_BYTES = 32;
-    private static final int MAX_SEALS = 8;
+    private static final int MAX_SEALS = 60;
     private static final int MAX_SEAL_FILE_BYTES = 4096;
 
     private final Supplier<Path> keyDirectory;

@@ -1,5 +1,7 @@
 package io.sunder.harness.trust;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import io.sunder.harness.report.CrashPointSummary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -55,4 +57,12 @@ class SealTest {
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
         assertFalse(user("me", "/project").isOwn(file, TEXT));
     }
+
+@Test
+void theScenarioOfACrashWindowNeedsASeal(@TempDir Path run) throws IOException {
+ Path directory = Files.createDirectory(run.resolve(CrashPointSummary.DIRECTORY));
+
+ assertThat(TrustPolicy.isResult(Files.createFile(directory.resolve("window-1.yaml")))).isTrue();
+ assertThat(TrustPolicy.isResult(Files.createFile(directory.resolve("mine.yaml")))).isFalse();
+}
 }
