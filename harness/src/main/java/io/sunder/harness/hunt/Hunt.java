@@ -132,7 +132,7 @@ public final class Hunt implements AutoCloseable {
         earlierSeconds = state.seconds();
         findings = new LinkedHashMap<>(state.findings());
         List<TrialResult> earlier = directory.results().latest();
-        unfinished = new UnfinishedWork(earlier);
+        unfinished = new UnfinishedWork(earlier, directory.runs());
         // A killed hunt may not have saved its latest numbers. Reusing one would replace that episode's result.
         episodes = earlier.stream()
                 .mapToInt(result ->

@@ -1,5 +1,6 @@
 package io.sunder.harness.hunt;
 
+import io.sunder.harness.trial.RunStore;
 import io.sunder.harness.directory.RunDirectory;
 import io.sunder.harness.directory.RunException;
 import io.sunder.harness.trial.TrialResult;
@@ -24,14 +25,14 @@ final class UnfinishedWork {
     private final Queue<Long> reruns;
     private final Queue<TrialResult> findings;
 
-    UnfinishedWork(List<TrialResult> earlier) {
+    UnfinishedWork(List<TrialResult> earlier, RunStore store) {
         failed = earlier.stream()
                 .filter(result -> !result.hasVerdict())
                 .map(result -> result.key().seed())
                 .collect(Collectors.toUnmodifiableSet());
         reruns = new ConcurrentLinkedQueue<>(failed.stream().sorted().toList());
         findings = new ConcurrentLinkedQueue<>(earlier.stream()
-                .filter(result -> marker(result).filter(Files::exists).isPresent())
+                .filter(UnfinishedWork::isMarked).map(store::adopt).filter(UnfinishedWork::isMarked)
                 .toList());
     }
 
@@ -61,7 +62,9 @@ final class UnfinishedWork {
                 .ifPresent(file -> RunException.wrapIo(file + " cannot be deleted", () -> Files.deleteIfExists(file)));
     }
 
-    private static Optional<Path> marker(TrialResult result) {
+    private static boolean isMarked(TrialResult result) { return marker(result).filter(Files::exists).isPresent(); }
+
+private static Optional<Path> marker(TrialResult result) {
         return result.directory().map(run -> run.path().resolve(MARKER));
     }
 }

@@ -77,9 +77,7 @@ public final class RunStore {
      * @return the result with its new directory, or with none if the run is not in this store
      */
     public TrialResult copy(TrialResult result, RunStore destination) throws IOException {
-        Optional<Path> found = locate(result)
-                .map(Path::normalize)
-                .filter(run -> run.startsWith(root) && isRun(run) && Files.isDirectory(run));
+        Optional<Path> found = existing(result);
         if (found.isEmpty()) {
             return result.withRunPath("");
         }
@@ -113,7 +111,25 @@ public final class RunStore {
         }
     }
 
-    private Optional<Path> locate(TrialResult result) {
+    /**
+ * Prepares the run of a saved result for changes. The store may have been downloaded, so this deletes the run's links.
+ *
+ * @return the result with its directory in this store, or with none if it is not there
+ */
+public TrialResult adopt(TrialResult result) {
+ Optional<Path> run = existing(result);
+ run.ifPresent(path -> RunException.wrapIo(path + " cannot be changed", () -> {
+  try (Stream<Path> links = Files.find(path, Integer.MAX_VALUE, (any, file) -> file.isSymbolicLink())) {
+   for (Path link : links.toList()) { Files.delete(link); }
+  }
+ }));
+ return result.withRunPath(run.map(Path::toString).orElse(""));
+}
+
+/** Follows no link. */
+private Optional<Path> existing(TrialResult result) { return locate(result).filter(run -> runs().contains(run)); }
+
+private Optional<Path> locate(TrialResult result) {
         return Optional.of(Path.of(result.runPath()))
                 .filter(run -> run.getNameCount() >= 2)
                 .map(run -> root.resolve(run.subpath(run.getNameCount() - 2, run.getNameCount())));
