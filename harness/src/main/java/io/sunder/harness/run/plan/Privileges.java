@@ -66,16 +66,15 @@ public final class Privileges {
 
     /** The environment and the directory decide what a command runs, and the application gets the input files. */
     private void addApplication(Application application) {
-
-        application.commands().forEach((key, command) -> add(Kind.COMMAND, "application, " + key, command));
+application.commands().forEach((key, command) -> add(Kind.COMMAND, "application, " + key, command));
         application
                 .launches()
                 .forEach(launch -> launch.image().ifPresent(image -> add(Kind.IMAGE, "application", image)));
         add(Kind.PROGRAM, "application, directory", application.directory().toString());
         application
                 .environments()
-                .forEach(variables -> new TreeMap<>(SecretSettings.masked(variables))
-                        .forEach((name, value) -> add(Kind.SETTING, "application, env", name + "=" + value)));
+                .forEach(variables -> new TreeMap<>(variables)
+                        .forEach((name, value) -> found.add(Privilege.ofSetting("application, env", name, value))));
         application.bootstrap().ifPresent(address -> add(Kind.SETTING, "application, bootstrap", address));
         for (Application.Service service : application.services()) {
             service.address()
