@@ -16,7 +16,11 @@ import java.util.regex.Matcher;
 /** Finds the changes of replicas and the important lines in server logs. Not thread-safe. */
 final class LogParser {
     private static final int MAX_LINE_CHARS = 400;
-    private static final int MAX_WARNINGS = 5_000;
+    
+/** Some patterns take cubic time, and an imported log may have any line. */
+private static final int MAX_MATCHED_CHARS = 2_000;
+
+private static final int MAX_WARNINGS = 5_000;
     private static final int WARNING_PREFIX_CHARS = 100;
 
     private final LogPatterns patterns;
@@ -40,8 +44,8 @@ final class LogParser {
         String text = line.substring(Math.min(textStart, line.length()));
         long nanos = TimeUnit.MILLISECONDS.toNanos(ms);
         boolean kept = reportReplicaEvent(node, line, nanos)
-                || reportReplacement(node, rawLine, nanos)
-                || reportAppliedState(node, rawLine, nanos)
+                || reportReplacement(node, head(rawLine, MAX_MATCHED_CHARS), nanos)
+                || reportAppliedState(node, head(rawLine, MAX_MATCHED_CHARS), nanos)
                 || isImportant(line)
                 || (seenWarnings.size() < MAX_WARNINGS
                         && patterns.warning().matcher(line).find()
