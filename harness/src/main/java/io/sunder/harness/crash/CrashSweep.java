@@ -347,6 +347,9 @@ int earlier = file.latest(keys).size();
                     + sequence.all().size() + " points");
         }
         lines.add("only the batches and the timing of this run; a fault 'pause' adds a backlog" + (trials.isSimulated() ? ", and 'stall-threads' a slow thread" : ""));
+if (chosen.stream().noneMatch(point -> point.effect().endsWith("OffsetCommit"))) {
+ lines.add("no commit of offsets, because the schedule had none");
+}
 application.services().forEach(service -> lines.add("no crash of the service " + service.name()));
 if (truncated) {
             lines.add("only the first " + CrashPointLog.LIMIT + " points of the run");

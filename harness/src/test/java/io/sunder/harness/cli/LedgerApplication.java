@@ -51,7 +51,7 @@ Map<String, Object> properties = Map.of(
                 "group.id", "ledger",
                 "auto.offset.reset", "earliest",
                 "session.timeout.ms", 6000,
-                "auto.commit.interval.ms", 20_000, "enable.auto.commit", arguments[0].equals("rare-commit"));
+                "auto.commit.interval.ms", 8_000, "enable.auto.commit", arguments[0].equals("rare-commit"));
         try (var consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("in"));
             while (true) {
