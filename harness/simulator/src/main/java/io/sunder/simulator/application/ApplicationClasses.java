@@ -128,9 +128,8 @@ public final class ApplicationClasses extends URLClassLoader {
                 || NATIVE_PACKAGES.stream().anyMatch(name::startsWith);
     }
 
-    /** The JVM calls a class loader from native code, where a thread cannot wait for the lock of one that is held. */
     private boolean isPreempted(String name) {
-        return (owned.test(name) || PREEMPTED.matcher(name).matches()) && !name.endsWith("ClassLoader");
+        return owned.test(name) || PREEMPTED.matcher(name).matches();
     }
 
     private static final class Rewriter implements ClassFileTransformer {
