@@ -7,7 +7,6 @@ import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.cluster.ConnectionTable;
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
-import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.cluster.FailedLogDirs;
 import io.sunder.harness.cluster.NodeClock;
 import io.sunder.harness.cluster.NodeFiles;

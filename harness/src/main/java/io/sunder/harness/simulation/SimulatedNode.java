@@ -3,7 +3,6 @@ package io.sunder.harness.simulation;
 import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterSpec;
-import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.cluster.FailedLogDirs;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.NodeJar;

@@ -5,7 +5,6 @@ import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.Credentials;
-import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.cluster.Incarnation;
 import io.sunder.harness.cluster.LoopbackAddresses;
 import io.sunder.harness.cluster.MeshCheck;

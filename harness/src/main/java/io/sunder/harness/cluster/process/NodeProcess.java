@@ -3,7 +3,6 @@ package io.sunder.harness.cluster.process;
 import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.CommandOutput;
-import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.cluster.NodeClock;
 import io.sunder.harness.cluster.NodeFiles;
