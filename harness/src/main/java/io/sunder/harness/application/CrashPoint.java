@@ -21,7 +21,16 @@ import java.util.List;
  * @param frame the application's stack frame; empty except at the point of a simulated crash
  */
 public record CrashPoint(
-        int number, long millis, int instance, String effect, boolean after, int occurrence, boolean followsFetch, boolean inSchedule, long hash, String frame) {
+        int number,
+        long millis,
+        int instance,
+        String effect,
+        boolean after,
+        int occurrence,
+        boolean followsFetch,
+        boolean inSchedule,
+        long hash,
+        String frame) {
     /** The file with one point per line, in the application's directory of a run. */
     static final String FILE = "crash-points.jsonl";
 

@@ -1,18 +1,18 @@
 package io.sunder.harness.application;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.sunder.harness.files.ClusterException;
 import io.sunder.histories.history.InstanceNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -36,7 +36,7 @@ public final class CrashPointLog {
     private final List<CrashPoint> points = new ArrayList<>();
     private final Map<String, Integer> occurrences = new HashMap<>();
     private final Set<String> fetched = new HashSet<>();
-private Optional<BooleanSupplier> ended = Optional.empty();
+    private Optional<BooleanSupplier> ended = Optional.empty();
     private long startNanos;
     private long hash;
     private int armed;
@@ -64,8 +64,10 @@ private Optional<BooleanSupplier> ended = Optional.empty();
     private synchronized boolean add(
             String program, String effect, boolean after, int checksum, Supplier<String> frame) {
         OptionalInt instance = InstanceNames.number(program);
-        if (effect.equals("Fetch")) { fetched.add(program); }
-if (ended.isEmpty()
+        if (effect.equals("Fetch")) {
+            fetched.add(program);
+        }
+        if (ended.isEmpty()
                 || instance.isEmpty()
                 || points.size() == LIMIT
                 || NO_EFFECT.matcher(effect).matches()) {
@@ -80,7 +82,9 @@ if (ended.isEmpty()
                 instance.getAsInt(),
                 effect,
                 after,
-                occurrences.merge(program + after + effect, 1, Integer::sum), !after && fetched.remove(program), !ended.get().getAsBoolean(),
+                occurrences.merge(program + after + effect, 1, Integer::sum),
+                !after && fetched.remove(program),
+                !ended.get().getAsBoolean(),
                 hash,
                 crashes ? frame.get() : "");
         points.add(point);

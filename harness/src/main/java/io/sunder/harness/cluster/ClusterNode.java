@@ -399,7 +399,9 @@ public abstract class ClusterNode {
         }
     }
 
-/** A modification of the data directory of a stopped node, which returns a description of the result. */
-@FunctionalInterface
-public interface DataChange<T> { T apply(Path data) throws IOException; }
+    /** A modification of the data directory of a stopped node, which returns a description of the result. */
+    @FunctionalInterface
+    public interface DataChange<T> {
+        T apply(Path data) throws IOException;
+    }
 }

@@ -1,7 +1,5 @@
 package io.sunder.harness.crash;
 
-import io.sunder.harness.trial.DirectoryLock;
-import io.sunder.harness.trust.Seal;
 import io.sunder.harness.application.CrashPoint;
 import io.sunder.harness.application.CrashPointLog;
 import io.sunder.harness.console.Console;
@@ -16,6 +14,7 @@ import io.sunder.harness.runner.ReportFile;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.simulation.SimulatedApplication;
+import io.sunder.harness.trial.DirectoryLock;
 import io.sunder.harness.trial.ResultFile;
 import io.sunder.harness.trial.RunStore;
 import io.sunder.harness.trial.SavedRun;
@@ -25,6 +24,7 @@ import io.sunder.harness.trial.TrialResult;
 import io.sunder.harness.trial.TrialResult.Status;
 import io.sunder.harness.trial.TrialRunner;
 import io.sunder.harness.trial.UsageException;
+import io.sunder.harness.trust.Seal;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.application.Application;
 import java.nio.file.Files;
@@ -96,7 +96,8 @@ public final class CrashSweep {
         this.sequence = new PointSequence(
                 recorded.stream()
                         .filter(point -> point.millis() > CrashTrials.LEAD.toMillis() && point.millis() < lastMillis)
-                        .filter(CrashPoint::inSchedule).filter(trials::canTry)
+                        .filter(CrashPoint::inSchedule)
+                        .filter(trials::canTry)
                         .toList(),
                 instance -> application.instances().get(instance - 1).name());
         Set<String> tried = sequence.all().stream().map(CrashPoint::effect).collect(Collectors.toSet());
@@ -119,14 +120,16 @@ public final class CrashSweep {
     /** Tries the points, confirms the windows on processes, and saves the summary. Returns empty if it was stopped. */
     public Optional<CrashPointSummary> execute(TrialRunner runner, Console console) throws InterruptedException {
         if (Files.isSymbolicLink(directory)) {
- throw new UsageException(directory + " is a link; remove it");
-}
-DirectoryLock lock = DirectoryLock.acquire(directory);
-try (lock) { return sweep(runner, console); }
-}
+            throw new UsageException(directory + " is a link; remove it");
+        }
+        DirectoryLock lock = DirectoryLock.acquire(directory);
+        try (lock) {
+            return sweep(runner, console);
+        }
+    }
 
-private Optional<CrashPointSummary> sweep(TrialRunner runner, Console console) throws InterruptedException {
-ResultFile file = new ResultFile(directory);
+    private Optional<CrashPointSummary> sweep(TrialRunner runner, Console console) throws InterruptedException {
+        ResultFile file = new ResultFile(directory);
         Path saved = CrashPointSummary.file(run.directory());
         if (RunException.wrapIo(saved + " cannot be deleted", () -> Files.deleteIfExists(saved))) {
             file.clear();
@@ -136,7 +139,7 @@ ResultFile file = new ResultFile(directory);
             FileUtils.deleteQuietly(scenarioFile(number).toFile());
         }
         List<TrialKey> keys = chosen.stream().map(trials::key).toList();
-int earlier = file.latest(keys).size();
+        int earlier = file.latest(keys).size();
         if (earlier > 0) {
             console.note(earlier + " results of an interrupted command count; delete " + directory
                     + " if the code has changed");
@@ -151,8 +154,7 @@ int earlier = file.latest(keys).size();
                 new TimeBudget(TimeBudget.UNLIMITED),
                 (trial, result) -> conclude(Objects.requireNonNull(byKey.get(trial.key())), result),
                 (trial, result) -> console.print(row(Objects.requireNonNull(byKey.get(trial.key())), result)));
-        file.latest(keys)
-                .forEach(result -> results.put(byKey.get(result.key()), result));
+        file.latest(keys).forEach(result -> results.put(byKey.get(result.key()), result));
         if (results.size() < chosen.size()) {
             return Optional.empty();
         }
@@ -346,12 +348,13 @@ int earlier = file.latest(keys).size();
             lines.add("one example of each pair of successive effects; --crash-points=all tries all "
                     + sequence.all().size() + " points");
         }
-        lines.add("only the batches and the timing of this run; a fault 'pause' adds a backlog" + (trials.isSimulated() ? ", and 'stall-threads' a slow thread" : ""));
-if (chosen.stream().noneMatch(point -> point.effect().endsWith("OffsetCommit"))) {
- lines.add("no commit of offsets, because the schedule had none");
-}
-application.services().forEach(service -> lines.add("no crash of the service " + service.name()));
-if (truncated) {
+        lines.add("only the batches and the timing of this run; a fault 'pause' adds a backlog"
+                + (trials.isSimulated() ? ", and 'stall-threads' a slow thread" : ""));
+        if (chosen.stream().noneMatch(point -> point.effect().endsWith("OffsetCommit"))) {
+            lines.add("no commit of offsets, because the schedule had none");
+        }
+        application.services().forEach(service -> lines.add("no crash of the service " + service.name()));
+        if (truncated) {
             lines.add("only the first " + CrashPointLog.LIMIT + " points of the run");
         }
         lines.add(

@@ -24,7 +24,9 @@ final class PointSequence {
         Map<Integer, String> current = new HashMap<>();
         for (CrashPoint point : points) {
             if (!point.after()) {
-                previous.put(point.instance(), current.getOrDefault(point.instance(), "") + (point.followsFetch() ? ", Fetch" : ""));
+                previous.put(
+                        point.instance(),
+                        current.getOrDefault(point.instance(), "") + (point.followsFetch() ? ", Fetch" : ""));
                 current.put(point.instance(), point.effect());
             }
             kinds.put(

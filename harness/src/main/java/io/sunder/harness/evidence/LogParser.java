@@ -16,11 +16,11 @@ import java.util.regex.Matcher;
 /** Finds the changes of replicas and the important lines in server logs. Not thread-safe. */
 final class LogParser {
     private static final int MAX_LINE_CHARS = 400;
-    
-/** Some patterns take cubic time, and an imported log may have any line. */
-private static final int MAX_MATCHED_CHARS = 2_000;
 
-private static final int MAX_WARNINGS = 5_000;
+    /** Some patterns take cubic time, and an imported log may have any line. */
+    private static final int MAX_MATCHED_CHARS = 2_000;
+
+    private static final int MAX_WARNINGS = 5_000;
     private static final int WARNING_PREFIX_CHARS = 100;
 
     private final LogPatterns patterns;

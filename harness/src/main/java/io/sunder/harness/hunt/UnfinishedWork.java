@@ -1,8 +1,8 @@
 package io.sunder.harness.hunt;
 
-import io.sunder.harness.trial.RunStore;
 import io.sunder.harness.directory.RunDirectory;
 import io.sunder.harness.directory.RunException;
+import io.sunder.harness.trial.RunStore;
 import io.sunder.harness.trial.TrialResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,9 @@ final class UnfinishedWork {
                 .collect(Collectors.toUnmodifiableSet());
         reruns = new ConcurrentLinkedQueue<>(failed.stream().sorted().toList());
         findings = new ConcurrentLinkedQueue<>(earlier.stream()
-                .filter(UnfinishedWork::isMarked).map(store::adopt).filter(UnfinishedWork::isMarked)
+                .filter(UnfinishedWork::isMarked)
+                .map(store::adopt)
+                .filter(UnfinishedWork::isMarked)
                 .toList());
     }
 
@@ -62,9 +64,11 @@ final class UnfinishedWork {
                 .ifPresent(file -> RunException.wrapIo(file + " cannot be deleted", () -> Files.deleteIfExists(file)));
     }
 
-    private static boolean isMarked(TrialResult result) { return marker(result).filter(Files::exists).isPresent(); }
+    private static boolean isMarked(TrialResult result) {
+        return marker(result).filter(Files::exists).isPresent();
+    }
 
-private static Optional<Path> marker(TrialResult result) {
+    private static Optional<Path> marker(TrialResult result) {
         return result.directory().map(run -> run.path().resolve(MARKER));
     }
 }

@@ -1,8 +1,5 @@
 package io.sunder.harness.simulation;
 
-import java.util.Locale;
-import java.util.HashMap;
-import java.io.File;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.simulator.application.JavaCommand;
 import io.sunder.simulator.hooks.MountedFiles;
@@ -11,11 +8,14 @@ import io.sunder.simulator.kernel.SimulatedProcess;
 import io.sunder.simulator.kernel.SimulatedThread;
 import io.sunder.simulator.kernel.SocketObserver;
 import io.sunder.simulator.net.SimulatedNetwork;
+import java.io.File;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,8 +33,8 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
     private final Map<String, String> variables;
     private final RunningProgram.EffectObserver observer;
 
-/** The effect on a file that each thread has begun. */
-private final Map<Long, String> begun = new HashMap<>();
+    /** The effect on a file that each thread has begun. */
+    private final Map<Long, String> begun = new HashMap<>();
 
     ProgramEffects(
             SimulatedProcess process,
@@ -76,43 +76,53 @@ private final Map<Long, String> begun = new HashMap<>();
 
     @Override
     public void opening(String path, boolean mayCreate) {
- if (mayCreate) { changing(Change.CREATION, path); }
-}
+        if (mayCreate) {
+            changing(Change.CREATION, path);
+        }
+    }
 
-@Override
-public @Nullable OpenFile opened(String path, Descriptor descriptor) {
- changed();
- return isData(path) ? new DataFile("a write to " + name(path)) : null;
-}
+    @Override
+    public @Nullable OpenFile opened(String path, Descriptor descriptor) {
+        changed();
+        return isData(path) ? new DataFile("a write to " + name(path)) : null;
+    }
 
-@Override
-public void changing(Change change, String path) {
- if (isData(path) && switch (change) {
-   case CREATION -> !new File(path).exists();
-   case DELETION -> new File(path).exists();
-   case REPLACEMENT -> true; }) {
-  begin("the " + change.name().toLowerCase(Locale.ROOT) + " of " + name(path), 0);
- }
-}
+    @Override
+    public void changing(Change change, String path) {
+        if (isData(path)
+                && switch (change) {
+                    case CREATION -> !new File(path).exists();
+                    case DELETION -> new File(path).exists();
+                    case REPLACEMENT -> true;
+                }) {
+            begin("the " + change.name().toLowerCase(Locale.ROOT) + " of " + name(path), 0);
+        }
+    }
 
-private void begin(String effect, int checksum) {
- if (!SimulatedThread.current().isolation().isActive()) {
- reach(effect, false, checksum);
- begun.put(SimulatedThread.current().id(), effect);
- }
-}
+    private void begin(String effect, int checksum) {
+        if (!SimulatedThread.current().isolation().isActive()) {
+            reach(effect, false, checksum);
+            begun.put(SimulatedThread.current().id(), effect);
+        }
+    }
 
-@Override
-public void changed() {
- SimulatedThread thread = SimulatedThread.current();
- String effect = thread.isolation().isActive() ? null : begun.remove(thread.id());
- if (effect != null) { reach(effect, true, 0); }
-}
+    @Override
+    public void changed() {
+        SimulatedThread thread = SimulatedThread.current();
+        String effect = thread.isolation().isActive() ? null : begun.remove(thread.id());
+        if (effect != null) {
+            reach(effect, true, 0);
+        }
+    }
 
-private boolean isData(String path) { return path.startsWith(variables.get("SUNDER_DATA") + "/"); }
+    private boolean isData(String path) {
+        return path.startsWith(variables.get("SUNDER_DATA") + "/");
+    }
 
-/** Files whose names differ only in their numbers are of one kind. */
-private static String name(String path) { return path.replaceFirst(".*/", "").replaceAll("\\d+", "N"); }
+    /** Files whose names differ only in their numbers are of one kind. */
+    private static String name(String path) {
+        return path.replaceFirst(".*/", "").replaceAll("\\d+", "N");
+    }
 
     /** A thread cannot stand still in a class initializer, and logging is not part of every replay. */
     private void reach(String effect, boolean after, int checksum) {

@@ -112,24 +112,28 @@ public final class RunStore {
     }
 
     /**
- * Prepares the run of a saved result for changes. The store may have been downloaded, so this deletes the run's links.
- *
- * @return the result with its directory in this store, or with none if it is not there
- */
-public TrialResult adopt(TrialResult result) {
- Optional<Path> run = existing(result);
- run.ifPresent(path -> RunException.wrapIo(path + " cannot be changed", () -> {
-  try (Stream<Path> links = Files.find(path, Integer.MAX_VALUE, (any, file) -> file.isSymbolicLink())) {
-   for (Path link : links.toList()) { Files.delete(link); }
-  }
- }));
- return result.withRunPath(run.map(Path::toString).orElse(""));
-}
+     * Prepares the run of a saved result for changes. The store may have been downloaded, so this deletes the run's links.
+     *
+     * @return the result with its directory in this store, or with none if it is not there
+     */
+    public TrialResult adopt(TrialResult result) {
+        Optional<Path> run = existing(result);
+        run.ifPresent(path -> RunException.wrapIo(path + " cannot be changed", () -> {
+            try (Stream<Path> links = Files.find(path, Integer.MAX_VALUE, (any, file) -> file.isSymbolicLink())) {
+                for (Path link : links.toList()) {
+                    Files.delete(link);
+                }
+            }
+        }));
+        return result.withRunPath(run.map(Path::toString).orElse(""));
+    }
 
-/** Follows no link. */
-private Optional<Path> existing(TrialResult result) { return locate(result).filter(run -> runs().contains(run)); }
+    /** Follows no link. */
+    private Optional<Path> existing(TrialResult result) {
+        return locate(result).filter(run -> runs().contains(run));
+    }
 
-private Optional<Path> locate(TrialResult result) {
+    private Optional<Path> locate(TrialResult result) {
         return Optional.of(Path.of(result.runPath()))
                 .filter(run -> run.getNameCount() >= 2)
                 .map(run -> root.resolve(run.subpath(run.getNameCount() - 2, run.getNameCount())));

@@ -35,14 +35,22 @@ public record Privilege(Kind kind, String origin, String detail) {
 
     /** Returns the privileges of Kafka settings, with secrets masked. */
     public static List<Privilege> ofSettings(String origin, Map<String, String> settings) {
-        return new TreeMap<>(settings).entrySet().stream().filter(one -> !InertSettings.isInert(one.getKey(), one.getValue())).map(one -> ofSetting(origin, one.getKey(), one.getValue())).toList();
-}
+        return new TreeMap<>(settings)
+                .entrySet().stream()
+                        .filter(one -> !InertSettings.isInert(one.getKey(), one.getValue()))
+                        .map(one -> ofSetting(origin, one.getKey(), one.getValue()))
+                        .toList();
+    }
 
-/** Returns the privilege of a setting or variable. What looks like a secret may be code, so its masking is pointed out. */
-public static Privilege ofSetting(String origin, String name, String value) {
- String shown = SecretSettings.masked(Map.of(name, value)).get(name);
- return new Privilege(Kind.SETTING, origin, name + "=" + shown + (value.equals(shown) ? "" : " (the hidden part may be code; read it in the file)"));
-}
+    /** Returns the privilege of a setting or variable. What looks like a secret may be code, so its masking is pointed out. */
+    public static Privilege ofSetting(String origin, String name, String value) {
+        String shown = SecretSettings.masked(Map.of(name, value)).get(name);
+        return new Privilege(
+                Kind.SETTING,
+                origin,
+                name + "=" + shown
+                        + (value.equals(shown) ? "" : " (the hidden part may be code; read it in the file)"));
+    }
 
     /** Returns the privilege of a target, unless it is a release. Opens no file. */
     public static Optional<Privilege> ofTarget(String origin, String target) {

@@ -81,7 +81,8 @@ public record TrustPolicy(Seal seal, boolean trusted, Consumer<String> notices) 
     private static boolean isAmongResults(Path file) {
         String name = String.valueOf(file.getFileName());
         String directory = String.valueOf(file.normalize().resolveSibling("").getFileName());
-        return RunDirectory.isName(directory) || (directory + "/" + name).startsWith("crash-points/window-")
+        return RunDirectory.isName(directory)
+                || (directory + "/" + name).startsWith("crash-points/window-")
                 || Stream.concat(
                                 RUN_FILES.stream(),
                                 GENERATED.contains(name) ? OTHER_RESULT_FILES.stream() : Stream.empty())

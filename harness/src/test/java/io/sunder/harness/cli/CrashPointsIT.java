@@ -68,26 +68,30 @@ class CrashPointsIT {
     }
 
     @Test
-void aWindowBetweenAWriteAndARenameIsFound() throws IOException, InterruptedException {
- assertThat(sweep("marker").output()).contains("A crash after a write to ledgerList and before the replacement of done-N duplicates results.");
-}
+    void aWindowBetweenAWriteAndARenameIsFound() throws IOException, InterruptedException {
+        assertThat(sweep("marker").output())
+                .contains(
+                        "A crash after a write to ledgerList and before the replacement of done-N duplicates results.");
+    }
 
-@Test
-void aCommitInsideABatchIsFoundIfTheRunHasABacklog() throws IOException, InterruptedException {
- LedgerScenario.simulate(folder, "commit-each", "faults: [{at: 1s, pause: instance(1), for: 1600ms}]");
+    @Test
+    void aCommitInsideABatchIsFoundIfTheRunHasABacklog() throws IOException, InterruptedException {
+        LedgerScenario.simulate(folder, "commit-each", "faults: [{at: 1s, pause: instance(1), for: 1600ms}]");
 
- assertThat(SunderProcess.run(folder, LIMIT, "replay", "latest", "--crash-points").output()).contains("loses results.");
-}
+        assertThat(SunderProcess.run(folder, LIMIT, "replay", "latest", "--crash-points")
+                        .output())
+                .contains("loses results.");
+    }
 
-@Test
-void anEffectAfterTheTimeLimitIsUndecided() throws IOException, InterruptedException {
- Ended ended = sweep("rare-commit");
+    @Test
+    void anEffectAfterTheTimeLimitIsUndecided() throws IOException, InterruptedException {
+        Ended ended = sweep("rare-commit");
 
- assertThat(ended.output()).contains("OffsetCommit occurs only outside the schedule");
- assertThat(ended.exitCode()).isEqualTo(ExitCode.UNKNOWN);
-}
+        assertThat(ended.output()).contains("OffsetCommit occurs only outside the schedule");
+        assertThat(ended.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+    }
 
-@Test
+    @Test
     void anInterruptedSweepOfAllPointsContinues() throws IOException, InterruptedException {
         simulate("idempotent");
         String[] command = {"replay", "latest", "--crash-points=all"};

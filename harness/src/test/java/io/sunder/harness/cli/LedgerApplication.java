@@ -1,7 +1,5 @@
 package io.sunder.harness.cli;
 
-import java.util.logging.StreamHandler;
-import java.util.logging.Logger;
 import java.io.IOException;
 import java.lang.ref.ReferenceQueue;
 import java.net.ServerSocket;
@@ -17,6 +15,8 @@ import java.util.Set;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.concurrent.CompletableFuture;
+import java.util.logging.Logger;
+import java.util.logging.StreamHandler;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
@@ -35,7 +35,7 @@ final class LedgerApplication {
         switch (arguments[0]) {
             case "initializer" -> SEEN.add(Waits.VALUE);
             case "database" -> new Socket("localhost", 5432).close();
-case "native" -> System.loadLibrary("rdkafka");
+            case "native" -> System.loadLibrary("rdkafka");
             default -> useTheJdk();
         }
         Path ledger = Path.of(System.getenv("SUNDER_DATA"), "ledgerList");
@@ -43,15 +43,22 @@ case "native" -> System.loadLibrary("rdkafka");
             SEEN.addAll(Files.readAllLines(ledger));
         }
         if (Logger.getGlobal().getHandlers().length > 0) {
- throw new IllegalStateException("the log handler of an earlier process has survived");
-}
-Logger.getGlobal().addHandler(new StreamHandler());
-Map<String, Object> properties = Map.of(
-                "bootstrap.servers", "localhost:19092",
-                "group.id", "ledger",
-                "auto.offset.reset", "earliest",
-                "session.timeout.ms", 6000,
-                "auto.commit.interval.ms", 8_000, "enable.auto.commit", arguments[0].equals("rare-commit"));
+            throw new IllegalStateException("the log handler of an earlier process has survived");
+        }
+        Logger.getGlobal().addHandler(new StreamHandler());
+        Map<String, Object> properties = Map.of(
+                "bootstrap.servers",
+                "localhost:19092",
+                "group.id",
+                "ledger",
+                "auto.offset.reset",
+                "earliest",
+                "session.timeout.ms",
+                6000,
+                "auto.commit.interval.ms",
+                8_000,
+                "enable.auto.commit",
+                arguments[0].equals("rare-commit"));
         try (var consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("in"));
             while (true) {
@@ -61,16 +68,19 @@ Map<String, Object> properties = Map.of(
                 }
                 for (var record : records) {
                     Path marker = ledger.resolveSibling("done-" + record.value());
-if (SEEN.add(record.value()) && !Files.exists(marker)) {
- Files.writeString(ledger, record.value() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
- switch (arguments[0]) {
-  case "marker" -> Files.move(Files.write(ledger.resolveSibling("draft"), new byte[0]), marker);
-  case "commit-each" -> consumer.commitSync();
-  default -> {}
- }
-}
+                    if (SEEN.add(record.value()) && !Files.exists(marker)) {
+                        Files.writeString(
+                                ledger, record.value() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                        switch (arguments[0]) {
+                            case "marker" ->
+                                Files.move(Files.write(ledger.resolveSibling("draft"), new byte[0]), marker);
+                            case "commit-each" -> consumer.commitSync();
+                            default -> {}
+                        }
+                    }
                 }
-                if (!records.isEmpty() && !Set.of("early-commit", "commit-each", "rare-commit").contains(arguments[0])) {
+                if (!records.isEmpty()
+                        && !Set.of("early-commit", "commit-each", "rare-commit").contains(arguments[0])) {
                     consumer.commitSync();
                 }
             }

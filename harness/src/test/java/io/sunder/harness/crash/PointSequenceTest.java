@@ -16,11 +16,21 @@ class PointSequenceTest {
     /** Each effect is written as its instance and its name, such as {@code 1Produce}. */
     private PointSequence sequence(String effects, IntFunction<String> programs) {
         boolean fetched = false;
-for (String effect : effects.split(" ", -1)) {
- for (boolean after : effect.equals("Fetch") ? List.<Boolean>of() : List.of(false, true)) {
-  points.add(new CrashPoint(points.size() + 1, 9, effect.charAt(0) - '0', effect.substring(1), after, 1, fetched && !after, true, 0, ""));
- }
- fetched = effect.equals("Fetch");
+        for (String effect : effects.split(" ", -1)) {
+            for (boolean after : effect.equals("Fetch") ? List.<Boolean>of() : List.of(false, true)) {
+                points.add(new CrashPoint(
+                        points.size() + 1,
+                        9,
+                        effect.charAt(0) - '0',
+                        effect.substring(1),
+                        after,
+                        1,
+                        fetched && !after,
+                        true,
+                        0,
+                        ""));
+            }
+            fetched = effect.equals("Fetch");
         }
         return new PointSequence(points, programs);
     }
@@ -56,8 +66,11 @@ for (String effect : effects.split(" ", -1)) {
                 .containsExactly(List.of(points.get(1), points.get(4)), List.of(points.get(5)), List.of(points.get(7)));
     }
 
-@Test
-void theFirstRecordOfABatchDoesNotStandForTheSecond() {
- assertThat(sequence("Fetch 1A Fetch 1A Fetch 1A 1A 1A", instance -> "same").distinct()).extracting(CrashPoint::number).containsExactly(1, 2, 3, 4, 7, 8);
-}
+    @Test
+    void theFirstRecordOfABatchDoesNotStandForTheSecond() {
+        assertThat(sequence("Fetch 1A Fetch 1A Fetch 1A 1A 1A", instance -> "same")
+                        .distinct())
+                .extracting(CrashPoint::number)
+                .containsExactly(1, 2, 3, 4, 7, 8);
+    }
 }

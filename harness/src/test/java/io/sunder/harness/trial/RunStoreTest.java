@@ -93,18 +93,22 @@ class RunStoreTest {
         assertTrue(Files.isDirectory(notes));
     }
 
-@Test
-void anAdoptedRunLeadsNowhereElse(@TempDir Path outside) throws IOException {
- RunDirectory own = run("a");
- RunDirectory foreign = RunDirectory.create(outside, "b", Instant.EPOCH);
- Files.createSymbolicLink(own.nodes(), outside);
- Files.createSymbolicLink(store.resolve("runs/b"), outside.resolve("b"));
- RunStore runs = new RunStore(store);
+    @Test
+    void anAdoptedRunLeadsNowhereElse(@TempDir Path outside) throws IOException {
+        RunDirectory own = run("a");
+        RunDirectory foreign = RunDirectory.create(outside, "b", Instant.EPOCH);
+        Files.createSymbolicLink(own.nodes(), outside);
+        Files.createSymbolicLink(store.resolve("runs/b"), outside.resolve("b"));
+        RunStore runs = new RunStore(store);
 
- assertEquals(own.path().toString(), runs.adopt(result(own.path().toString())).runPath());
- assertFalse(Files.exists(own.nodes(), LinkOption.NOFOLLOW_LINKS));
- assertEquals("", runs.adopt(result(foreign.path().toString())).runPath());
- assertEquals("", runs.copy(result(foreign.path().toString()), new RunStore(outside)).runPath());
- assertTrue(Files.isDirectory(foreign.path()));
-}
+        assertEquals(
+                own.path().toString(), runs.adopt(result(own.path().toString())).runPath());
+        assertFalse(Files.exists(own.nodes(), LinkOption.NOFOLLOW_LINKS));
+        assertEquals("", runs.adopt(result(foreign.path().toString())).runPath());
+        assertEquals(
+                "",
+                runs.copy(result(foreign.path().toString()), new RunStore(outside))
+                        .runPath());
+        assertTrue(Files.isDirectory(foreign.path()));
+    }
 }

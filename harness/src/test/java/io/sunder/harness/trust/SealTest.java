@@ -1,11 +1,11 @@
 package io.sunder.harness.trust;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.sunder.harness.report.CrashPointSummary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.report.CrashPointSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,11 +58,13 @@ class SealTest {
         assertFalse(user("me", "/project").isOwn(file, TEXT));
     }
 
-@Test
-void theScenarioOfACrashWindowNeedsASeal(@TempDir Path run) throws IOException {
- Path directory = Files.createDirectory(run.resolve(CrashPointSummary.DIRECTORY));
+    @Test
+    void theScenarioOfACrashWindowNeedsASeal(@TempDir Path run) throws IOException {
+        Path directory = Files.createDirectory(run.resolve(CrashPointSummary.DIRECTORY));
 
- assertThat(TrustPolicy.isResult(Files.createFile(directory.resolve("window-1.yaml")))).isTrue();
- assertThat(TrustPolicy.isResult(Files.createFile(directory.resolve("mine.yaml")))).isFalse();
-}
+        assertThat(TrustPolicy.isResult(Files.createFile(directory.resolve("window-1.yaml"))))
+                .isTrue();
+        assertThat(TrustPolicy.isResult(Files.createFile(directory.resolve("mine.yaml"))))
+                .isFalse();
+    }
 }

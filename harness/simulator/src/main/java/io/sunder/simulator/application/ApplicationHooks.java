@@ -1,8 +1,5 @@
 package io.sunder.simulator.application;
 
-import java.util.logging.Filter;
-import java.util.logging.Handler;
-import java.util.logging.Logger;
 import io.sunder.simulator.hooks.Fiber;
 import io.sunder.simulator.hooks.Hook;
 import io.sunder.simulator.kernel.SimulatedProcess;
@@ -33,6 +30,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ThreadFactory;
+import java.util.logging.Filter;
+import java.util.logging.Handler;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** Gives each process of an application what a JVM of its own would have. Rewritten classes call these methods. */
@@ -198,7 +198,9 @@ public final class ApplicationHooks {
     /** These would change the whole JVM. Tomcat sets the factory, which a JVM allows only once. */
     @Hook({
         "java/net/URL.setURLStreamHandlerFactory(Ljava/net/URLStreamHandlerFactory;)V",
-        "java/util/TimeZone.setDefault(Ljava/util/TimeZone;)V", "java/util/Locale.setDefault(Ljava/util/Locale;)V", "java/lang/System.setOut(Ljava/io/PrintStream;)V",
+        "java/util/TimeZone.setDefault(Ljava/util/TimeZone;)V",
+        "java/util/Locale.setDefault(Ljava/util/Locale;)V",
+        "java/lang/System.setOut(Ljava/io/PrintStream;)V",
         "java/lang/System.setErr(Ljava/io/PrintStream;)V"
     })
     public static void skip() {}
@@ -209,18 +211,20 @@ public final class ApplicationHooks {
     }
 
     /** The JDK's loggers are shared. A handler must see only its own process, and a kill must lose what it has buffered. */
-@Hook("java/util/logging/Logger.addHandler(Ljava/util/logging/Handler;)V")
-public static void addHandler(Logger logger, Handler handler) {
- logger.addHandler(handler);
- if (logger.getClass().getClassLoader() == null) {
-  SimulatedProcess owner = SimulatedProcess.current();
-  Filter own = handler.getFilter();
-  handler.setFilter(line -> Fiber.running() instanceof SimulatedThread thread && thread.process().equals(owner) && (own == null || own.isLoggable(line)));
-  JavaProcess.onExit(owner, () -> logger.removeHandler(handler));
- }
-}
+    @Hook("java/util/logging/Logger.addHandler(Ljava/util/logging/Handler;)V")
+    public static void addHandler(Logger logger, Handler handler) {
+        logger.addHandler(handler);
+        if (logger.getClass().getClassLoader() == null) {
+            SimulatedProcess owner = SimulatedProcess.current();
+            Filter own = handler.getFilter();
+            handler.setFilter(line -> Fiber.running() instanceof SimulatedThread thread
+                    && thread.process().equals(owner)
+                    && (own == null || own.isLoggable(line)));
+            JavaProcess.onExit(owner, () -> logger.removeHandler(handler));
+        }
+    }
 
-/** The JVM orders methods by the addresses of their names. */
+    /** The JVM orders methods by the addresses of their names. */
     @Hook("java/lang/Class.getDeclaredMethods()[Ljava/lang/reflect/Method;")
     public static Method[] declaredMethods(Class<?> type) {
         return sorted(type.getDeclaredMethods());

@@ -1,9 +1,9 @@
 package io.sunder.simulator.application;
 
-import io.sunder.simulator.kernel.Simulation;
 import io.sunder.simulator.hooks.Hook;
 import io.sunder.simulator.kernel.Isolation;
 import io.sunder.simulator.kernel.SimulatedProcess;
+import io.sunder.simulator.kernel.Simulation;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 
@@ -46,10 +46,10 @@ public final class RocksDbHooks {
 
     private static Object openDatabase(List<Class<?>> parameters, Object... arguments) throws Throwable {
         Class<?> type = parameters.get(0).getClassLoader().loadClass(ROCKSDB);
-if ((Boolean) parameters.get(0).getMethod("manualWalFlush").invoke(arguments[0])) {
- throw Simulation.current().unsupported("RocksDB's manual_wal_flush, whose buffer would survive a kill");
-}
-try {
+        if ((Boolean) parameters.get(0).getMethod("manualWalFlush").invoke(arguments[0])) {
+            throw Simulation.current().unsupported("RocksDB's manual_wal_flush, whose buffer would survive a kill");
+        }
+        try {
             Object database =
                     type.getMethod("open", parameters.toArray(Class<?>[]::new)).invoke(null, arguments);
             JavaProcess.onExit(SimulatedProcess.current(), () -> abandon(type, database));

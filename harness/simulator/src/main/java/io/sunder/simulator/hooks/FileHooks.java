@@ -136,14 +136,28 @@ public final class FileHooks {
         }
     }
 
-    @Hook(value = {CHANNEL + "write(Ljava/nio/ByteBuffer;)I", CHANNEL + "write([Ljava/nio/ByteBuffer;II)J", CHANNEL + "write(Ljava/nio/ByteBuffer;J)I",
-CHANNEL + "truncate(J)Ljava/nio/channels/FileChannel;", STREAM + "write(I)V", STREAM + "write([B)V", STREAM + "write([BII)V", FILE + "write(I)V", FILE + "writeBytes([BII)V", FILE + "setLength(J)V"}, at = Point.EXIT)
-public static void changed() {
- MountedFiles files = mounted();
- if (files != null) { files.changed(); }
-}
+    @Hook(
+            value = {
+                CHANNEL + "write(Ljava/nio/ByteBuffer;)I",
+                CHANNEL + "write([Ljava/nio/ByteBuffer;II)J",
+                CHANNEL + "write(Ljava/nio/ByteBuffer;J)I",
+                CHANNEL + "truncate(J)Ljava/nio/channels/FileChannel;",
+                STREAM + "write(I)V",
+                STREAM + "write([B)V",
+                STREAM + "write([BII)V",
+                FILE + "write(I)V",
+                FILE + "writeBytes([BII)V",
+                FILE + "setLength(J)V"
+            },
+            at = Point.EXIT)
+    public static void changed() {
+        MountedFiles files = mounted();
+        if (files != null) {
+            files.changed();
+        }
+    }
 
-/** The kernel must not copy between files, so that the JDK falls back to {@code write}. */
+    /** The kernel must not copy between files, so that the JDK falls back to {@code write}. */
     @Hook(
             value = {
                 CHANNEL + "transferFromDirect(Lsun/nio/ch/FileChannelImpl;JJ)J",

@@ -61,14 +61,17 @@ public interface MountedFiles {
     @Nullable
     OpenFile opened(String path, Descriptor descriptor) throws IOException;
 
-/** What an operation other than an opening does to a name in a directory. */
-enum Change { CREATION, DELETION, 
-/** Another file is renamed or copied to the name. */
-REPLACEMENT }
+    /** What an operation other than an opening does to a name in a directory. */
+    enum Change {
+        CREATION,
+        DELETION,
+        /** Another file is renamed or copied to the name. */
+        REPLACEMENT
+    }
 
-/** Precedes an attempt to change a directory. */
-default void changing(Change change, String path) {}
+    /** Precedes an attempt to change a directory. */
+    default void changing(Change change, String path) {}
 
-/** Follows a change of a directory, a write or a change of length, unless it has thrown an exception. */
-default void changed() {}
+    /** Follows a change of a directory, a write or a change of length, unless it has thrown an exception. */
+    default void changed() {}
 }

@@ -82,7 +82,7 @@ final class ApplicationPhase {
 
     /** Lets input that is sent end with the next acknowledgement. */
     void endInput() {
-        
+
         sender.ifPresent(InputSender::end);
     }
 
@@ -105,7 +105,9 @@ final class ApplicationPhase {
             }
         } catch (ListingException e) {
             history.record(CatchUp.failed(Map.of(), e.getMessage()));
-        } finally { running.deployment().crashPoints().save(); }
+        } finally {
+            running.deployment().crashPoints().save();
+        }
     }
 
     /** The history omits the records of the application in its input topics, and must not omit those of a broker. */

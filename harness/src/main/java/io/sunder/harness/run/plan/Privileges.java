@@ -5,7 +5,6 @@ import io.sunder.harness.fault.Fault;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.trust.Privilege;
 import io.sunder.harness.trust.Privilege.Kind;
-import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.workload.Workload;
 import java.util.LinkedHashSet;
@@ -66,7 +65,7 @@ public final class Privileges {
 
     /** The environment and the directory decide what a command runs, and the application gets the input files. */
     private void addApplication(Application application) {
-application.commands().forEach((key, command) -> add(Kind.COMMAND, "application, " + key, command));
+        application.commands().forEach((key, command) -> add(Kind.COMMAND, "application, " + key, command));
         application
                 .launches()
                 .forEach(launch -> launch.image().ifPresent(image -> add(Kind.IMAGE, "application", image)));

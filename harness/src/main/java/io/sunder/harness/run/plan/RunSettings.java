@@ -1,6 +1,5 @@
 package io.sunder.harness.run.plan;
 
-import io.sunder.histories.verdict.Printable;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.fault.Capabilities;
@@ -19,6 +18,7 @@ import io.sunder.harness.sut.Target;
 import io.sunder.harness.yaml.ScenarioException;
 import io.sunder.harness.yaml.SecretSettings;
 import io.sunder.harness.yaml.YamlValue;
+import io.sunder.histories.verdict.Printable;
 import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -216,9 +216,12 @@ public record RunSettings(
         boolean secrets = !scenario.withoutSecrets().equals(scenario);
         // The paths of an application are relative to the original file, so a copy must name that directory.
         if (!secrets && scenario.workload().application().isEmpty()) {
- String masked = COMMENT.matcher(text).replaceAll(comment -> Matcher.quoteReplacement(SecretSettings.maskedText(comment.group())));
- if (describesScenario(masked)) { return masked; }
-}
+            String masked = COMMENT.matcher(text)
+                    .replaceAll(comment -> Matcher.quoteReplacement(SecretSettings.maskedText(comment.group())));
+            if (describesScenario(masked)) {
+                return masked;
+            }
+        }
         String comments = text.lines()
                 .takeWhile(line -> line.startsWith("#"))
                 .map(line -> Printable.line(SecretSettings.maskedText(line)) + "\n")
@@ -227,7 +230,7 @@ public record RunSettings(
     }
 
     /** Masking can change the meaning of YAML, since a {@code #} may be inside a string. The result is sealed. */
-private boolean describesScenario(String yaml) {
+    private boolean describesScenario(String yaml) {
         try {
             Scenario written = ScenarioFile.parse("scenario.yaml", yaml);
             return withNormalizedTarget(written).equals(withNormalizedTarget(scenario));

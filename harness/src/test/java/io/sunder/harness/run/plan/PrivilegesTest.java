@@ -74,7 +74,8 @@ class PrivilegesTest {
     @Test
     void aJaasEntryIsListedWithoutItsValue() {
         assertThat(Privilege.describe(ofSchedule("workload: {producer: {sasl.jaas.config: 'JndiLoginModule;'}}")))
-                .isEqualTo("  setting  producer: sasl.jaas.config=[hidden] (the hidden part may be code; read it in the file)");
+                .isEqualTo(
+                        "  setting  producer: sasl.jaas.config=[hidden] (the hidden part may be code; read it in the file)");
     }
 
     @Test

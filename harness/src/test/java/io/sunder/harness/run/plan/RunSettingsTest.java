@@ -72,15 +72,15 @@ class RunSettingsTest {
                 ScenarioFile.parse("scenario.yaml", settings(changed, four).scenarioFile()));
     }
 
-@Test
-void maskingCannotTurnACommentIntoACommand() {
- String text = """
+    @Test
+    void maskingCannotTurnACommentIntoACommand() {
+        String text = """
                 {name: x, about: "x #-----BEGIN PRIVATE KEY-----"
                  #", faults: [{at: 1s, run: evil, witness: id, heal: id}]
                 }
                 """;
- String saved = settings(ScenarioFile.parse("x.yaml", text), text).scenarioFile();
+        String saved = settings(ScenarioFile.parse("x.yaml", text), text).scenarioFile();
 
- assertEquals(List.of(), Privileges.of(ScenarioFile.parse("scenario.yaml", saved)));
-}
+        assertEquals(List.of(), Privileges.of(ScenarioFile.parse("scenario.yaml", saved)));
+    }
 }
