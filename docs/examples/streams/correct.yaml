@@ -22,4 +22,4 @@ faults:
     restart-after: 1s
   - {after: crash, kill: leader(invoices-0), restart-after: 1s}
 time-limit: 2m
-after-last-heal: 2s
+after-last-heal: 4s   # until the group has rebalanced

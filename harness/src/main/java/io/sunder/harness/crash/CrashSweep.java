@@ -103,7 +103,8 @@ public final class CrashSweep {
         Set<String> tried = sequence.all().stream().map(CrashPoint::effect).collect(Collectors.toSet());
         this.omitted = recorded.stream()
                 .filter(point -> trials.canTry(point) && !tried.contains(point.effect()))
-                .map(point -> point.effect() + " occurs only outside the schedule; raise the 'time-limit'")
+                .map(point ->
+                        point.effect() + " occurs only outside the schedule; raise 'time-limit' or 'after-last-heal'")
                 .distinct()
                 .toList();
         this.chosen = scope == Scope.ALL ? sequence.all() : sequence.distinct();

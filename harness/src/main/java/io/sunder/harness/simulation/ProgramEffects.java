@@ -6,6 +6,7 @@ import io.sunder.simulator.hooks.MountedFiles;
 import io.sunder.simulator.hooks.MountedFiles.OpenFile;
 import io.sunder.simulator.kernel.SimulatedProcess;
 import io.sunder.simulator.kernel.SimulatedThread;
+import io.sunder.simulator.kernel.Simulation;
 import io.sunder.simulator.kernel.SocketObserver;
 import io.sunder.simulator.net.SimulatedNetwork;
 import java.io.File;
@@ -140,6 +141,7 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
     private String frame(SimulatedThread current) {
         List<StackTraceElement> callers = Stream.concat(Stream.of(current), process.threads().stream())
                 .flatMap(thread -> Stream.of(thread.stackTrace())
+                        .takeWhile(frame -> !frame.getClassName().equals(Simulation.class.getName()))
                         .dropWhile(frame -> !thread.equals(current) && !is(CLIENTS, frame)))
                 .filter(frame -> !is(JDK, frame) && !is(CLIENTS, frame))
                 .toList();

@@ -68,6 +68,19 @@ class CrashPointsIT {
     }
 
     @Test
+    void theWindowOfTheGuideHasFramesOfKafkaStreams() throws IOException, InterruptedException {
+        Path scenario = ExampleApplicationsIT.built("streams").resolve("crash-points.yaml");
+        SunderProcess.run(folder, LIMIT, "run", scenario.toAbsolutePath().toString(), "--runtime=simulation");
+
+        assertThat(SunderProcess.run(folder, LIMIT, "replay", "latest", "--crash-points")
+                        .output())
+                .contains(
+                        "Safe at 3 of 8 points.",
+                        "A crash after Produce and before OffsetCommit duplicates results.",
+                        "after Produce: at org.apache.kafka.streams.");
+    }
+
+    @Test
     void aWindowBetweenAWriteAndARenameIsFound() throws IOException, InterruptedException {
         assertThat(sweep("marker").output())
                 .contains(

@@ -159,7 +159,7 @@ class ExampleApplicationsIT {
     }
 
     /** Builds an example with Maven on its first use, and returns its directory. */
-    private static synchronized Path built(String example) throws IOException, InterruptedException {
+    static synchronized Path built(String example) throws IOException, InterruptedException {
         Path directory = ClientsIT.EXAMPLES.resolve(example);
         if (!BUILT.contains(example)) {
             Path log = Path.of("target", example + "-example.log");
