@@ -82,7 +82,8 @@ class SimulatedApplicationIT {
         assertThat(hunt.output()).contains("found      duplicate-result").doesNotContain("DIVERGED");
 
         Ended shrunk = SunderProcess.run(folder, LIMIT, "shrink", "hunt/runs/latest");
-        assertThat(shrunk.output()).containsPattern("\\b1 of \\d+ faults");
+        assertThat(shrunk.output())
+                .containsPattern("(?s)original +\\d+ faults;.*\nshrunk +\\w+ [\\w.]+; .*exact: the same");
     }
 
     @Test
@@ -96,7 +97,9 @@ class SimulatedApplicationIT {
         try (SunderProcess sunder = SunderProcess.start(folder, "replay", "latest", "--debugger=" + port)) {
             VirtualMachine worker =
                     await().atMost(LIMIT).ignoreExceptions().until(() -> attach(port), Objects::nonNull);
-            StackFrame frame = runToMain(worker).thread().frame(0);
+            runToMain(worker);
+            // The JVM's main thread has the stack of the simulated thread that it runs.
+            StackFrame frame = worker.allThreads().get(0).frame(0);
             assertThat(((ArrayReference) frame.getArgumentValues().get(0)).getValue(0))
                     .hasToString("\"idempotent\"");
             worker.dispose();
@@ -116,15 +119,15 @@ class SimulatedApplicationIT {
         return connector.attach(arguments);
     }
 
-    private static BreakpointEvent runToMain(VirtualMachine worker) throws InterruptedException {
+    private static void runToMain(VirtualMachine worker) throws InterruptedException {
         ClassPrepareRequest loading = worker.eventRequestManager().createClassPrepareRequest();
         loading.addClassFilter(LedgerApplication.class.getName());
         loading.enable();
         for (int i = 0; i < 100; i++) {
             EventSet events = Objects.requireNonNull(worker.eventQueue().remove(LIMIT.toMillis()));
             for (var event : events) {
-                if (event instanceof BreakpointEvent reached) {
-                    return reached;
+                if (event instanceof BreakpointEvent) {
+                    return;
                 } else if (event instanceof ClassPrepareEvent loaded) {
                     worker.eventRequestManager()
                             .createBreakpointRequest(loaded.referenceType()
