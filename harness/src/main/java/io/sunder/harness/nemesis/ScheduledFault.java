@@ -3,6 +3,7 @@ package io.sunder.harness.nemesis;
 import io.sunder.harness.fault.AdminException;
 import io.sunder.harness.fault.FaultContext.Prepared;
 import io.sunder.harness.fault.Injection;
+import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Roles;
 import io.sunder.harness.yaml.DurationText;
 import io.sunder.harness.yaml.SecretSettings;
@@ -356,7 +357,9 @@ final class ScheduledFault {
         started = clock.now();
         state = State.INJECTING;
         writeBegin(effects, masked(trigger));
-        clock.signal();
+        if (!spec.effects().has(PossibleEffects.Trait.UNOBTRUSIVE)) {
+            clock.signal(); // this shifts the timing of the other faults
+        }
         if (logFailure != null) {
             problem = "could not be injected: " + logFailure.getMessage();
         }

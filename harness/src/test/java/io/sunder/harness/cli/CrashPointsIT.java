@@ -93,7 +93,8 @@ class CrashPointsIT {
 
         assertThat(SunderProcess.run(folder, LIMIT, "replay", "latest", "--crash-points")
                         .output())
-                .contains("loses results.");
+                .contains("loses results.")
+                .doesNotContain("diverged");
     }
 
     @Test
