@@ -112,8 +112,7 @@ public final class OffsetConflicts {
             found.addConsequence(
                     AnomalyKind.VANISHED_READ,
                     ruling,
-                    () -> VanishedReads.evidence(
-                            partition, found, row, "another record has that offset", detectedEvent));
+                    () -> VanishedReads.evidence(found, row, "another record has that offset", detectedEvent));
         }
     }
 

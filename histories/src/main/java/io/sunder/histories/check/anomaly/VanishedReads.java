@@ -160,11 +160,11 @@ public final class VanishedReads {
         found.addAnomaly(
                 AnomalyKind.VANISHED_READ,
                 proof.ruling,
-                () -> evidence(partition, found, row, proof.detail.get(), proof.detectedEvent));
+                () -> evidence(found, row, proof.detail.get(), proof.detectedEvent));
     }
 
-    static AnomalyEvidence evidence(
-            PartitionCheck partition, PartitionFindings found, int row, String detail, long detectedEvent) {
+    static AnomalyEvidence evidence(PartitionFindings found, int row, String detail, long detectedEvent) {
+        PartitionCheck partition = found.partition();
         Records records = partition.records();
         return found.evidence(
                         records.offset(row),
