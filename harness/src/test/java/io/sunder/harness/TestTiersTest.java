@@ -74,6 +74,12 @@ class TestTiersTest {
 
         assertThat(problems(sources)).isEmpty();
         assertThat(usedTags).isEqualTo(unitTestTags);
+        Pattern.compile("-Dit.test=(\\w+)")
+                .matcher(Files.readString(ROOT.resolve(".ci/nightly")))
+                .results()
+                .forEach(named -> assertThat(sources)
+                        .map(file -> file.getFileName().toString())
+                        .contains(named.group(1) + ".java"));
     }
 
     @ParameterizedTest
