@@ -123,10 +123,12 @@ public final class VanishedReads {
         for (int row = 0; row < records.size(); row++) {
             boolean beyond = records.offset(row) != Event.UNKNOWN_OFFSET && records.offset(row) >= read.targetOffset();
             if (beyond && isUnreported(row) && records.lastRead(row) < read.requestEvent()) {
-                String detail = "the log ended at " + read.targetOffset()
-                        + " when the final read requested the end offset (" + partition.at(read.responseEvent()) + ")";
+
                 // The last stable offset falls if the marker of an earlier transaction is lost.
                 Ruling heldBack = partition.rules().endOffsets().heldBack(row, read);
+                String detail = "the final read received the end offset " + read.targetOffset() + " ("
+                        + partition.at(read.responseEvent()) + ")"
+                        + (heldBack.isForbidden() ? "" : ", which an open transaction may hold back");
                 Ruling ruling = partition
                         .losses()
                         .ofVisibleRecord(row, read.responseEvent())
