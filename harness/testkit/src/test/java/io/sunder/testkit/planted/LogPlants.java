@@ -126,7 +126,10 @@ final class LogPlants {
                         && first.event() > second.invokeEvent());
     }
 
-    /** Swaps two adjacent records, of which the second then times out. */
+    /**
+     * Swaps two adjacent records, of which the second then times out. That is legal only if a record with {@code acks=1}
+     * moves into a later leader epoch: the election may have removed it, and a late request may have written it again.
+     */
     private static Stream<Plant> swaps(PartitionHistory partition, BiPredicate<Send, Send> ordered) {
         List<Entry> log = partition.log();
         List<Plant> plants = new ArrayList<>();
@@ -134,16 +137,18 @@ final class LogPlants {
             Entry first = log.get(i - 1);
             Entry second = log.get(i);
             Send late = partition.sends.get(second.value());
+            boolean oneEpoch = partition.epochOf(first.offset()).equals(partition.epochOf(second.offset()));
             partition
                     .acknowledgement(first)
                     .filter(early -> ordered.test(early, late))
                     .filter(early -> late.invokeEvent() < partition.firstReadEvent(first.offset()))
-                    .ifPresent(early -> plants.add(Plant.alwaysForbidden(second.toString(), editor -> {
-                        editor.timeOut(late);
-                        editor.setOffset(early, second.offset());
-                        editor.editReads(event -> true, replace(first, second.value()));
-                        editor.editReads(event -> true, replace(second, first.value()));
-                    })));
+                    .ifPresent(early ->
+                            plants.add(new Plant(second.toString(), () -> early.acksAll() || oneEpoch, editor -> {
+                                editor.timeOut(late);
+                                editor.setOffset(early, second.offset());
+                                editor.editReads(event -> true, replace(first, second.value()));
+                                editor.editReads(event -> true, replace(second, first.value()));
+                            })));
         }
         return plants.stream();
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs two scenarios that resemble a hunt on the built-in broker, and plants each kind of violation at hundreds of
+ * Simulates two scenarios that resemble a hunt on the built-in broker, and plants each kind of violation at hundreds of
  * places in their histories. {@code -Dsunder.planted.runs=DIRECTORY} uses the saved runs in a directory instead.
  */
 @Tag("planted")
@@ -31,13 +31,12 @@ class PlantedViolationsIT {
     private static final List<String> SCENARIOS = List.of("planted-acks-all.yaml", "planted-mixed-acks.yaml");
     private static final int PLACES_PER_PARTITION = Integer.getInteger("sunder.planted.places", 10);
     private static final int MIN_PLANTED = 20;
-    private static final double MAX_MISSED_SHARE = 0.02;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
     @Test
-    void missesUnderTwoPercentOfWhatTheEvidenceForbids() throws IOException, InterruptedException {
+    void reportsEveryPlantThatTheEvidenceForbids() throws IOException, InterruptedException {
         List<PlantedRun> runs = new ArrayList<>();
         for (Path file : histories()) {
             PlantedRun run = new PlantedRun(file.toString(), JsonHistory.read(file), JsonHistory::check);
@@ -57,10 +56,8 @@ class PlantedViolationsIT {
                             .flatMap(run -> run.plant(kind, PLACES_PER_PARTITION, new Random(1)).stream())
                             .toList());
             System.out.println(tally.row());
-            softly.assertThat(tally.results().size()).as(kind.description()).isGreaterThanOrEqualTo(MIN_PLANTED);
-            softly.assertThat((double) tally.missed().size())
-                    .as("%s, missed at %s", kind.description(), tally.missed())
-                    .isLessThan(MAX_MISSED_SHARE * tally.forbidden());
+            softly.assertThat(tally.forbidden()).as(kind.description()).isGreaterThanOrEqualTo(MIN_PLANTED);
+            softly.assertThat(tally.missed()).as(kind.description()).isEmpty();
         }
         softly.assertAll();
     }
@@ -83,7 +80,8 @@ class PlantedViolationsIT {
         try (InputStream in = getClass().getResourceAsStream(scenario)) {
             Files.copy(in, folder.resolve(scenario));
         }
-        Ended ended = SunderProcess.run(folder, Duration.ofMinutes(5), "run", scenario, "--store", "runs");
+        Ended ended = SunderProcess.run(
+                folder, Duration.ofMinutes(5), "run", scenario, "--runtime=simulation", "--seed=1", "--store=runs");
         // An unknown verdict, as after a slow recovery, does not make the evidence less useful.
         assertThat(ended.exitCode())
                 .as(ended.output())
