@@ -57,6 +57,7 @@ public abstract class ClusterNode {
     private volatile boolean exitExpected;
 
     /** Creates a node without starting it. */
+    @SuppressWarnings("this-escape") // the events only store the method reference
     protected ClusterNode(Node node, NodeFiles files, ClusterSpec spec, Optional<? extends NodeDisk> disk) {
         this.node = node;
         this.files = files;
