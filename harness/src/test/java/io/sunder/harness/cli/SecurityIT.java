@@ -37,7 +37,8 @@ class SecurityIT {
         String output = run(ExitCode.VALID, """
                 security: {%s}
                 workload: {rate: 100}
-                time-limit: 10s
+                time-limit: 60s
+                after-last-heal: 5s
                 faults: [{when: {acked: 50}, kill: leader(orders-0), restart-after: 1s}]
                 """.formatted(security), "run", "s.yaml");
 
