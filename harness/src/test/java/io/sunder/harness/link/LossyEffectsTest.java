@@ -13,6 +13,8 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -164,5 +166,28 @@ class LossyEffectsTest {
         reset.heal();
         EchoLink.roundTrip(established, "nothing happened to me");
         assertEquals(Optional.empty(), reset.witness());
+    }
+
+    /** On JDK 25, the proxy notices the ends of the two directions of a connection in either order. */
+    @ParameterizedTest
+    @EnumSource
+    void resetNeverClosesAConnectionNormally(Direction direction) throws IOException {
+        List<Socket> sockets = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            sockets.add(link.establish());
+        }
+        AppliedEffect reset = link.apply(new Reset(Duration.ZERO), direction);
+
+        for (Socket socket : sockets) {
+            EchoLink.send(socket, "dropped");
+        }
+
+        for (Socket socket : sockets) {
+            try (socket) {
+                assertThrows(
+                        SocketException.class, () -> socket.getInputStream().read());
+            }
+        }
+        assertEquals(Optional.of("100 connections reset"), reset.witness());
     }
 }

@@ -53,6 +53,10 @@ final class DetourStage extends FlowStage {
             this.startPosition = position;
             this.countedPosition = position;
         }
+
+        boolean closes() {
+            return toxic.closesAfter() >= 0 && countedPosition - startPosition >= toxic.closesAfter();
+        }
     }
 
     DetourStage(Flow flow, DuplexChannel entry, DuplexChannel exit) {
@@ -197,16 +201,14 @@ final class DetourStage extends FlowStage {
         inside.forEach(ByteBuf::release);
         inside.clear();
         countUpTo(enteredBytes);
-        boolean resets = false;
         for (Observation each : observations.values()) {
-            long closesAfter = each.toxic.closesAfter();
-            boolean closedIt = closesAfter >= 0 && each.countedPosition - each.startPosition >= closesAfter;
-            if (closedIt && (!ended || closesAfter > 0) && flow.connection().claimReset()) {
+            if (each.closes()
+                    && (!ended || each.toxic.closesAfter() > 0)
+                    && flow.connection().claimReset()) {
                 each.meter.affectedConnections.increment();
             }
-            resets |= closedIt && each.toxic.resets();
         }
-        if (resets && !flow.connection().isClosing()) {
+        if (resets() && !flow.connection().isClosing()) {
             escaped.clear();
             flow.connection().abort();
         } else if (escaped.isEmpty()) {
@@ -214,6 +216,10 @@ final class DetourStage extends FlowStage {
         }
         ProxiedConnection.close(exit);
         flow.advance();
+    }
+
+    private boolean resets() {
+        return observations.values().stream().anyMatch(each -> each.closes() && each.toxic.resets());
     }
 
     private void endStream() {
@@ -244,19 +250,25 @@ final class DetourStage extends FlowStage {
             @Override
             public void userEventTriggered(ChannelHandlerContext context, Object event) {
                 if (event instanceof ChannelInputShutdownEvent) {
-                    closeExit();
+                    closed();
                 }
             }
 
             @Override
             public void channelInactive(ChannelHandlerContext context) {
-                closeExit();
+                closed();
                 opposite.advance();
             }
 
             @Override
             public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
                 flow.resetSink();
+                closed();
+            }
+
+            /** A reset closes both sockets of Toxiproxy, and the other direction's may be noticed first. */
+            private void closed() {
+                opposite.detour().filter(DetourStage::resets).ifPresent(DetourStage::closeExit);
                 closeExit();
             }
         };

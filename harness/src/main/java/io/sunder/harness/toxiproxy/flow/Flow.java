@@ -76,6 +76,10 @@ public final class Flow {
         link();
     }
 
+    Optional<DetourStage> detour() {
+        return detour;
+    }
+
     /** Resets the receiver's socket. */
     void resetSink() {
         ProxiedConnection.setLinger(sink.channel, 0);
