@@ -15,6 +15,8 @@ workload: {name: log, producers: 16, in-flight: 5, consumers: 3, rate: 400, prod
 time-limit: 17s
 min-acknowledged: 50
 faults:
+  # What broker 2 has is still committed, so that no producer waits there for a record that it has sent to broker 1.
+  - {id: second-lags, at: 5s, blackhole: {from: 2, to: 1, direction: response}, for: 7s}
   - {id: first-tail, at: 6s, blackhole: {from: [2, 3], to: 1}, for: 6s}
   - {id: second-tail, at: 6s, blackhole: {from: [1, 3], to: 2}, for: 6s}
   - {id: second-leads, at: 7s, elect: {partition: orders-0, leader: 2}}
