@@ -103,9 +103,8 @@ class OwnClientsIT {
 
         assertThatThrownBy(() -> assertThat(run.history()).isValid())
                 .hasMessageContainingAll(
-                        "the writes of your clients were NOT checked",
-                        "1 record in metrics: sent with acks=0",
-                        "client intruder wrote to a topic of Sunder's workload");
+                        "not checked: 1 record in metrics: sent with acks=0",
+                        "not checked: 1 record in orders: client intruder wrote to a topic of Sunder's workload");
     }
 
     private static KafkaProducer<String, String> producer(Cluster cluster, Map<String, String> settings)
