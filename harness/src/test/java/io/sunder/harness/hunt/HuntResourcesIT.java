@@ -54,6 +54,10 @@ class HuntResourcesIT {
         assertThat(samples.size()).as("episodes; see " + DIRECTORY).isGreaterThanOrEqualTo(MIN_EPISODES);
         System.out.println("Ranges in each third of " + samples.size() + " episodes:\n" + samples.table());
         assertThat(samples.growing()).as(samples.table()).isEmpty();
+        assertThat(results)
+                .filteredOn(result -> result.status() == Status.VALID)
+                .as("valid episodes; one that fails to start uses few resources")
+                .hasSizeGreaterThanOrEqualTo(samples.size() / 2);
         assertThat(results).as("the broker has no defect").noneMatch(result -> result.status() == Status.INVALID);
     }
 

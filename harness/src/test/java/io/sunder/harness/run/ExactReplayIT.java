@@ -108,6 +108,8 @@ class ExactReplayIT {
         assertThat(totals.traceHashes()).as("different trace hashes").isEqualTo(SEEDS);
         assertThat(totals.withFaults()).as("seeds with a fault").isGreaterThanOrEqualTo(SEEDS - SEEDS / 10);
         assertThat(totals.withRecords()).as("seeds with a record").isGreaterThanOrEqualTo(SEEDS - SEEDS / 10);
+        // An application's input is acknowledged even if the application does nothing, which is easy to replay.
+        assertThat(totals.valid()).as("valid seeds").isPositive();
     }
 
     private static Totals runBothPasses(Consumer<String> progress)

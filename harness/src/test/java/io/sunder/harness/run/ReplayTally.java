@@ -26,8 +26,10 @@ public final class ReplayTally {
      * @param problems one for each seed whose runs differ or failed
      * @param withFaults the seeds in which a fault was injected
      * @param withRecords the seeds in which a record was acknowledged
+     * @param valid the seeds whose verdict is valid
      */
-    public record Totals(int exact, List<String> problems, int traceHashes, int withFaults, int withRecords) {}
+    public record Totals(
+            int exact, List<String> problems, int traceHashes, int withFaults, int withRecords, int valid) {}
 
     private final Consumer<String> progress;
     private final Map<Long, Run> waiting = new HashMap<>();
@@ -115,6 +117,7 @@ public final class ReplayTally {
     }
 
     public synchronized Totals totals() {
-        return new Totals(exact, List.copyOf(problems), traceHashes.size(), withFaults, withRecords);
+        int valid = verdicts.getOrDefault(Outcome.VALID.json(), 0);
+        return new Totals(exact, List.copyOf(problems), traceHashes.size(), withFaults, withRecords, valid);
     }
 }
