@@ -4,11 +4,14 @@ import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.files.ClusterException;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
+import io.sunder.harness.metadata.QuorumClient;
+import io.sunder.harness.sut.ApacheKafka;
 import io.sunder.harness.sut.LogDirs;
 import io.sunder.harness.sut.Node;
 import io.sunder.harness.sut.NodeLayout.Purpose;
 import io.sunder.harness.sut.Target;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -30,6 +34,8 @@ import java.util.stream.Collectors;
  * <p>Thread-safe. Methods that take a node id throw {@link IllegalArgumentException} for an unknown id.
  */
 public abstract class BrokerCluster implements AutoCloseable {
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+
     private final ClusterSpec spec;
     private final Addresses addresses;
     private final Credentials credentials;
@@ -37,6 +43,7 @@ public abstract class BrokerCluster implements AutoCloseable {
     private volatile Optional<Thread> shutdownHook = Optional.empty();
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile boolean shutdownHookDisabled;
+    private volatile boolean quorumFirst;
     private volatile boolean closed;
     private volatile Optional<List<Integer>> nativeIds = Optional.empty();
 
@@ -159,17 +166,52 @@ public abstract class BrokerCluster implements AutoCloseable {
                     readiness(List.of(service)).await("a service is not ready", spec.readyTimeout());
                 }
             }
+            if (quorumFirst) {
+                startQuorum(checkProxies);
+            }
             nodes.values().parallelStream().forEach(ClusterNode::start);
-            awaitReady(checkProxies);
+            awaitReady(readiness(nodes.values()), checkProxies);
         } catch (RuntimeException e) {
             close();
             throw e;
         }
     }
 
-    private void awaitReady(Runnable checkProxies) {
+    /**
+     * Makes {@link #start()} start the brokers only after a quorum of several Kafka controllers has committed its voter
+     * set. Controllers that start slowly often depose their first leader before that, and a broker that has fetched
+     * from it never registers (kafka-voters-lost).
+     */
+    public void enableQuorumFirst() {
+        quorumFirst = target() instanceof ApacheKafka && spec.controllers() > 1 && !hasCombinedNodes();
+    }
+
+    private void startQuorum(Runnable checkProxies) {
+        List<ClusterNode> controllers =
+                addresses.controllers().stream().map(each -> node(each.id())).toList();
+        controllers.parallelStream().forEach(ClusterNode::start);
+        Optional<Target.NotReady> uncommitted = Optional.of(
+                new Target.NotReady(controllers.get(0).node(), "the controllers have not committed any metadata"));
+        Supplier<Optional<Target.NotReady>> check =
+                () -> controllerAddresses().values().stream().anyMatch(BrokerCluster::hasCommitted)
+                        ? Optional.empty()
+                        : uncommitted;
+        awaitReady(new Readiness(controllers, check), checkProxies);
+    }
+
+    private static boolean hasCommitted(InetSocketAddress controller) {
+        try (QuorumClient client = new QuorumClient(controller, PROBE_TIMEOUT)) {
+            return client.describe()
+                    .filter(quorum -> quorum.highWatermark() > 0)
+                    .isPresent();
+        } catch (IOException notListening) {
+            return false;
+        }
+    }
+
+    private void awaitReady(Readiness readiness, Runnable checkProxies) {
         try {
-            readiness(nodes.values()).await("the cluster is not ready", spec.readyTimeout());
+            readiness.await("the cluster is not ready", spec.readyTimeout());
         } catch (NeverReadyException e) {
             // If the link engine has died, report that instead of blaming a node.
             checkProxies.run();
@@ -192,7 +234,8 @@ public abstract class BrokerCluster implements AutoCloseable {
     }
 
     private Readiness readiness(Collection<ClusterNode> awaited) {
-        return new Readiness(spec.target(), awaited, broker -> directEndpoint(broker.id()));
+        List<Node> members = awaited.stream().map(ClusterNode::node).toList();
+        return new Readiness(awaited, () -> target().checkReady(members, broker -> directEndpoint(broker.id())));
     }
 
     /** Returns the process or container that runs a node, so that the caller can kill, pause or otherwise control it. */

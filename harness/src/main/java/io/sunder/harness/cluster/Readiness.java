@@ -3,29 +3,25 @@ package io.sunder.harness.cluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.files.ClusterException;
 import io.sunder.harness.sut.Node;
-import io.sunder.harness.sut.Target;
 import io.sunder.harness.sut.Target.NotReady;
-import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** Waits until nodes are ready as their target defines it, and reports the unmet condition otherwise. */
+/** Waits until nodes are ready, and reports the unmet condition otherwise. */
 final class Readiness {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
     private static final int CONTROLLER_LINES = 5;
 
-    private final Target target;
     private final Collection<ClusterNode> nodes;
-    private final Function<Node, BrokerEndpoint> listener;
+    private final Supplier<Optional<NotReady>> check;
     private Optional<NotReady> notReady = Optional.empty();
 
-    /** Creates a check of the given nodes. {@code listener} returns the address at which to query a broker. */
-    Readiness(Target target, Collection<ClusterNode> nodes, Function<Node, BrokerEndpoint> listener) {
-        this.target = target;
+    /** Creates a check of the given nodes. {@code check} queries them once all have met their own conditions. */
+    Readiness(Collection<ClusterNode> nodes, Supplier<Optional<NotReady>> check) {
         this.nodes = nodes;
-        this.listener = listener;
+        this.check = check;
     }
 
     /**
@@ -50,8 +46,7 @@ final class Readiness {
         notReady = nodes.stream()
                 .flatMap(node -> node.unmetCondition().stream())
                 .findFirst()
-                .or(() ->
-                        target.checkReady(nodes.stream().map(ClusterNode::node).toList(), listener));
+                .or(check);
         return notReady.isEmpty();
     }
 

@@ -18,9 +18,12 @@ import io.sunder.harness.sut.BrokerProbe;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -113,6 +116,36 @@ class DockerRunsIT {
                 assertTrue(ended.output().contains("nodes sunder/target-broker:local"), ended.output());
             }
         }
+    }
+
+    @Test
+    void brokersStartAfterTheQuorumHasCommitted() throws IOException, InterruptedException {
+        Files.writeString(
+                folder.resolve("small.yaml"),
+                ONE_NODE.formatted("15s").replace("target: target-broker", "controllers: 3"));
+
+        Ended ended = SunderProcess.run(
+                folder, Duration.ofMinutes(8), "run", "small.yaml", "--runtime", "docker", "--ready-timeout", "3m");
+
+        assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
+        Instant committed = firstLogged("controller-*", "High watermark set");
+        Instant started = firstLogged("broker-1", "");
+        assertTrue(started.isAfter(committed), "the broker started at " + started + ", before " + committed);
+    }
+
+    /** Returns the time at which one of the nodes that match a glob first logged a text. */
+    private Instant firstLogged(String glob, String text) throws IOException {
+        List<String> lines = new ArrayList<>();
+        try (DirectoryStream<Path> nodes = Files.newDirectoryStream(folder.resolve("store/latest/nodes"), glob)) {
+            for (Path node : nodes) {
+                lines.addAll(Files.readAllLines(node.resolve("server.log")));
+            }
+        }
+        return lines.stream()
+                .filter(line -> line.startsWith("[") && line.contains(text))
+                .map(line -> Instant.parse(line.substring(1, line.indexOf(']'))))
+                .min(Instant::compareTo)
+                .orElseThrow();
     }
 
     @Test

@@ -119,6 +119,10 @@ public final class TestBed implements AutoCloseable {
         long seed = run.scenario().seed();
         DockerCluster cluster = DockerCluster.create(
                 plan.daemon(), spec, plan.images(), run.directory().path(), seed, run.console()::progress);
+        // A fault at the start tests the start itself, and may keep the quorum from committing.
+        if (run.scenario().faults().stream().noneMatch(FaultSpec::atStart)) {
+            cluster.enableQuorumFirst();
+        }
         cluster.disableShutdownHook();
         run.stop().onForce(cluster::close);
         try {
