@@ -357,7 +357,7 @@ public final class KafkaAdministrator implements Administrator {
         }
         FeatureUpdate update = new FeatureUpdate(latest, FeatureUpdate.UpgradeType.UPGRADE);
         await(
-                METADATA_VERSION + " " + latest + " was rejected",
+                "the request for " + METADATA_VERSION + " " + latest + " failed",
                 admin.updateFeatures(Map.of(METADATA_VERSION, update), new UpdateFeaturesOptions())
                         .all(),
                 REQUEST_TIMEOUT);

@@ -57,7 +57,7 @@ public record RaiseMetadataVersionFault() implements Fault {
 
             @Override
             public Optional<String> whyNoWitness() {
-                return Optional.of("metadata.version was not raised. It must be below the latest, as with"
+                return Optional.of("no rise of metadata.version was confirmed. It must be below the latest, as with"
                         + " features: {metadata.version: 21}");
             }
         });
