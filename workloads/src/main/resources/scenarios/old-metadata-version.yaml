@@ -11,5 +11,8 @@ min-acknowledged: 30
 faults:
   - {id: moved, when: {acked: 30}, reassign: {partition: orders-0, to: [1, 2]}, for: 500ms}
   - {id: restarted, after: moved, kill: controller, restart-after: 500ms}
-  - {after: {fault: restarted, delay: 3s}, raise-metadata-version: latest, for: 100ms}
+  # The heal only launches the controller, which can take longer to start than an admin request waits.
+  - when: {event: {is: response, api: BrokerHeartbeat, after: {healed: restarted}}, delay: 1s}
+    raise-metadata-version: latest
+    for: 100ms
 expect: valid

@@ -6,8 +6,10 @@ about: >
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: follower-read, producers: 3, in-flight: 8, consumers: 2, rate: 400, record-size: 400}
-time-limit: 36s
+time-limit: 2m
+after-last-heal: 8s
 faults:
-  - {id: throttled, when: {acked: 600}, throttle-replication: {partition: orders-0, bytes-per-second: 50000}, for: 20s}
+  # The throttle must outlast the follower's start, which takes 15 s in containers on two CPUs.
+  - {id: throttled, when: {acked: 600}, throttle-replication: {partition: orders-0, bytes-per-second: 50000}, for: 45s}
   - {id: follower-killed, when: {acked: 1000}, kill: follower(orders-0), restart-after: 5s}
 expect: valid
