@@ -169,7 +169,10 @@ public abstract class BrokerCluster implements AutoCloseable {
             if (quorumFirst) {
                 startQuorum(checkProxies);
             }
-            nodes.values().parallelStream().forEach(ClusterNode::start);
+            // A node that has started and crashed must be reported, not restarted.
+            nodes.values().parallelStream()
+                    .filter(node -> node.startCount() == 0)
+                    .forEach(ClusterNode::start);
             awaitReady(readiness(nodes.values()), checkProxies);
         } catch (RuntimeException e) {
             close();
