@@ -7,10 +7,11 @@ target: target-broker
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 # The request timeout outlasts the follower's restart, so that no producer retries before it is elected.
 workload: {name: log, producers: 2, in-flight: 4, consumers: 2, rate: 400, producer: {request.timeout.ms: 30000, delivery.timeout.ms: 60000}}
-time-limit: 18s
+time-limit: 1m
+after-last-heal: 4s
 min-acknowledged: 50
 faults:
-  - {id: response-lost, at: 3s, drop: {from: client, to: leader(orders-0), api: Produce, message: response, count: all}, for: 11s}
+  - {id: response-lost, at: 3s, drop: {from: client, to: leader(orders-0), api: Produce, message: response, count: all}, for: 22s}
   - {id: second-dies, at: 4s, kill: 2, restart-after: 2s}
-  - {id: second-leads, at: 12s, elect: {partition: orders-0, leader: 2}}
+  - {id: second-leads, when: {isr-restored: orders-0}, elect: {partition: orders-0, leader: 2}}
 expect: valid

@@ -7,13 +7,15 @@ about: >
 target: target-broker
 brokers: 3
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
-properties: {replica.lag.time.max.ms: 30000, controller.socket.timeout.ms: 30000}
+properties: {replica.lag.time.max.ms: 30000, controller.socket.timeout.ms: 60000}
 workload: {name: log, producers: 2, in-flight: 4, consumers: 0, rate: 200}
-time-limit: 32s
+time-limit: 90s
+after-last-heal: 8s
 faults:
   - {id: leaves-isr, at: 3s, kill: 3, restart-after: 4s}
-  - {id: rejoin-held, at: 4s, hold: {from: leader(orders-0), to: controller, api: AlterPartition, message: request, count: all}, for: 14s}
-  - {id: disk-lost, at: 12s, wipe: 3, restart-after: 1s}
-  - {id: stays-empty, at: 12500ms, stall: {from: 3, to: [1, 2]}, for: 11s}
-  - {id: others-die, at: 19s, kill: [1, 2], restart-after: 5s}
+  # The hold must outlast two starts of broker 3, each of which takes 7 s in containers on two CPUs.
+  - {id: rejoin-held, at: 4s, hold: {from: leader(orders-0), to: controller, api: AlterPartition, message: request, count: all}, for: 30s}
+  - {id: disk-lost, when: {witnessed: rejoin-held}, wipe: 3, restart-after: 1s}
+  - {id: stays-empty, when: {witnessed: rejoin-held}, stall: {from: 3, to: [1, 2]}, for: 32s}
+  - {id: others-die, after: {fault: rejoin-held, delay: 1s}, kill: [1, 2], restart-after: 5s}
 expect: valid
