@@ -5,9 +5,10 @@ about: >
 controllers: 3
 properties: {metadata.log.max.record.bytes.between.snapshots: 2000}
 workload: {name: log, rate: 50, metadata-rate: 20}
-time-limit: 1m
+time-limit: 2m
 after-last-heal: 2s
 faults:
-  - {id: removed, when: {acked: 50}, remove-voter: controller, for: 2s}
+  # The removal is witnessed only after the next election.
+  - {id: removed, when: {acked: 50}, remove-voter: controller, for: 6s}
   - {id: restarted, after: removed, kill: standby-controller, restart-after: 1s}
   - {after: restarted, wipe: isr-follower(orders-0), restart-after: 1s}
