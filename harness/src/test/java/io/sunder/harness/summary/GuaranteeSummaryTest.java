@@ -31,7 +31,7 @@ class GuaranteeSummaryTest {
         assertThat(report.headline()).startsWith(LOSS);
         for (String document : List.of(JUnitXml.of(report), CampaignHtml.of(report, CampaignTrend.EMPTY))) {
             assertThat(document.replace("&#x3D;", "=").replace("&#61;", "="))
-                    .contains(LOSS, "replication checked in 0 of 2 runs; the invariants were not checked");
+                    .contains(LOSS, "replication checked in 0 of 2 runs; the invariants could not be checked");
         }
         assertThat(CampaignHtml.of(report, CampaignTrend.EMPTY))
                 .containsSubsequence("<main>", "data-tone=\"allowed\"", "<h1>PASSED");

@@ -33,13 +33,13 @@ public record GuaranteeResult(Guarantee guarantee, Status status, String summary
     /**
      * A part of a guarantee that was not checked.
      *
-     * @param what a plural noun phrase, such as {@code the invariants}
+     * @param what a noun phrase, such as {@code the invariants}
      * @param why a clause, such as {@code there is no protocol trace}
      */
     public record Gap(String what, String why) {
-        /** Returns a clause such as {@code the invariants were not checked: there is no protocol trace}. */
+        /** Returns a clause such as {@code the invariants could not be checked: there is no protocol trace}. */
         public String describe() {
-            return what + " were not checked: " + why;
+            return what + " could not be checked: " + why;
         }
     }
 
@@ -62,6 +62,9 @@ public record GuaranteeResult(Guarantee guarantee, Status status, String summary
     public String describe() {
         return status == Status.NOT_CHECKED
                 ? summary
-                : gaps.stream().map(Gap::describe).reduce(summary, (text, gap) -> text + "; " + gap);
+                : gaps.stream()
+                        .filter(gap -> !summary.endsWith(gap.why()))
+                        .map(Gap::describe)
+                        .reduce(summary, (text, gap) -> text + "; " + gap);
     }
 }

@@ -1,10 +1,12 @@
 package io.sunder.histories.check;
 
 import static io.sunder.histories.trace.TraceBuilder.CLIENT;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.history.ContractOverrides;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.trace.ExternalRead;
@@ -314,6 +316,17 @@ class ExternalWritesTest {
         trace.gap(TraceGap.Kind.CONNECTION, CLIENT, 1);
         required = false;
         assertEquals("valid: incomplete-trace, acks-0", summary(check()));
+    }
+
+    @Test
+    void aGuaranteeNamesEachUncheckedWriteOnce() throws IOException {
+        write(ALL, plain(0, 7), 1);
+        status = Status.UNREAD;
+        produce(0, plain(0, 7), 1);
+
+        assertThat(check().guarantees().of(Guarantee.DURABILITY).describe())
+                .containsOnlyOnce("the final read did not reach the end")
+                .containsOnlyOnce("sent with acks=0");
     }
 
     @Test
