@@ -1,5 +1,6 @@
 package io.sunder.harness.cluster;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -33,6 +34,22 @@ class ClusterFailuresIT {
         assertTrue(message.contains("broker-1 exited with code") || message.contains("controller-101 exited"), message);
         assertTrue(message.contains("num.io.threads"), message);
         assertTrue(message.contains("server.log"), message);
+    }
+
+    @Test
+    void aControllerThatCrashesBeforeTheBrokersStartIsNotRestarted() throws Exception {
+        ClusterSpec spec = ClusterSpec.of(Target.parse("target-broker")).withBrokers(1);
+        try (RunningCluster prepared = RunningCluster.prepare(spec, directory)) {
+            ProcessCluster cluster = prepared.cluster();
+            cluster.node(101).start();
+            ProcessHandle.of(cluster.pid(101).orElseThrow()).orElseThrow().destroyForcibly();
+            await().until(() -> cluster.state(101) == NodeState.CRASHED);
+
+            String message =
+                    assertThrows(ClusterException.class, cluster::start).getMessage();
+
+            assertTrue(message.contains("controller-101 was terminated by signal 9"), message);
+        }
     }
 
     @Test
