@@ -184,7 +184,7 @@ public final class Shrinker {
                 originalRate,
                 best.map(Evaluation::scenario),
                 best.map(smallest -> smallest.sample().rate()).orElse(originalRate),
-                hit.flatMap(TrialResult::directory).map(RunDirectory::path),
+                hit.map(runs::adopt).flatMap(TrialResult::directory).map(RunDirectory::path),
                 hit.flatMap(TrialResult::provenance).map(Provenance::settings).orElse(List.of()),
                 decisions,
                 unfinished);

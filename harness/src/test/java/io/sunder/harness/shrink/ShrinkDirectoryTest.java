@@ -79,19 +79,26 @@ class ShrinkDirectoryTest {
 
     @Test
     void keepsOnlyTheRunsOfTheTwoSmallestScenarios() throws InterruptedException {
-        Scenario scenario = ScenarioFile.parse("s", "name: s\nfaults: [{at: 1s, kill: 1}]");
         Path store = new RunStore(path).root();
+
+        assertTrue(Files.isDirectory(shrinkWithRunsIn(store).run().orElseThrow()));
+        assertEquals(2, store.resolve("s").toFile().list((parent, name) -> RunDirectory.isName(name)).length);
+    }
+
+    /** The trials may have been downloaded, and the result's run is both read and changed. */
+    @Test
+    void ignoresARunOutsideItsStore(@TempDir Path elsewhere) throws InterruptedException {
+        assertEquals(Optional.empty(), shrinkWithRunsIn(elsewhere).run());
+    }
+
+    private ShrinkResult shrinkWithRunsIn(Path store) throws InterruptedException {
+        Scenario scenario = ScenarioFile.parse("s", "name: s\nfaults: [{at: 1s, kill: 1}]");
         Rerun alwaysLoses = candidate -> Optional.of(Results.invalid("s", 1)
                 .withRunPath(
                         RunDirectory.create(store, "s", Instant.now()).path().toString()));
         TimeBudget budget = new TimeBudget(TimeBudget.UNLIMITED);
-
-        ShrinkResult result = new Shrinker(
-                        alwaysLoses, Symptom.of(AnomalyKind.LOST_WRITE), 3, path, budget, new ShrinkListener() {})
+        return new Shrinker(alwaysLoses, Symptom.of(AnomalyKind.LOST_WRITE), 3, path, budget, new ShrinkListener() {})
                 .shrink(scenario, scenario);
-
-        assertTrue(Files.isDirectory(result.run().orElseThrow()));
-        assertEquals(2, store.resolve("s").toFile().list((parent, name) -> RunDirectory.isName(name)).length);
     }
 
     @Test
