@@ -93,10 +93,8 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
                         ShrinkReport.command(
                                 directory.scenario(), run.schedule().run()),
                         simulated.history());
-        RunDirectory.write(
-                directory.summary(),
-                report.markdown() + "\nOn real nodes, it showed in " + rate.hits() + " of " + rate.trials()
-                        + " runs.\n");
+        report.result().run().ifPresent(shrunk -> run.recordConfirmation(shrunk, run.symptom(anomaly), rate));
+        RunDirectory.write(directory.summary(), report.markdown());
         return report;
     }
 

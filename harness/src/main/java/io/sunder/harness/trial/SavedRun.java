@@ -136,11 +136,14 @@ public record SavedRun(
      * @throws RunException if the run directory cannot be written
      */
     public void recordConfirmation(Symptom symptom, Proportion rate) {
-        if (simulated.isEmpty()
-                || runtime() == RuntimeKind.SIMULATION
-                || modified
-                || outcome() != Outcome.INVALID
-                || rate.trials() == 0) {
+        if (simulated.isPresent() && !modified && outcome() == Outcome.INVALID) {
+            recordConfirmation(directory, symptom, rate);
+        }
+    }
+
+    /** Like {@link #recordConfirmation(Symptom, Proportion)}, for any simulated run that was tried on this runtime. */
+    public void recordConfirmation(Path simulatedRun, Symptom symptom, Proportion rate) {
+        if (runtime() == RuntimeKind.SIMULATION || rate.trials() == 0) {
             return;
         }
         String nodes = switch (runtime()) {
@@ -151,9 +154,9 @@ public record SavedRun(
         ConfirmationAttempt attempt =
                 new ConfirmationAttempt(nodes, symptom.toString(), rate.hits(), rate.trials(), omittedFaults());
         RunException.wrapIo(
-                directory + " cannot be written",
-                () -> Confirmation.read(directory).plus(attempt).write(directory));
-        RunDirectory run = RunDirectory.of(directory);
+                simulatedRun + " cannot be written",
+                () -> Confirmation.read(simulatedRun).plus(attempt).write(simulatedRun));
+        RunDirectory run = RunDirectory.of(simulatedRun);
         ReportFile.write(run.history(), run.report());
     }
 
