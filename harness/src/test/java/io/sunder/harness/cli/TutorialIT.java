@@ -15,8 +15,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Types the commands of the tutorial. Each line that it quotes must be printed, apart from its numbers. */
+@Isolated("beside another cluster on two processors, shrinking takes several times as long")
 class TutorialIT {
     private static final Pattern BLOCK = Pattern.compile("^```(\\w*)\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
     private static final Pattern NUMBER = Pattern.compile("\\d+([.,]\\d+)*");
