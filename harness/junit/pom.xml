@@ -118,6 +118,12 @@
                 </excludes>
               </artifactSet>
               <relocations>
+                <!-- Broker settings refer to these classes, and brokers run unrelocated Kafka. The first match wins.
+                     An exclusion would be much slower, since the plugin parses it again for every name in every class. -->
+                <relocation>
+                  <pattern>org.apache.kafka.common.replica.</pattern>
+                  <shadedPattern>org.apache.kafka.common.replica.</shadedPattern>
+                </relocation>
                 <relocation>
                   <pattern>org.apache.kafka.clients.</pattern>
                   <shadedPattern>io.sunder.shaded.org.apache.kafka.clients.</shadedPattern>
@@ -125,10 +131,6 @@
                 <relocation>
                   <pattern>org.apache.kafka.common.</pattern>
                   <shadedPattern>io.sunder.shaded.org.apache.kafka.common.</shadedPattern>
-                  <excludes>
-                    <!-- Broker settings refer to these classes, and brokers run unrelocated Kafka. -->
-                    <exclude>org.apache.kafka.common.replica.*</exclude>
-                  </excludes>
                 </relocation>
                 <relocation>
                   <pattern>org.apache.kafka.server.</pattern>
