@@ -119,6 +119,7 @@ class ExactReplayIT {
         if (APPLICATION.isEmpty()) { // an application may depend on what a simulation fixes for it
             options.addAll(OTHER_LOCALE);
             options.add("-Duser.dir=" + elsewhere);
+            options.add("-Dsunder.home=" + Path.of("..").toRealPath()); // the built-in broker is found there
         }
         ReplayPass first = new ReplayPass("first", FOLDER.resolve("first"), List.of());
         ReplayPass second = new ReplayPass("second", elsewhere, options);
