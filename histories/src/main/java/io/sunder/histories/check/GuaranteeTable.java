@@ -3,6 +3,7 @@ package io.sunder.histories.check;
 import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.Role;
@@ -43,9 +44,22 @@ final class GuaranteeTable {
                 .forEach(found -> unknown.add(undecided(found)));
         claim.guarantees().forEach(this::requireChecked);
         GuaranteeResult durability = of(Guarantee.DURABILITY);
-        if (outcome() == Outcome.VALID && durability.status() == Status.UNDECIDED) {
+        if (durability.status() == Status.UNDECIDED && !accountsForUndecidedRecords()) {
             unknown.add(new UnknownReason(Kind.UNREAD_RECORDS, durability.summary()));
         }
+    }
+
+    /**
+     * No reader can pass a hanging transaction, or tell which of two records has an offset. Any other violation leaves
+     * the records unexplained, so a job that accepts it must not pass.
+     */
+    private boolean accountsForUndecidedRecords() {
+        return unknown.stream().anyMatch(reason -> reason.guarantees().contains(Guarantee.DURABILITY))
+                || listed.stream()
+                        .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
+                        .map(Findings::kind)
+                        .anyMatch(kind ->
+                                kind == AnomalyKind.HANGING_TRANSACTION || kind == AnomalyKind.INCONSISTENT_OFFSETS);
     }
 
     /** A consequence is left out only if a finding that is at least as severe is listed in its place. One that

@@ -205,6 +205,31 @@ class GuaranteesTest {
     }
 
     @Test
+    void aDuplicateDoesNotStandForTheLossOfItsRecord() {
+        Verdict verdict = check("""
+                header
+                1: send a 10 @ 1
+                1: send a 11 @ 2
+                2: read a 0=10 1=10 2=11
+                3: end a=3
+                3: assign-beginning a
+                3: read a 2=11
+                """);
+
+        assertThat(verdict.violations())
+                .extracting(Findings::kind)
+                .contains(AnomalyKind.DUPLICATE, AnomalyKind.LOST_WRITE);
+    }
+
+    @Test
+    void anUnrelatedViolationDoesNotAccountForUndecidedRecords() {
+        Verdict verdict = check("header\n" + INTACT + "3: read a 1=11 2=11\n4: read a 0=10");
+
+        assertThat(verdict.violations()).extracting(Findings::kind).contains(AnomalyKind.DUPLICATE);
+        assertThat(verdict.unknownMessages()).containsExactly("no read shows what became of 1 acknowledged record");
+    }
+
+    @Test
     void theMissingRecordsOfATornTransactionAreLost() {
         Verdict verdict = check("header\n1: whole a 10 @ 0 | b 11 @ 0\n1: send b 12 @ 2\n3: end a=1 b=3\n"
                 + "3: assign-beginning a b\n3: read a 0=10, b 2=12");

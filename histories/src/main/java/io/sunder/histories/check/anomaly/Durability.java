@@ -194,10 +194,14 @@ public final class Durability {
         Ruling ruling = violation ? Ruling.FORBIDDEN : PERMITTED_LOSS;
         if (!records.occurrences(row).intStream().allMatch(reported::missing)) {
             ruling = partition.losses().ofVisibleRecord(row, detectedEvent);
+            // A violation such as a duplicate says nothing about the record's absence, so it cannot stand for the loss.
+            boolean explained = records.occurrences(row)
+                    .intStream()
+                    .anyMatch(copy -> partition.hasViolation(copy) && (isLost(copy) || records.conflicting(copy)));
             found.add(
                     LostWrites.kind(ruling),
                     ruling,
-                    violation,
+                    explained,
                     () -> LostWrites.evidence(found, row, detail, detectedEvent));
         }
         if (records.inTransaction(row)) {
