@@ -18,6 +18,7 @@ import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The meaning of an episode's verdict for a hunt.
@@ -41,7 +42,7 @@ record Diagnosis(Verdict verdict, TrialResult result, Optional<String> symptom) 
         if (!isInconclusive(verdict)) {
             // An episode that reaches a known bug has tested enough, even if some of its faults had no effect.
             result = result.withFindings(
-                    TrialFindings.NONE.withGroups(result.findings().groups()));
+                    new TrialFindings(result.findings().groups(), List.of(), Set.of(), verdict.guarantees()));
         }
         Optional<String> symptom = symptomOf(verdict, result);
         boolean failed = symptom.isEmpty() && verdict.hasUnknown(UnknownReason.Category.HARNESS);

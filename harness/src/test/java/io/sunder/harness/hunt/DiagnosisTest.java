@@ -51,6 +51,13 @@ class DiagnosisTest {
     }
 
     @Test
+    void theResultOfAnEpisodeHasTheGuaranteesOfItsVerdict() {
+        RunResult run = known();
+
+        assertThat(diagnose(run).result().guarantees()).isEqualTo(run.verdict().guarantees());
+    }
+
+    @Test
     void aKnownBugHidesNoOtherCause() {
         Diagnosis diagnosis = diagnose(new SyntheticRun(SyntheticRun.KNOWN_AND_NEW).result(folder));
 
