@@ -82,7 +82,7 @@ public record CampaignReport(
         return damage().map(text -> text + "; ").orElse("") + counts();
     }
 
-    /** Says how many records the runs have lost, and whether they have allowed duplicates. Such a pass is amber. */
+    /** Says how many records are lost or undecided, and whether there are allowed duplicates. Such a pass is amber. */
     public Optional<String> damage() {
         return new GuaranteeSummary(results).damage();
     }

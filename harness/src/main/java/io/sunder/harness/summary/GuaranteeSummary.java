@@ -25,7 +25,7 @@ record GuaranteeSummary(List<TrialResult> results) {
 
     /**
      * Returns a text for the first line, such as {@code 1,339 acknowledged records were lost in 1 run (allowed: acks=1)}.
-     * It is empty if no record was lost, and none was duplicated with permission.
+     * It is empty if no record was lost or is undecided, and none was duplicated with permission.
      */
     Optional<String> damage() {
         List<Guarantees> violated =
@@ -34,9 +34,17 @@ record GuaranteeSummary(List<TrialResult> results) {
                 select(run -> lost(run) && run.of(Guarantee.DURABILITY).status() != Status.VIOLATED);
         List<Guarantees> duplicated =
                 select(run -> run.of(Guarantee.NO_DUPLICATES).status() == Status.ALLOWED);
+        List<Guarantees> undecided = select(run ->
+                run.records().undecided() > 0 && run.of(Guarantee.DURABILITY).status() != Status.ALLOWED);
+        long unchecked =
+                undecided.stream().mapToLong(run -> run.records().undecided()).sum();
         return Optional.of(Stream.of(
                                 clause(violated, loss(violated), List.of()),
                                 clause(allowed, loss(allowed), allowed),
+                                clause(
+                                        undecided,
+                                        counted(unchecked, "acknowledged record") + " could not be checked",
+                                        List.of()),
                                 clause(duplicated, "there were duplicates", duplicated))
                         .flatMap(Optional::stream)
                         .collect(Collectors.joining("; ")))

@@ -6,6 +6,8 @@ import io.sunder.harness.summary.CampaignPlan.CampaignCase;
 import io.sunder.harness.trial.ResultFile;
 import io.sunder.harness.trial.Results;
 import io.sunder.harness.trial.RunStore;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,18 @@ class GuaranteeSummaryTest {
 
     @TempDir
     private Path directory;
+
+    @Test
+    void undecidedRecordsAreInTheFirstLine() throws IOException {
+        Path history = Files.writeString(directory.resolve("history.jsonl"), """
+                {"format":"sunder-history/1"}
+                {"index":0,"time":0,"process":1,"type":"invoke","f":"send","value":[["send","a-0",1]]}
+                {"index":1,"time":1,"process":1,"type":"ok","f":"send","value":[["send","a-0",[0,1]]]}
+                """);
+
+        assertThat(new GuaranteeSummary(List.of(Results.checked("a", 1, history))).damage())
+                .contains("1 acknowledged record could not be checked in 1 run");
+    }
 
     @Test
     void aCampaignThatPassesSaysWhatWasLostAndWhatWasNotChecked() {

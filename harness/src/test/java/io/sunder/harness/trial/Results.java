@@ -18,7 +18,12 @@ public final class Results {
 
     /** Returns the result of a run with the history {@link #ALLOWED_LOSS}. */
     public static TrialResult allowedLoss(String scenario, long seed) {
-        RunResult run = new RunResult(RunDirectory.of(Path.of("")), HistoryCheck.check(ALLOWED_LOSS), List.of());
+        return checked(scenario, seed, ALLOWED_LOSS);
+    }
+
+    /** Returns the result of a run with this history. */
+    public static TrialResult checked(String scenario, long seed, Path history) {
+        RunResult run = new RunResult(RunDirectory.of(Path.of("")), HistoryCheck.check(history), List.of());
         return TrialResult.of(new TrialKey(scenario, seed), ExpectedVerdict.VALID, run)
                 .withRunPath("");
     }
