@@ -152,12 +152,15 @@ public final class Campaign {
      * Runs the missing cases until all have a result, the budget is used up or the runner is stopped.
      *
      * @throws ScenarioException if any scenario is invalid; nothing has run then
-     * @throws UsageException if the directory is in use, or has results of other settings
+     * @throws UsageException if the shard has no case, or if the directory is in use or has results of other settings
      */
     public CampaignReport run(TrialRunner runner, TrialListener listener) throws InterruptedException {
         CampaignSources scenarios = new CampaignSources(sources, configurer, new RunStore(path).root(), reference);
         CampaignPlan all = new CampaignPlan(scenarios.cases(seeds), seeds.text(), scenarios.settings(), runOptions);
         CampaignPlan plan = all.withCases(shard.of(all.cases()));
+        if (plan.cases().isEmpty()) {
+            throw new UsageException("shard " + shard + " has no case to run; use fewer shards or more seeds");
+        }
         Optional<EarlierCampaign> previous = compareWith.map(earlier -> EarlierCampaign.read(earlier, plan, baseline));
         try (CampaignDirectory directory = CampaignDirectory.lock(path)) {
             ResultFile results = directory.results();

@@ -45,7 +45,7 @@ class MergeCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0/3", "4/3", "1/0", "3", "a/b", "1/99999999999"})
+    @ValueSource(strings = {"0/3", "4/3", "1/0", "3", "a/b", "1/99999999999", "2/2 --seeds 1"})
     void anInvalidShardIsRefused(String shard) {
         assertEquals(ExitCode.USAGE, sunder("campaign quickstart --budget 0s --folder ~a --shard " + shard));
     }
