@@ -14,6 +14,7 @@ import io.sunder.harness.runner.ReportFile;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.simulation.SimulatedApplication;
+import io.sunder.harness.simulation.SimulationRecord;
 import io.sunder.harness.trial.DirectoryLock;
 import io.sunder.harness.trial.ResultFile;
 import io.sunder.harness.trial.RunStore;
@@ -89,7 +90,7 @@ public final class CrashSweep {
         this.trials = new CrashTrials(
                 run,
                 new RunStore(directory).root(),
-                run.runtime() == RuntimeKind.SIMULATION ? " " + SimulatedApplication.build(application) : "");
+                run.runtime() == RuntimeKind.SIMULATION ? " " + unchangedBuild(run, application) : "");
         List<CrashPoint> recorded = pointsOf(RunDirectory.of(run.directory()));
         long lastMillis = scenario.limits().time().minus(CrashTrials.LEAD).toMillis();
         this.sequence = new PointSequence(
@@ -105,6 +106,16 @@ public final class CrashSweep {
             throw new UsageException(
                     "the application had no effect during the schedule of this run; raise its 'time-limit'");
         }
+    }
+
+    /** Returns the application's checksum. Another build may have effects for which the run has no points. */
+    private static String unchangedBuild(SavedRun run, Application application) {
+        return RunException.wrapIo(
+                        SimulationRecord.FILE + " cannot be read", () -> SimulationRecord.read(run.directory()))
+                .map(saved -> saved.builds().get("application"))
+                .filter(SimulatedApplication.build(application)::equals)
+                .orElseThrow(() -> new UsageException(
+                        "the points belong to another build of the application; run the scenario again"));
     }
 
     private String program(int instance) {
@@ -376,6 +387,10 @@ public final class CrashSweep {
                 + (trials.isSimulated() ? ", and 'stall-threads' a slow thread" : ""));
         if (chosen.stream().noneMatch(point -> point.effect().endsWith("OffsetCommit"))) {
             lines.add("no commit of offsets, because the schedule had none");
+        }
+        if (!trials.isSimulated()) {
+            lines.add(
+                    "no request that was added to the application since this run; after a change, run the scenario again");
         }
         application.services().forEach(service -> lines.add("no crash of the service " + service.name()));
         lines.add(

@@ -153,6 +153,18 @@ class CrashPointsIT {
     }
 
     @Test
+    void thePointsOfAnotherBuildAreRefused() throws IOException, InterruptedException {
+        simulate("idempotent");
+        Path saved = folder.resolve("store/latest/simulation.json");
+        Files.writeString(saved, Files.readString(saved).replaceAll("\"application\" *: *\"", "$0old-"));
+
+        Ended ended = SunderProcess.run(folder, LIMIT, "replay", "latest", "--crash-points");
+
+        assertThat(ended.output()).contains("another build of the application");
+        assertThat(ended.exitCode()).isEqualTo(ExitCode.USAGE);
+    }
+
+    @Test
     void theEarlyCommitOfThePythonExampleIsFoundOnProcesses() throws IOException, InterruptedException {
         String scenario = ClientsIT.EXAMPLES
                 .resolve("sqlite/crash-points.yaml")
