@@ -1,9 +1,11 @@
 package io.sunder.harness.junit;
 
 import io.sunder.harness.directory.RunDirectory;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.ClientCoverage;
+import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
 import io.sunder.histories.verdict.Printable;
@@ -11,6 +13,7 @@ import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -45,8 +48,30 @@ public final class HistoryAssert {
         return hasOutcome(Outcome.UNKNOWN);
     }
 
-    HistoryAssert hasOutcome(Outcome expected) {
+    /** As in a campaign, an expected violation hides neither another one nor an inconclusive run. */
+    void matches(ExpectedVerdict expected) {
+        hasOutcome(Outcome.valueOf(expected.verdict().toUpperCase(Locale.ROOT)));
+        for (Findings found : verdict().violations()) {
+            if (!expected.anomalies().isEmpty()
+                    && expected.anomalies().stream().noneMatch(one -> one.includes(found.kind()))) {
+                fail("the scenario does not expect " + found.kind().json());
+            }
+        }
+        if (verdict().outcome() == Outcome.INVALID && !verdict().unknown().isEmpty()) {
+            fail("the run has the expected violations, but was otherwise inconclusive");
+        }
+    }
 
+    /** Sunder's own workload makes a run valid even if the test's clients never reached the cluster. */
+    void hasClientWrites() {
+        if (verdict().clients().stream()
+                .allMatch(own -> own.checked().isEmpty() && own.unchecked().isEmpty())) {
+            fail(
+                    "the test has clientTopics, but no client of yours had a write acknowledged; connect them to cluster.bootstrapServers()");
+        }
+    }
+
+    private HistoryAssert hasOutcome(Outcome expected) {
         actual.outcomeAsserted();
         if (verdict().outcome() != expected) {
             fail("expected the history to be " + expected.json() + ", but it is "

@@ -2,11 +2,9 @@ package io.sunder.harness.junit;
 
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.histories.verdict.Verdict;
-import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -117,10 +115,13 @@ final class SunderExtension
 
     @Override
     public void beforeEach(ExtensionContext context) throws InterruptedException {
-        SunderTest annotation = AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), SunderTest.class)
+        context.getStore(NAMESPACE).put(TestRun.class, withOwnLoader(() -> begin(annotation(context), context)));
+    }
+
+    private static SunderTest annotation(ExtensionContext context) {
+        return AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), SunderTest.class)
                 .or(() -> onClass(context))
                 .orElseThrow(() -> new ExtensionConfigurationException("@SunderTest is missing"));
-        context.getStore(NAMESPACE).put(TestRun.class, withOwnLoader(() -> begin(annotation, context)));
     }
 
     private static TestRun begin(SunderTest annotation, ExtensionContext context) throws InterruptedException {
@@ -242,8 +243,11 @@ final class SunderExtension
                 return;
             }
             if (!run.isOutcomeAsserted()) {
-                new HistoryAssert(run.finish())
-                        .hasOutcome(Outcome.valueOf(run.expected().toUpperCase(Locale.ROOT)));
+                new HistoryAssert(run.finish()).matches(run.expected());
+            }
+            // The topics of a shared cluster may be those of another test.
+            if (annotation(context).clientTopics().length > 0 && shared(context).isEmpty()) {
+                new HistoryAssert(run.finish()).hasClientWrites();
             }
             publish(run.finish().verdict(), context);
             run.directory().ifPresent(passed -> passed.delete());
@@ -252,11 +256,15 @@ final class SunderExtension
         }
     }
 
-    /** A test that passes still says what was not checked. An allowed loss is also printed, since few tools show entries. */
+    /** A test that passes still says what was not checked. Few tools show entries, so warnings are also printed. */
     private static void publish(Verdict verdict, ExtensionContext context) {
         String summary = VerdictText.summary(verdict, false);
         context.publishReportEntry("sunder.result", summary);
-        if (verdict.guarantees().hasAllowedDamage()) {
+        boolean expectsClients = annotation(context).clientTopics().length > 0;
+        boolean clientsUntested = verdict.clients().stream()
+                .anyMatch(own ->
+                        own.missedFaults() || (expectsClients && own.checked().isEmpty()));
+        if (verdict.guarantees().hasAllowedDamage() || clientsUntested) {
             System.err.print("sunder: warning: " + context.getDisplayName() + ": " + summary);
         }
     }

@@ -12,6 +12,7 @@ import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.runner.ScenarioRunner;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.workloads.client.Clock;
 import java.io.IOException;
@@ -201,8 +202,8 @@ final class TestRun implements RunListener, AutoCloseable {
         return faults.incrementAndGet();
     }
 
-    String expected() {
-        return fullScenario ? settings.scenario().expect() : "valid";
+    ExpectedVerdict expected() {
+        return fullScenario ? settings.scenario().expected() : ExpectedVerdict.VALID;
     }
 
     private <T> T get(CompletableFuture<T> future) throws InterruptedException {

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -96,6 +98,15 @@ class HistoryAssertTest {
         assertFalse(asserted.get());
         assertThat(duplicates).isInvalid();
         assertTrue(asserted.get());
+    }
+
+    @Test
+    void anExpectedViolationAcceptsNoOther() {
+        ExpectedVerdict expected = new ExpectedVerdict("invalid", Set.of(AnomalyKind.DUPLICATE));
+
+        assertThat(history("duplicate")).matches(expected);
+        assertThrows(
+                AssertionError.class, () -> assertThat(history("lost-write")).matches(expected));
     }
 
     private static History history(String name) {

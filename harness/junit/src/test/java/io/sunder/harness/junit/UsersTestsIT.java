@@ -126,6 +126,21 @@ class UsersTestsIT {
     }
 
     @Test
+    void aTestFailsIfItsClientsNeverWrote() {
+        String message = failureOf(engine(ForgetsToConnect.class).execute()).getMessage();
+
+        assertTrue(message.contains("the test has clientTopics, but no client"), message);
+    }
+
+    @SunderTest(target = "target-broker", brokers = 1, clientTopics = "payments")
+    static class ForgetsToConnect {
+        @Test
+        void runs(Run run) throws InterruptedException {
+            assertThat(run.history()).isValid().hasNoLostWrites();
+        }
+    }
+
+    @Test
     void aFaultAfterTheRunIsRejectedWithTheRunDirectory() throws IOException {
         Throwable failure = failureOf(engine(InjectsTooLate.class).execute());
 
