@@ -108,6 +108,7 @@ final class ReferenceChecker {
         values().forEach(value -> duplicate(story.of(value).toList(), displaced));
         story.occurrences.stream().filter(Occurrence::duplicated).forEach(this::unread);
         story.occurrences.forEach(this::vanished);
+        values().forEach(value -> lostDuplicate(story.of(value).toList()));
         values().forEach(value ->
                 story.of(value).filter(Occurrence::wasRead).findFirst().ifPresent(this::origin));
         passes.stream().filter(pass -> !movedByGroup(pass)).forEach(this::skip);
@@ -355,6 +356,25 @@ final class ReferenceChecker {
         long value = record.value();
         if (!matesSeen.contains(value) && !strangers.contains(value) && !(allowed && record.duplicated())) {
             addAnomaly(allowed ? AnomalyKind.LEGAL_LOSS : AnomalyKind.LOST_WRITE, allowed, record.offset(), value);
+        }
+    }
+
+    /** A forbidden duplicate is also a lost write if no copy is left, and no other finding says so. */
+    private void lostDuplicate(List<Occurrence> copies) {
+        Occurrence first = copies.get(0);
+        Predicate<Occurrence> gone = copy -> copy.lastRead() < finalAnswer.requested()
+                && (copy.offset() < finalAnswer.endOffset()
+                        ? !deleted(false, copy, finalAnswer.event())
+                        : !endOffsets.heldBack(finalAnswer));
+        Predicate<Occurrence> onlyDuplicated = copy -> hasViolation(copy)
+                && !missing.contains(copy)
+                && story.at(copy.offset()).count() == 1;
+        if (finalComplete
+                && first.duplicated()
+                && first.sendSucceeded()
+                && first.completed() < finalAnswer.requested()
+                && copies.stream().allMatch(gone.and(onlyDuplicated))) {
+            addAnomaly(AnomalyKind.LOST_WRITE, false, first.offset(), first.value());
         }
     }
 

@@ -114,6 +114,11 @@ public final class Durability {
         return reported.lost(row) || reported.replaced(row);
     }
 
+    /** Other violations, such as a duplicate, say nothing about a record's absence, and cannot stand for its loss. */
+    private boolean isAbsentByViolation(int row) {
+        return partition.hasViolation(row) && (isLost(row) || records.conflicting(row));
+    }
+
     /** Decides on a record that was acknowledged before the final read, and that the final reader did not receive. */
     private Fate fateOfAbsent(PartitionFinalRead read, int row) {
         long offset = records.offset(row);
@@ -133,7 +138,8 @@ public final class Durability {
             }
             // A record that nothing has replaced may still be in the log, behind an open transaction or unreplicated.
             boolean mayBePending = !isLost(row) || (heldBack && records.wasRead(row) && !records.conflicting(row));
-            return mayBePending && !partition.hasViolation(row) ? Fate.UNDECIDED : Fate.LOST;
+            boolean disproved = heldBack ? isAbsentByViolation(row) : partition.hasViolation(row);
+            return mayBePending && !disproved ? Fate.UNDECIDED : Fate.LOST;
         }
         if (isLost(row) || records.rowsAt(offset).intStream().anyMatch(other -> isReturnedBy(read, other))) {
             return Fate.LOST;
@@ -194,10 +200,7 @@ public final class Durability {
         Ruling ruling = violation ? Ruling.FORBIDDEN : PERMITTED_LOSS;
         if (!records.occurrences(row).intStream().allMatch(reported::missing)) {
             ruling = partition.losses().ofVisibleRecord(row, detectedEvent);
-            // A violation such as a duplicate says nothing about the record's absence, so it cannot stand for the loss.
-            boolean explained = records.occurrences(row)
-                    .intStream()
-                    .anyMatch(copy -> partition.hasViolation(copy) && (isLost(copy) || records.conflicting(copy)));
+            boolean explained = records.occurrences(row).intStream().anyMatch(this::isAbsentByViolation);
             found.add(
                     LostWrites.kind(ruling),
                     ruling,
