@@ -8,7 +8,8 @@ properties: {group.consumer.heartbeat.interval.ms: 200, group.consumer.min.heart
              group.consumer.session.timeout.ms: 6000, group.consumer.min.session.timeout.ms: 6000}
 workload: {name: group, producers: 2, consumers: 3, stay: 3s, rate: 60, group-protocols: [classic, consumer],
            consumer: {enable.auto.commit: true, auto.commit.interval.ms: 200, max.poll.records: 2}}
-time-limit: 16s
+time-limit: 1m
+after-last-heal: 8s
 faults:
   - {id: coordinator-killed, when: {acked: 300}, kill: leader(__consumer_offsets-0), restart-after: 3s}
 expect: valid

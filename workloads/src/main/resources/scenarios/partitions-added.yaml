@@ -6,9 +6,10 @@ about: >
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload: {name: group, producers: 2, consumers: 2, rate: 60}
-time-limit: 14s
+time-limit: 1m
+after-last-heal: 3s
 faults:
   - {id: grown, when: {acked: 200}, add-partitions: {topic: orders, to: 4}, for: 1s}
-  - {id: down, at: 7s, kill: 2, restart-after: 4s}
-  - {id: grown-again, at: 9s, add-partitions: {topic: orders, by: 2}, for: 1s}
+  - {id: down, after: {fault: grown, delay: 2s}, kill: 2, restart-after: 4s}
+  - {id: grown-again, when: {injected: down, delay: 2s}, add-partitions: {topic: orders, by: 2}, for: 1s}
 expect: valid
