@@ -222,6 +222,24 @@ class GuaranteesTest {
     }
 
     @Test
+    void aDuplicateBeyondTheEndOffsetIsLostUnlessATransactionMayHoldItBack() {
+        String history = """
+                header
+                1: send a 10
+                2: send a 11 @ 1
+                2: %s a 12 @ 2
+                1: ok 4
+                4: read a 0=10 1=11
+                3: end a=2
+                3: assign-beginning a
+                3: read a 1=11
+                """;
+
+        assertThat(check(history.formatted("send")).guarantees().records()).isEqualTo(new RecordCounts(3, 2, 1, 0));
+        assertThat(check(history.formatted("whole")).guarantees().records()).isEqualTo(new RecordCounts(3, 0, 0, 2));
+    }
+
+    @Test
     void anUnrelatedViolationDoesNotAccountForUndecidedRecords() {
         Verdict verdict = check("header\n" + INTACT + "3: read a 1=11 2=11\n4: read a 0=10");
 

@@ -8,7 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
@@ -138,6 +142,28 @@ class UsersTestsIT {
         void runs(Run run) throws InterruptedException {
             assertThat(run.history()).isValid().hasNoLostWrites();
         }
+    }
+
+    @Test
+    @ResourceLock(Resources.SYSTEM_ERR)
+    void aTestOnASharedClusterWarnsIfItsClientsNeverWrote() {
+        PrintStream original = System.err;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            engine(SharesAndForgets.class).execute().testEvents().assertStatistics(all -> all.succeeded(1));
+        } finally {
+            System.setErr(original);
+        }
+
+        String text = printed.toString(StandardCharsets.UTF_8);
+        assertTrue(text.contains("sunder: warning: runs(Run)"), text);
+    }
+
+    @SunderTest(target = "target-broker", brokers = 1, clientTopics = "payments")
+    static class SharesAndForgets extends ForgetsToConnect {
+        @BeforeAll
+        static void share(Cluster cluster) {}
     }
 
     @Test
