@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Interrupts and resumes a campaign on small clusters of the built-in broker. */
-@Tag("ci")
+@Tag("integration")
 class CampaignIT {
     /** A scenario whose runs end as expected. */
     private static final String CALM = """

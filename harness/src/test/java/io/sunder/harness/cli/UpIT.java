@@ -53,7 +53,7 @@ class UpIT {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("integration")
     void aCommandThatFailsOrMissesTheFaultsDoesNotPassAndLeavesNothingRunning()
             throws IOException, InterruptedException {
         Files.writeString(
@@ -79,7 +79,7 @@ class UpIT {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("integration")
     void acceptsCommandsFromStandardInputAndTheSocketForAUserTopic()
             throws IOException, InterruptedException, ExecutionException {
         try (SunderProcess up = SunderProcess.start(folder, "up", "--target=target-broker")) {
@@ -106,7 +106,7 @@ class UpIT {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("integration")
     void onATerminalItEditsAndCompletesCommandsAndEndsWithTheVerdict() throws IOException, InterruptedException {
         try (SunderProcess up = SunderProcess.startOnTerminal(folder, "up", "--target=target-broker")) {
             awaitPromptAfter(up, "type a command");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a cluster of the built-in broker, started from its build output. */
-@Tag("ci")
+@Tag("integration")
 class TargetBrokerClusterIT {
     private static final ClusterSpec SPEC = ClusterSpec.of(Target.parse("target-broker"));
 

@@ -3,7 +3,7 @@ package io.sunder.harness.fault;
 import org.junit.jupiter.api.Tag;
 
 /** Node faults, with nodes as local processes. */
-@Tag("ci")
+@Tag("integration")
 class NodeFaultIT extends KafkaNodeFaults {
     NodeFaultIT() {
         super(RunningKafka::asProcesses);

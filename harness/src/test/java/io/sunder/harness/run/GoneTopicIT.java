@@ -44,7 +44,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests a run whose topic is deleted by another client. */
 @ResourceLock("Kafka clients of this JVM")
-@Tag("ci")
+@Tag("integration")
 class GoneTopicIT {
     private static final String SCENARIO = """
             name: gone-topic

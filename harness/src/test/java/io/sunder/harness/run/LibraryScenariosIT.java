@@ -47,7 +47,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Runs library scenarios whose effect depends on timing. They run in simulation, so a slow machine cannot change a
  * result, and they share one warm worker.
  */
-@Tag("ci")
+@Tag("integration")
 class LibraryScenariosIT {
     private static final int LIGHT_RATE = 50;
 

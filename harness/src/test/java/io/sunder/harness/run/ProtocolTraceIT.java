@@ -47,7 +47,7 @@ class ProtocolTraceIT {
                 .contains("InitProducerId", "AddPartitionsToTxn", "EndTxn", "WriteTxnMarkers");
     }
 
-    @Tag("ci")
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"kafka", "target-broker"})
     void recordsReplicationAndTransactions(String target) {
@@ -61,7 +61,7 @@ class ProtocolTraceIT {
         assertRecordsTransactions(target);
     }
 
-    @Tag("ci")
+    @Tag("integration")
     @Test
     void recordingChangesNoStepOfARunWithGroupsAndAChangeOfController() throws IOException {
         String scenario = SCENARIO.formatted("kafka", 3, "name: group, stay: 3s")

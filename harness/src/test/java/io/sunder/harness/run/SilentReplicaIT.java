@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The ISR cannot shrink without a controller, so the partitions of a hung broker appear fully replicated. */
 @ResourceLock("Kafka clients of this JVM")
-@Tag("ci")
+@Tag("integration")
 class SilentReplicaIT {
     private static final String SCENARIO = """
             name: silent-replica

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs Kafka's clients against a controller and three brokers. */
 @Timeout(120)
-@Tag("ci")
+@Tag("integration")
 class ClusterIT {
     private static final TopicPartition T0 = new TopicPartition("t", 0);
 

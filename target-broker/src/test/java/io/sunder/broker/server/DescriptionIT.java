@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the cluster state reported to Kafka's Admin client and to Prometheus. */
 @Timeout(120)
-@Tag("ci")
+@Tag("integration")
 class DescriptionIT {
     private static final int RECORDS = 300;
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Kafka's consumers in groups against a controller and three brokers. */
 @Timeout(120)
-@Tag("ci")
+@Tag("integration")
 class GroupsIT {
     private static final String OFFSETS = "__consumer_offsets";
     private static final int PARTITIONS = 4;

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests a single-node broker, as used in other projects' unit tests. */
 @Timeout(120)
 @WithBroker("num.partitions=2")
-@Tag("ci")
+@Tag("integration")
 class StandaloneIT {
     @TempDir
     Path directory;

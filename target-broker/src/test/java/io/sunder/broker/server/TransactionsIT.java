@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * killed.
  */
 @Timeout(120)
-@Tag("ci")
+@Tag("integration")
 class TransactionsIT {
     private static final TopicPartition OUT = new TopicPartition("out", 0);
 

@@ -22,7 +22,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
 /** Runs example test classes in simulation. Maven gives this test the jar with relocated libraries, as a user has it. */
-@Tag("ci")
+@Tag("integration")
 class SimulatedTestsIT {
     @TempDir
     Path store;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class SunderExtensionIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
-    @Tag("ci")
+    @Tag("integration")
     @RepeatedTest(2)
     void losesNothingWhenALeaderIsKilled(Nemesis nemesis, Run run) throws InterruptedException {
         run.awaitAcknowledged(200, LIMIT);
@@ -41,7 +41,7 @@ class SunderExtensionIT {
 
     /** An annotation on a method replaces the one on the class. */
     @Test
-    @Tag("ci")
+    @Tag("integration")
     @SunderTest(target = "target-broker", brokers = 1, seed = 5)
     void aMethodCanHaveItsOwnSettings(Cluster cluster, Nemesis nemesis, Run run) throws InterruptedException {
         run.awaitAcknowledged(200, LIMIT);

@@ -42,7 +42,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** Runs example test classes with JUnit's engine, and checks what their author would see. */
 @ResourceLock("Kafka clients of this JVM")
-@Tag("ci")
+@Tag("integration")
 class UsersTestsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

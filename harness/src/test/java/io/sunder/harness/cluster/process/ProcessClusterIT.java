@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** All tests share one cluster of three brokers, and each restores its state. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("ci")
+@Tag("integration")
 class ProcessClusterIT {
     private static final Duration SOON = Duration.ofSeconds(30);
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The small version of {@link ManyEpisodesIT}, and the evidence that the comparison can fail. */
-@Tag("ci")
+@Tag("integration")
 class FewEpisodesIT {
     private static final String UNCLEAN_ELECTION = """
             name: unclean
