@@ -49,7 +49,7 @@ class SimulatedHuntIT {
         Path finding = huntUntilShrunk();
 
         SavedRun episode = SavedRun.open(finding.toString(), folder);
-        Scenario original = new ShrinkTask(episode, AnomalyKind.DUPLICATE, false, 1, 1).original();
+        Scenario original = new ShrinkTask(episode, AnomalyKind.LOST_WRITE, false, 1, 1).original();
         String text = Files.readString(finding.resolve(Hunt.SHRUNK));
         Scenario shrunk = ScenarioFile.parse(Hunt.SHRUNK, text);
         assertThat(shrunk.faults()).as(text).hasSizeLessThan(original.faults().size());
@@ -62,17 +62,18 @@ class SimulatedHuntIT {
         TrialRunner runner = new TrialRunner(new OngoingRuns());
         TrialResult again = runner.sample(episode.trial(shrunk, folder.resolve("again")), runner.executor())
                 .orElseThrow();
-        assertThat(again.violations()).containsKey(AnomalyKind.DUPLICATE.json());
+        assertThat(again.violations()).containsKey(AnomalyKind.LOST_WRITE.json());
     }
 
     /** Returns the directory of the first finding. Ends the hunt before it confirms that finding on processes. */
     private Path huntUntilShrunk() throws IOException, InterruptedException {
         HuntSettings settings = new HuntSettings(
                 "target-broker",
-                List.of("RP-3039"),
+                // Not a defect that stalls a producer: each trial would wait for its delivery timeout.
+                List.of("RP-3003"),
                 Map.of(),
                 List.of(),
-                new FeatureChoice(Set.of("log", "lost-acks"), Set.of()),
+                new FeatureChoice(Set.of("log", "fast-elections", "many-lags"), Set.of()),
                 Duration.ofDays(1),
                 1,
                 SEED,
