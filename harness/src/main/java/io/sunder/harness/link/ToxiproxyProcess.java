@@ -6,7 +6,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,11 +37,17 @@ public final class ToxiproxyProcess implements Closeable {
 
     /** Starts the program and waits for its API. Throws if it exits or does not respond within 10 seconds. */
     public static ToxiproxyProcess start(Path program) throws IOException {
-        InetAddress host = InetAddress.getLoopbackAddress();
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, host)) {
-            port = free.getLocalPort();
+        // Toxiproxy cannot report a port of its own choice, and keeps running if its port is taken. A socket that is
+        // bound but does not listen keeps the kernel from assigning the port again, yet lets Toxiproxy bind it.
+        try (Socket reservation = new Socket()) {
+            reservation.setReuseAddress(true);
+            reservation.bind(new InetSocketAddress(0)); // BSD shares a port only between different addresses
+            return start(program, reservation.getLocalPort());
         }
+    }
+
+    private static ToxiproxyProcess start(Path program, int port) throws IOException {
+        InetAddress host = InetAddress.getLoopbackAddress();
         Process process = startGuarded(program, List.of("-host", host.getHostAddress(), "-port", "" + port));
         ToxiproxyProcess started =
                 new ToxiproxyProcess(process, EngineAddress.withoutToken(new InetSocketAddress(host, port)));
@@ -56,6 +62,7 @@ public final class ToxiproxyProcess implements Closeable {
 
     private void awaitReady(Path program) throws IOException {
         ToxiproxyClient client = api.client();
+        IOException last = null;
         for (int i = 0; i < ATTEMPTS; i++) {
             if (exitsWithin(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
                 throw new IOException(program + " exited immediately with code " + process.exitValue());
@@ -64,10 +71,10 @@ public final class ToxiproxyProcess implements Closeable {
                 client.version();
                 return;
             } catch (IOException notYet) {
-                // Retry until the attempts are exhausted.
+                last = notYet;
             }
         }
-        throw new IOException(program + " does not respond at " + api);
+        throw new IOException(program + " does not respond at " + api + ": " + last, last);
     }
 
     private boolean exitsWithin(int time, TimeUnit unit) throws IOException {

@@ -2,15 +2,22 @@ package io.sunder.harness.link;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ToxiproxyProcessTest {
     private static final Path SLEEP = Path.of("/bin/sleep");
@@ -20,7 +27,26 @@ class ToxiproxyProcessTest {
 
     @AfterEach
     void end() {
-        process.destroyForcibly();
+        if (process != null) {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
+    void thePortIsReservedWhileTheProgramStarts(@TempDir Path folder) throws Exception {
+        Path port = Files.createFile(folder.resolve("slow.port"));
+        Path program = Files.writeString(folder.resolve("slow"), "#!/bin/sh\necho $4 >\"$0.port\"; exec sleep 300\n");
+        assertTrue(program.toFile().setExecutable(true));
+        Thread starting = new Thread(new FutureTask<>(() -> ToxiproxyProcess.start(program)));
+        starting.start();
+        try (Socket other = new Socket()) {
+            String line = await().atMost(SOON).until(() -> Files.readString(port), text -> text.endsWith("\n"));
+            var address = new InetSocketAddress("127.0.0.1", Integer.parseInt(line.strip()));
+            assertThrows(BindException.class, () -> other.bind(address));
+        } finally {
+            starting.interrupt();
+            starting.join(SOON.toMillis());
+        }
     }
 
     @Test
