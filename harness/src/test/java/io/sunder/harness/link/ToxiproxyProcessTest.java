@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ class ToxiproxyProcessTest {
         starting.start();
         try (Socket other = new Socket()) {
             String line = await().atMost(SOON).until(() -> Files.readString(port), text -> text.endsWith("\n"));
-            var address = new InetSocketAddress("127.0.0.1", Integer.parseInt(line.strip()));
+            var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(line.strip()));
             assertThrows(BindException.class, () -> other.bind(address));
         } finally {
             starting.interrupt();
