@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs kcat, and therefore librdkafka, against three brokers. The tests are skipped if kcat is not on the path;
- * {@code .ci/run} treats that as a failure unless skipping was allowed.
+ * {@code .ci/nightly} treats that as a failure unless skipping was allowed.
  */
 @Timeout(120)
 @Tag("clients")
