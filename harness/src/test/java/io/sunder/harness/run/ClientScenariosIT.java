@@ -14,6 +14,8 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.simulator.SimulatorJdk;
 import io.sunder.workloads.client.Clock;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the library's scenarios of groups and transactional ids on Apache Kafka, in simulation. */
@@ -40,13 +43,28 @@ class ClientScenariosIT {
     @ParameterizedTest
     @ValueSource(strings = {"auto-commit", "static-members", "last-epochs", "groups-without-members"})
     void theClientsSurviveTheFailureOfTheirCoordinator(String name) throws InterruptedException {
-        Verdict verdict = simulate(name).verdict();
+        Verdict verdict = simulate(scenario(name)).verdict();
 
         assertThat(verdict.outcome()).as(verdict::toJson).isEqualTo(Verdict.Outcome.VALID);
     }
 
-    private RunResult simulate(String name) throws InterruptedException {
-        Scenario scenario = ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow());
+    /** The bugs are KAFKA-20310 and KAFKA-19163. They show that the scenarios reach the states that they describe. */
+    @ParameterizedTest
+    @CsvSource({"last-epochs, FORGOTTEN_PRODUCER_ID", "groups-without-members, LOST_COMMIT"})
+    void aReleaseWithTheCoordinatorBugIsInvalid(String name, AnomalyKind kind) throws InterruptedException {
+        Verdict verdict = simulate(scenario(name).withTarget("kafka:4.0.0")).verdict();
+
+        assertThat(verdict.violations())
+                .as(verdict::toJson)
+                .extracting(Findings::kind)
+                .contains(kind);
+    }
+
+    private static Scenario scenario(String name) {
+        return ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow());
+    }
+
+    private RunResult simulate(Scenario scenario) throws InterruptedException {
         RunSettings settings = new RunSettings(
                 scenario,
                 ScenarioWriter.text(scenario),
