@@ -181,6 +181,14 @@ class TraceBindingTest extends TracedRun {
     }
 
     @Test
+    void aCompleteTraceShowsThatItsHistoryWasCutBetweenLines() throws IOException {
+        writeTrace(THIS_RUN, true);
+        writeHistory(Optional.empty(), true);
+
+        assertUnusable("the history lacks its last events");
+    }
+
+    @Test
     void aViolationInTheHistoryNeedsNoTrace() throws IOException {
         firstRead = 1;
         record();
