@@ -38,6 +38,11 @@ public final class Claim {
         return settings.applyTo(contract);
     }
 
+    /** Returns whether a field of the contract, such as {@code acks}, is claimed, even with the contract's own value. */
+    public boolean hasSetting(String field) {
+        return settings.text().containsKey(field);
+    }
+
     /** Returns whether it is claimed that no unclean election takes place, not even one that a fault requests. */
     public boolean forbidsUncleanElections() {
         return "false".equals(settings.text().get("unclean-leader-election"));

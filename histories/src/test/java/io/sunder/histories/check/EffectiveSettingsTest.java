@@ -132,6 +132,25 @@ class EffectiveSettingsTest {
     }
 
     @Test
+    void claimedIdempotenceAppliesEvenIfTheContractHasIt() throws Exception {
+        duplicate("send", ",'idempotence':false");
+
+        assertEquals(
+                "invalid duplicate/violation*1", check("'contract':{'idempotence':true},'claim':{'idempotence':true}"));
+    }
+
+    @Test
+    void claimedAcksApplyEvenIfTheContractHasThem() throws Exception {
+        sends(0, 1);
+        event("1", "invoke", "send", "[['send','a-0',7]],'acks':'0'");
+        event("1", "ok", "send", "[['send','a-0',[null,7]]]");
+        finalRead(0, 1);
+
+        assertEquals("valid legal-loss/allowed*1", check("'contract':{'acks':'all'}"));
+        assertEquals("invalid lost-write/violation*1", check("'contract':{'acks':'all'},'claim':{'acks':'all'}"));
+    }
+
+    @Test
     void aTransactionIsAlwaysIdempotent() throws Exception {
         duplicate("txn", "");
 

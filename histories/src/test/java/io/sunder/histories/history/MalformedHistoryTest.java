@@ -166,6 +166,12 @@ class MalformedHistoryTest {
                         1: send a 10 @ 0
                         1: send a 10
                         """),
+                json("a completion with another send", 2, "lists a send", INVOKE + ok("[5,10]],['send','a',[6,11]")),
+                json(
+                        "a send in a poll",
+                        2,
+                        "lists a send",
+                        (INVOKE + ok("[5,10]")).replace("'f':'send'", "'f':'poll'")),
                 json("a completion with another value", 2, "does not list value 10", INVOKE + ok("[5,11]")),
                 json("an end offsets response without offsets", 2, "must be a map from partition to offset", """
                         {'index':0,'time':1,'process':1,'type':'invoke','f':'end-offsets','value':['a']}

@@ -34,9 +34,8 @@ final class SendIndexer {
 
     /** A setting that the header claims takes precedence over the settings in the events. */
     void header(HistoryHeader header) {
-        acksClaimed = header.judgedBy().acks() != header.contract().acks();
-        idempotenceClaimed =
-                header.judgedBy().idempotence() != header.contract().idempotence();
+        acksClaimed = header.claim().hasSetting("acks");
+        idempotenceClaimed = header.claim().hasSetting("idempotence");
     }
 
     void invoked(Event event, OpenOperation operation) {
@@ -64,6 +63,9 @@ final class SendIndexer {
     }
 
     void completed(Event event, OpenOperation operation) {
+        if (event.type() == EventType.OK && event.sends() > operation.notes()) {
+            throw new MalformedEventException("the completion lists a send that no send or txn has invoked");
+        }
         acknowledged += event.type() == EventType.OK ? operation.notes() : 0;
         for (int note = 0; note < operation.notes(); note++) {
             PartitionIndex partition = partitions.apply(operation.partition(note));
