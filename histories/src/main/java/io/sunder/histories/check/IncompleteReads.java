@@ -32,29 +32,36 @@ final class IncompleteReads {
 
     /**
      * Describes a reread from the beginning that ended below an offset that had been read earlier. Without end offsets,
-     * the record may be either lost or temporarily invisible. The deletion of the topic ends a reread too.
+     * the record may be either lost or temporarily invisible. The deletion of the topic ends a reread too. A complete
+     * final read has decided about all records, so only those that it returned can be missed afterwards.
      */
     static Optional<String> shortReread(HistoryIndex history, int partition) {
-        if (history.finalRead(partition).filter(PartitionFinalRead::complete).isPresent()) {
-            return Optional.empty();
-        }
+        Optional<PartitionFinalRead> complete = history.finalRead(partition).filter(PartitionFinalRead::complete);
+        long sinceEvent = complete.map(PartitionFinalRead::seekEvent).orElse(-1L);
+        // If a required final read is missing, incompleteRead reports the partition as unread.
+        boolean reportsUnread = complete.isPresent() || !history.requiresFinalRead();
         Records records = history.partition(partition).records();
         long deletionEvent =
                 history.faults().topicDeletionEvent(history.partition(partition).name());
         for (FinalReads.Reread reread : history.rereads()) {
-            if (reread.emptySince() > deletionEvent) {
+            if (reread.startedAt() <= sinceEvent || reread.emptySince() > deletionEvent) {
                 continue;
             }
             long highestOffset = reread.highestOffset().applyAsLong(partition);
+            boolean tried =
+                    highestOffset >= 0 || (reportsUnread && reread.assigned().test(partition));
             int missed = Records.NONE;
-            for (int row = 0; row < records.size() && highestOffset >= 0 && missed == Records.NONE; row++) {
-                boolean before = records.wasRead(row) && records.lastRead(row) < reread.startedAt();
+            for (int row = 0; row < records.size() && tried && missed == Records.NONE; row++) {
+                boolean before = records.wasRead(row)
+                        && records.lastRead(row) > sinceEvent
+                        && records.lastRead(row) < reread.startedAt();
                 missed = before && records.offset(row) > highestOffset ? row : Records.NONE;
             }
             if (missed != Records.NONE) {
                 return Optional.of(CONSUMER.named(reread.process()) + " read "
                         + history.partition(partition).name()
-                        + " again from the beginning and received nothing after offset " + highestOffset + " (event "
+                        + " again from the beginning and received nothing"
+                        + (highestOffset < 0 ? "" : " after offset " + highestOffset) + " (event "
                         + reread.emptySince() + "), although offset " + records.offset(missed)
                         + " had been read before");
             }

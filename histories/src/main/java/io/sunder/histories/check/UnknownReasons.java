@@ -107,6 +107,8 @@ final class UnknownReasons {
         }
         if (history.okPolls() == 0 && (expectsSends || !hasDumps)) {
             add(Kind.NO_SUCCESSFUL_POLL, "no poll succeeded, so the writes cannot be verified");
+        } else if (!expectsSends && !hasDumps && !history.hasPolledRecords()) {
+            add(Kind.NO_SUCCESSFUL_POLL, "no poll returned a record, so nothing was tested");
         }
     }
 

@@ -68,7 +68,7 @@ public record UnknownReason(Kind kind, String message, List<Guarantee> guarantee
         NOT_RECOVERED(Category.CLUSTER, AVAILABILITY),
         /** Fewer sends were acknowledged than the history's header requires (by default, one). */
         TOO_FEW_ACKNOWLEDGED(Category.CLUSTER, AVAILABILITY),
-        /** No poll succeeded. */
+        /** No poll succeeded or, if producers were not recorded, none returned a record. */
         NO_SUCCESSFUL_POLL(Category.CLUSTER),
         /** No client fetched the end offsets after the last heal and then read from the beginning. */
         NO_FINAL_READ(Category.CLUSTER, DURABILITY),

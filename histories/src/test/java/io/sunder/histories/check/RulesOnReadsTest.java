@@ -129,4 +129,36 @@ class RulesOnReadsTest extends RuleTest {
                 "valid",
                 THREE + "2: assign a\n2: read a 0=10\n2: poll\n2: ok\n2: poll\n2: fail\n2: read a 1=11\n" + ALL);
     }
+
+    @Test
+    void aRereadThatReceivesNothingFromAnAssignedPartitionIsIncomplete() {
+        String history = """
+                1: send a 10 @ 0
+                2: read a 0=10
+                3: assign-beginning %s
+                3: poll
+                3: ok
+                """;
+        expect("unknown", history.formatted("a"));
+        expect("valid", history.formatted("b"));
+        expect("valid", history.formatted("a") + "4: read a 0=10\n");
+    }
+
+    @Test
+    void aCompleteFinalReadExcusesOnlyEarlierShortRereads() {
+        String sends = "1: send a 10 @ 0\n1: send a 11 @ 1\n";
+        String complete = "2: end a=2\n2: assign-beginning a\n2: read a 0=10 1=11\n";
+        String partial = "3: end a=2\n3: assign-beginning a\n3: read a 0=10\n3: poll\n3: ok\n";
+
+        expect("unknown", sends + complete + partial);
+        expect("valid", sends + partial + complete);
+    }
+
+    @Test
+    void withoutProducersEmptyPollsTestNothing() {
+        String history = "header sends=false\n2: end a=%d\n2: assign-beginning a\n2: poll\n2: ok%s\n";
+
+        expect("unknown", history.formatted(0, ""));
+        expect("valid", history.formatted(1, " a 0=10"));
+    }
 }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.IntToLongFunction;
 
@@ -58,8 +59,10 @@ public final class FinalReads {
      * @param startedAt index of the assignment that moved to the beginning
      * @param emptySince index of the first empty poll after the last record
      * @param highestOffset the highest offset read, by partition; -1 if none
+     * @param assigned whether the reader has a position in a partition
      */
-    public record Reread(long process, long startedAt, long emptySince, IntToLongFunction highestOffset) {}
+    public record Reread(
+            long process, long startedAt, long emptySince, IntToLongFunction highestOffset, IntPredicate assigned) {}
 
     private record EndOffsetResponse(long endOffset, long requestEvent, long responseEvent) {}
 

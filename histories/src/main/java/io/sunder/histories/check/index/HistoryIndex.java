@@ -442,4 +442,9 @@ public final class HistoryIndex implements HistoryVisitor {
     public long okPolls() {
         return reads.okPolls();
     }
+
+    /** Returns whether any poll has returned a record. */
+    public boolean hasPolledRecords() {
+        return reads.hasPolledRecords();
+    }
 }

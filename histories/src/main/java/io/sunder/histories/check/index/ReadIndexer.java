@@ -25,6 +25,7 @@ final class ReadIndexer {
     private final Long2ObjectOpenHashMap<Reader> readers = new Long2ObjectOpenHashMap<>();
     private boolean inGroups;
     private long okPolls;
+    private boolean hasPolledRecords;
 
     ReadIndexer(
             IntFunction<PartitionIndex> partitions,
@@ -66,6 +67,7 @@ final class ReadIndexer {
         boolean ok = event.type() == EventType.OK;
         if (event.groups() > 0) {
             okPolls++;
+            hasPolledRecords = true;
             indexPolledRecords(event, delays.consumer(event.process()), ok ? transaction : Records.NONE, ok);
             indexEpochStarts(event);
         } else if (ok && event.kind() == OperationKind.POLL) {
@@ -230,6 +232,10 @@ final class ReadIndexer {
         return readers.values().stream()
                 .flatMap(reader -> reader.reread().stream())
                 .toList();
+    }
+
+    boolean hasPolledRecords() {
+        return hasPolledRecords;
     }
 
     long firstAssignmentEvent(long process) {

@@ -163,7 +163,8 @@ final class Reader {
     /** Returns the current read if it started at the beginning and its latest polls were empty. */
     Optional<FinalReads.Reread> reread() {
         return start == Start.BEGINNING && emptySince != Records.NONE
-                ? Optional.of(new FinalReads.Reread(process, startedAt, emptySince, highestOffset()))
+                ? Optional.of(
+                        new FinalReads.Reread(process, startedAt, emptySince, highestOffset(), positions::containsKey))
                 : Optional.empty();
     }
 
