@@ -176,6 +176,8 @@ final class AppendedEvents implements AutoCloseable {
         Set<String> sends = IntStream.range(0, event.sends())
                 .mapToObj(i -> event.sendPartition(i) + " " + event.sendValue(i))
                 .collect(Collectors.toSet());
+        require(sends.isEmpty() || event.kind().sends(), "only a send or a txn can list sends");
+        require(event.type() != EventType.OK || sends.size() == event.sends(), "a completion lists a send twice");
         if (event.type() == EventType.INVOKE) {
             invoked.put(event.process(), sends);
         } else if (event.kind() != OperationKind.REBALANCE) {

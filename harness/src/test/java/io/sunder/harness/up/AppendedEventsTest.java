@@ -91,6 +91,7 @@ class AppendedEventsTest {
             {'process':2,'type':'ok','f':'send','value':[['send','mine-0',[2,9]]]}  | without having invoked it
             {'process':2,'type':'invoke','f':'send','value':[['send','other-0',9]]} | other-0 is not a partition
             {'process':2,'type':'invoke','f':'send','value':[['send','mine-0',7]]}  | a second time
+            {'process':2,'type':'invoke','f':'poll','value':[['send','mine-0',9]]}  | only a send or a txn
             {'process':2,'type':'invoke','f':'write','value':9}                     | use send for a write
             {'process':'nemesis','type':'info','f':'kill','value':{}}               | a process from 0
             """)
