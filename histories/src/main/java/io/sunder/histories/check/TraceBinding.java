@@ -56,10 +56,6 @@ public final class TraceBinding {
             return Optional.of("is damaged or belongs to another run: its checksum is " + found.checksum()
                     + ", but the history has recorded " + recorded.get());
         }
-        if (named && found.complete() && history.summary().truncation().isEmpty()) {
-            return Optional.of(
-                    "is complete, but the history lacks its last events, which include the trace's checksum");
-        }
         return contradiction(named, finished)
                 .map(entry -> "belongs to another run: its entry " + entry.sequence() + " at "
                         + EventTimes.seconds(entry.timeNanos()) + " does not fit the events of the history");

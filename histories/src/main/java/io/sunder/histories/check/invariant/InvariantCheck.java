@@ -37,6 +37,11 @@ public final class InvariantCheck {
             report.add(new UnknownReason(UnknownReason.Kind.TRACE_UNUSABLE, "the protocol trace " + problem.get()));
             return;
         }
+        if (historyEndsEarly(run)) {
+            report.add(new UnknownReason(
+                    UnknownReason.Kind.HISTORY_TRUNCATED,
+                    "the history is truncated: it ends before the checksum of its complete trace"));
+        }
         TraceMonitor monitor = new TraceMonitor(run.history());
         try {
             reportCoverage(run.trace(), run.trace().read(monitor), monitor, report);
@@ -51,6 +56,16 @@ public final class InvariantCheck {
                 .flatMap(found -> found.byPartition().keySet().stream())
                 .collect(Collectors.toSet());
         monitor.violations(unavailable).forEach(broken -> report.add(findings(run.history(), broken)));
+    }
+
+    /** A history that was cut between lines seems intact, but a run that completes its trace records the checksum. */
+    private static boolean historyEndsEarly(RunEvidence run) {
+        return run.history().faults().notes().traceChecksum().isEmpty()
+                && run.history().summary().truncation().isEmpty()
+                && run.trace()
+                        .fingerprint()
+                        .filter(trace -> trace.history().isPresent() && trace.complete())
+                        .isPresent();
     }
 
     /** Replication holds only if the invariants were checked in all partitions, until the end of the run. */

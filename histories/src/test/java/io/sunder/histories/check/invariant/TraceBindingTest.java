@@ -185,7 +185,13 @@ class TraceBindingTest extends TracedRun {
         writeTrace(THIS_RUN, true);
         writeHistory(Optional.empty(), true);
 
-        assertUnusable("the history lacks its last events");
+        assertThat(HistoryCheck.check(historyFile).unknown())
+                .map(UnknownReason::kind)
+                .containsExactly(UnknownReason.Kind.HISTORY_TRUNCATED);
+
+        truncateCommittedRecords();
+        writeTrace(THIS_RUN, true);
+        assertThat(outcome()).isEqualTo(Outcome.INVALID);
     }
 
     @Test
