@@ -34,12 +34,17 @@ final class IncompleteReads {
      * Describes a reread from the beginning that ended below an offset that had been read earlier. Without end offsets,
      * the record may be either lost or temporarily invisible. The deletion of the topic ends a reread too. A complete
      * final read has decided about all records, so only those that it returned can be missed afterwards.
+     *
+     * <p>An ordinary consumer may stop before its first record, or when the final read is over. In these cases, only a
+     * reader that requested the end offset counts, and only if the log keeps its records.
      */
     static Optional<String> shortReread(HistoryIndex history, int partition) {
         Optional<PartitionFinalRead> complete = history.finalRead(partition).filter(PartitionFinalRead::complete);
         long sinceEvent = complete.map(PartitionFinalRead::seekEvent).orElse(-1L);
         // If a required final read is missing, incompleteRead reports the partition as unread.
-        boolean reportsUnread = complete.isPresent() || !history.requiresFinalRead();
+        boolean reported = complete.isEmpty() && history.requiresFinalRead();
+        boolean keepsRecords =
+                !history.mayDeleteRecords(history.partition(partition).name());
         Records records = history.partition(partition).records();
         long deletionEvent =
                 history.faults().topicDeletionEvent(history.partition(partition).name());
@@ -48,8 +53,9 @@ final class IncompleteReads {
                 continue;
             }
             long highestOffset = reread.highestOffset().applyAsLong(partition);
-            boolean tried =
-                    highestOffset >= 0 || (reportsUnread && reread.assigned().test(partition));
+            boolean readsToEnd = reread.assigned().test(partition)
+                    && history.finalReads().knowsEndOffset(reread.process(), partition);
+            boolean tried = (highestOffset >= 0 && complete.isEmpty()) || (readsToEnd && keepsRecords && !reported);
             int missed = Records.NONE;
             for (int row = 0; row < records.size() && tried && missed == Records.NONE; row++) {
                 boolean before = records.wasRead(row)

@@ -135,12 +135,14 @@ class RulesOnReadsTest extends RuleTest {
         String history = """
                 1: send a 10 @ 0
                 2: read a 0=10
+                3: end a=1
                 3: assign-beginning %s
                 3: poll
                 3: ok
                 """;
         expect("unknown", history.formatted("a"));
         expect("valid", history.formatted("b"));
+        expect("valid", history.formatted("a").replace("3: end a=1\n", ""));
         expect("valid", history.formatted("a") + "4: read a 0=10\n");
     }
 
@@ -152,6 +154,8 @@ class RulesOnReadsTest extends RuleTest {
 
         expect("unknown", sends + complete + partial);
         expect("valid", sends + partial + complete);
+        expect("valid", sends + complete + partial.replace("3: end a=2\n", ""));
+        expect("valid", "header retention=limited\n" + sends + complete + partial.replace("3: read a 0=10\n", ""));
     }
 
     @Test

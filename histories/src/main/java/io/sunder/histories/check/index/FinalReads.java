@@ -154,6 +154,12 @@ public final class FinalReads {
         attempts.addLast(new Attempt(byProcess, event, responses.clone(), highestOffset));
     }
 
+    /** Returns whether a process has itself obtained the end offset of a partition after the last heal. */
+    public boolean knowsEndOffset(long process, int partition) {
+        Requester requester = requesters.get(process);
+        return requester != null && requester.responses.containsKey(partition);
+    }
+
     /** Returns whether a final read was attempted. */
     public boolean attempted() {
         return attempts.stream().anyMatch(one -> !one.endOffsets.isEmpty());
