@@ -100,15 +100,23 @@ public final class Claim {
         return guarantees.isEmpty() && settings.isEmpty();
     }
 
-    /** Reads an object such as {@code {"acks":"all","guarantees":["durability"]}}. */
+    /**
+     * Reads an object such as {@code {"acks":"all","guarantees":["durability"]}}.
+     *
+     * @throws IllegalArgumentException if any part is unknown, since it would pass without being checked
+     */
     static Claim ofJson(JsonNode node) {
-        ObjectNode fields = ContractOverrides.ofJson(node).toJson();
+        ObjectNode fields = ContractOverrides.ofJson(node).toJson().without(GUARANTEES);
+        fields.propertyNames().forEach(ContractJson::requireField);
+        if (node.has(GUARANTEES) && !node.get(GUARANTEES).isArray()) {
+            throw new IllegalArgumentException("the claimed guarantees must be a list, found " + node.get(GUARANTEES));
+        }
         return new Claim(
                 Set.copyOf(node.path(GUARANTEES)
                         .valueStream()
                         .map(name -> guarantee(name.asString("")))
                         .toList()),
-                ContractOverrides.ofJson(fields.without(GUARANTEES)));
+                ContractOverrides.ofJson(fields));
     }
 
     ObjectNode toJson() {

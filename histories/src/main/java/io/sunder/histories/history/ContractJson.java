@@ -250,7 +250,12 @@ public final class ContractJson {
         return node;
     }
 
-    private static void parseField(String field, String value, ObjectNode node) {
+    /**
+     * Returns a value of a field's type.
+     *
+     * @throws IllegalArgumentException if a contract has no such field
+     */
+    static JsonNode requireField(String field) {
         ObjectNode known = write(Contract.strictest())
                 .put(ORDERED_SENDS, true)
                 .put(RESETS_TO_EARLIEST, true)
@@ -262,9 +267,14 @@ public final class ContractJson {
             throw new IllegalArgumentException(
                     "a contract has no field '" + field + "'; it has " + String.join(", ", known.propertyNames()));
         }
-        if (known.get(field).isBoolean() && (value.equals("true") || value.equals("false"))) {
+        return known.get(field);
+    }
+
+    private static void parseField(String field, String value, ObjectNode node) {
+        JsonNode example = requireField(field);
+        if (example.isBoolean() && (value.equals("true") || value.equals("false"))) {
             node.put(field, value.equals("true"));
-        } else if (known.get(field).isNumber() && value.matches("-?\\d{1,18}")) {
+        } else if (example.isNumber() && value.matches("-?\\d{1,18}")) {
             node.put(field, Long.parseLong(value));
         } else {
             node.put(field, value);

@@ -69,6 +69,16 @@ class HistoryHeaderTopicsTest {
         assertTrue(error.getMessage().contains("retention-ms must be an integer"), error.getMessage());
     }
 
+    @Test
+    void aClaimThatWouldNotBeCheckedIsRejected() {
+        var misspelt = assertThrows(IllegalArgumentException.class, () -> header("\"claim\":{\"akcs\":\"all\"}"));
+        assertTrue(misspelt.getMessage().contains("no field 'akcs'"), misspelt.getMessage());
+
+        var notAList =
+                assertThrows(IllegalArgumentException.class, () -> header("\"claim\":{\"guarantees\":\"durability\"}"));
+        assertTrue(notAList.getMessage().contains("must be a list"), notAList.getMessage());
+    }
+
     private static HistoryHeader header(String fields) {
         return HistoryHeader.ofJson(JSON.readTree("{\"format\":\"sunder-history/1\"," + fields + "}"));
     }
