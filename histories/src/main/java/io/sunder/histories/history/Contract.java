@@ -259,7 +259,7 @@ public record Contract(
         }
     }
 
-    /** The producer's {@code acks} setting. */
+    /** The producer's {@code acks} setting, from the weakest to the strongest. */
     public enum Acks {
         /** No acknowledgement: a send completes as soon as it is transmitted. */
         NONE("0"),

@@ -151,6 +151,26 @@ class EffectiveSettingsTest {
     }
 
     @Test
+    void aWeakerClaimDoesNotExcuseTheLossOfASend() throws Exception {
+        sends(0, 1);
+        event("1", "invoke", "send", "[['send','a-0',7]],'acks':'all'");
+        event("1", "ok", "send", "[['send','a-0',[null,7]]]");
+        finalRead(0, 1);
+
+        assertEquals(LOST, check("'contract':{'acks':'0'},'claim':{'acks':'0'}"));
+        assertEquals(LOST, check("'contract':{'acks':'all'},'claim':{'acks':'0'}"));
+    }
+
+    @Test
+    void aWeakerClaimDoesNotExcuseTheDuplicateOfASend() throws Exception {
+        duplicate("send", ",'idempotence':true");
+
+        assertEquals(
+                "invalid duplicate/violation*1",
+                check("'contract':{'idempotence':false},'claim':{'idempotence':false}"));
+    }
+
+    @Test
     void aTransactionIsAlwaysIdempotent() throws Exception {
         duplicate("txn", "");
 

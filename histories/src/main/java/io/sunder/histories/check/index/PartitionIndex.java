@@ -1,5 +1,6 @@
 package io.sunder.histories.check.index;
 
+import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.read.Event;
@@ -183,10 +184,10 @@ public final class PartitionIndex {
      * before.
      *
      * @param transaction the transaction's id in {@link Transactions}, or {@link Records#NONE}
-     * @param useEventAcks whether to use the acks setting in the event
-     * @param useEventIdempotence whether to use the idempotence setting in the event
+     * @param claimedAcks a weaker acks setting in the event is ignored
+     * @param idempotenceClaimed whether to ignore the idempotence setting in the event
      */
-    int invoked(Event event, int i, int transaction, boolean useEventAcks, boolean useEventIdempotence) {
+    int invoked(Event event, int i, int transaction, Acks claimedAcks, boolean idempotenceClaimed) {
         boolean txn = transaction != Records.NONE;
         int row = records.invoked(event.sendValue(i), event.process(), event.index(), txn);
         if (row == Records.NONE) {
@@ -199,12 +200,10 @@ public final class PartitionIndex {
         if (event.hasSendDetails()) {
             sendAttributes.sent(row, event, i);
         }
-        if (useEventAcks) {
-            event.acks().ifPresent(acks -> records.setAcks(row, acks));
-        }
+        event.acks().filter(acks -> acks.compareTo(claimedAcks) >= 0).ifPresent(acks -> records.setAcks(row, acks));
         if (event.kind() == OperationKind.TXN) {
             records.setIdempotent(row, true); // transactions require idempotence
-        } else if (useEventIdempotence && event.idempotence().isPresent()) {
+        } else if (!idempotenceClaimed && event.idempotence().isPresent()) {
             records.setIdempotent(row, event.idempotence().get());
         }
         sendsSeveralAtOnce |= row > 0 && records.invoked(row - 1) == event.index();

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.index;
 
+import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.MalformedEventException;
@@ -16,7 +17,7 @@ final class SendIndexer {
     private final PartitionIds partitionIds;
     private final ValueIds values;
     private final Transactions transactions;
-    private boolean acksClaimed;
+    private Acks claimedAcks = Acks.NONE;
     private boolean idempotenceClaimed;
     private boolean any;
     private long acknowledged;
@@ -32,10 +33,11 @@ final class SendIndexer {
         this.transactions = transactions;
     }
 
-    /** A setting that the header claims takes precedence over the settings in the events. */
+    /** A setting that the header claims replaces a weaker setting in an event, but not a stronger one. */
     void header(HistoryHeader header) {
-        acksClaimed = header.claim().hasSetting("acks");
-        idempotenceClaimed = header.claim().hasSetting("idempotence");
+        claimedAcks = header.claim().hasSetting("acks") ? header.judgedBy().acks() : Acks.NONE;
+        idempotenceClaimed =
+                header.claim().hasSetting("idempotence") && header.judgedBy().idempotence();
     }
 
     void invoked(Event event, OpenOperation operation) {
@@ -54,7 +56,7 @@ final class SendIndexer {
             operation.note(event.sendPartition(i), Records.NONE, Records.NONE);
             return;
         }
-        int row = partition.invoked(event, i, transaction, !acksClaimed, !idempotenceClaimed);
+        int row = partition.invoked(event, i, transaction, claimedAcks, idempotenceClaimed);
         if (row == Records.NONE) {
             throw new MalformedEventException("value " + values.text(event.sendValue(i)) + " was sent to "
                     + partition.name() + " before; values must be unique per partition");
