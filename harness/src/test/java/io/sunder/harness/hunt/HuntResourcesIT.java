@@ -2,6 +2,10 @@ package io.sunder.harness.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufAllocatorMetric;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.sunder.harness.baseline.Baseline;
 import io.sunder.harness.console.Console;
 import io.sunder.harness.files.DirectoryTree;
@@ -37,6 +41,8 @@ class HuntResourcesIT {
     void threadsDescriptorsHeapAndDiskLevelOff() throws IOException, InterruptedException {
         DirectoryTree.delete(DIRECTORY);
         Files.createDirectories(DIRECTORY);
+        ByteBufAllocatorMetric buffers = unreleasedBuffers();
+        long constantBytes = buffers.usedDirectMemory();
         ResourceSamples samples = new ResourceSamples();
         List<TrialResult> results;
         try (PrintStream log = new PrintStream(DIRECTORY.resolve("hunt.log").toFile(), StandardCharsets.UTF_8);
@@ -51,6 +57,9 @@ class HuntResourcesIT {
             hunt.summarize().remarks().forEach(log::println);
         }
 
+        assertThat(buffers.usedDirectMemory() - constantBytes)
+                .as("bytes in buffers that the proxies never released")
+                .isZero();
         assertThat(samples.size()).as("episodes; see " + DIRECTORY).isGreaterThanOrEqualTo(MIN_EPISODES);
         System.out.println("Ranges in each third of " + samples.size() + " episodes:\n" + samples.table());
         assertThat(samples.growing()).as(samples.table()).isEmpty();
@@ -59,6 +68,15 @@ class HuntResourcesIT {
                 .as("valid episodes; one that fails to start uses few resources")
                 .hasSizeGreaterThanOrEqualTo(samples.size() / 2);
         assertThat(results).as("the broker has no defect").noneMatch(result -> result.status() == Status.INVALID);
+    }
+
+    /** The unpooled allocator counts a buffer until it is released, even if it is garbage collected. */
+    private static ByteBufAllocatorMetric unreleasedBuffers() {
+        assertThat(ByteBufAllocator.DEFAULT)
+                .as("the allocator that .ci/nightly soak selects")
+                .isSameAs(UnpooledByteBufAllocator.DEFAULT);
+        var unused = new HttpResponseEncoder(); // allocates constants that are never released
+        return UnpooledByteBufAllocator.DEFAULT.metric();
     }
 
     private static HuntSettings settings() {
