@@ -58,7 +58,7 @@ class HuntResourcesIT {
         }
 
         assertThat(buffers.usedDirectMemory() - constantBytes)
-                .as("bytes in buffers that the proxies never released")
+                .as("bytes in direct buffers that the proxies never released")
                 .isZero();
         assertThat(samples.size()).as("episodes; see " + DIRECTORY).isGreaterThanOrEqualTo(MIN_EPISODES);
         System.out.println("Ranges in each third of " + samples.size() + " episodes:\n" + samples.table());
